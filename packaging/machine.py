@@ -23,6 +23,7 @@ from approver_gui.headless.missing_packages import (
 
 # Tests that need one of these skip without it and say so.
 TEST_PROGRAMS: Mapping[str, str] = {
+    "cpio": "cpio",
     "dbus-run-session": "dbus-daemon",
     "gnome-keyring-daemon": "gnome-keyring",
     "openssl": "openssl",
@@ -32,6 +33,7 @@ TEST_PROGRAMS: Mapping[str, str] = {
     "sshd": "openssh-server",
     "strace": "strace",
 }
+WINDOW_LIBRARIES: Mapping[str, str] = {**X11_LIBRARIES, **WAYLAND_LIBRARIES}
 # Where Debian keeps daemons; the path of somebody who is not root may lack them.
 DAEMON_FOLDERS = ("/usr/sbin", "/usr/local/sbin", "/sbin")
 FONT_PACKAGE = "fonts-dejavu-core"

@@ -15,6 +15,7 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
+from machine import WINDOW_LIBRARIES, packages_of_missing
 
 from approver_gui.errors import FileAccessError
 from approver_gui.files import HANDED_ON
@@ -278,6 +279,9 @@ def test_no_secret_can_be_seen_and_everything_is_kept_where_the_desktop_wants_it
     assert out.stat().st_mode & 0o777 == HANDED_ON
 
 
+@pytest.mark.skipif(
+    bool(packages_of_missing(WINDOW_LIBRARIES)), reason="needs the libraries of a window"
+)
 @pytest.mark.parametrize(
     ("argv", "variable", "name"),
     [

@@ -172,6 +172,7 @@ def test_a_login_is_seen(tree: Path):
     assert len(list(complaints(tree))) == 2
 
 
+@pytest.mark.skipif(not shutil.which("cpio"), reason="needs cpio")
 def test_the_kernel_gets_the_same_bytes_whoever_packs(tree: Path):
     made = []
     for _time in range(2):
