@@ -49,14 +49,7 @@ from approver_gui.hsm.requests import (
     Sign,
 )
 from approver_gui.hsm.tool_host import child_environment
-from approver_gui.hsm.types import (
-    Hash,
-    KeyClass,
-    KeyFilter,
-    Mechanism,
-    Role,
-    Service,
-)
+from approver_gui.hsm.types import Hash, KeyClass, KeyFilter, Mechanism, Role, Service
 from approver_gui.journal import Journal
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing import rsa_key

@@ -18,13 +18,7 @@ import package_check
 import package_deb
 import package_icu
 from environment import base_interpreter
-from machine import (
-    SetUpError,
-    packages_of_missing,
-    packages_of_missing_programs,
-    require,
-    tell,
-)
+from machine import SetUpError, packages_of_missing, packages_of_missing_programs, require, tell
 from package_bill import bill
 from package_deb import SHARED_LIBRARIES, TREE, About
 from package_manual import completion, manual

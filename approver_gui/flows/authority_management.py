@@ -7,13 +7,7 @@ The methods are those of ``cluster.authority.CaStore``, with files instead of by
 from pathlib import Path
 
 from approver_gui.cluster import chains, issuing, reading
-from approver_gui.cluster.authority import (
-    YEARS,
-    AuthorityInventory,
-    CaInfo,
-    CaStore,
-    Subject,
-)
+from approver_gui.cluster.authority import YEARS, AuthorityInventory, CaInfo, CaStore, Subject
 from approver_gui.cluster.certificates import ClusterCertificates, TrustedRoots, fingerprint
 from approver_gui.errors import RefusedError
 from approver_gui.flows.files import (

@@ -1,14 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The journeys begin on the same stage as the tests of the window."""
 
-from tests.ui.conftest import (
-    _dressed,
-    _without_widgets_of_before,
-    bare,
-    german,
-    room,
-    stage,
-)
+from tests.ui.conftest import _dressed, _without_widgets_of_before, bare, german, room, stage
 
 __all__ = [
     "_dressed",

@@ -10,12 +10,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import (
-    QApplication,
-    QFileDialog,
-    QLineEdit,
-    QWidget,
-)
+from PySide6.QtWidgets import QApplication, QFileDialog, QLineEdit, QWidget
 
 from approver_gui.flows.approving.flow import NoToken, TokenOpened, TokenSaved
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog

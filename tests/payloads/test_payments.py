@@ -13,14 +13,7 @@ from approver_gui.payloads import amounts
 from approver_gui.payloads.drawing import draw
 from approver_gui.payloads.picture import Payee, PayloadPreview, PreviewSection
 from tests.cases import cases
-from tests.payloads.real_life import (
-    OTHER_IBAN,
-    OWN_IBAN,
-    order,
-    payer,
-    payment,
-    totals,
-)
+from tests.payloads.real_life import OTHER_IBAN, OWN_IBAN, order, payer, payment, totals
 
 
 def table(part: PreviewSection) -> list[dict[str, str]]:

@@ -9,11 +9,7 @@ from PySide6.QtWidgets import QDialog, QWidget
 
 from approver_gui.flows.key_management import FirstSteps
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog, BytesDialog, RejectDialog
-from approver_gui.ui.approver.key_dialogs import (
-    BackupDialog,
-    NewKeyDialog,
-    NewKeyStepsDialog,
-)
+from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.journal_page import ArchiveJournalDialog
 from approver_gui.ui.settings_dialog import AboutDialog, HelpWindow, SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval

@@ -15,15 +15,7 @@ import pytest
 
 import approver_gui
 from approver_gui.flows.evidence.journal_terms import act_sentence, search_words
-from approver_gui.journal import (
-    Act,
-    EntryMatcher,
-    Search,
-    Task,
-    TaskOutcome,
-    act_of,
-    task_of,
-)
+from approver_gui.journal import Act, EntryMatcher, Search, Task, TaskOutcome, act_of, task_of
 from approver_gui.journal.entry import line_of, with_hash
 from approver_gui.text import to_pgp_words, utc
 from approver_gui.ui.journal_words import LABELS, act_words, entry_words, fact_words

@@ -7,11 +7,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.ceremony import DeadlineSource
-from approver_gui.flows.ceremony.collecting import (
-    deadline,
-    is_dead,
-    require_token_asked_for,
-)
+from approver_gui.flows.ceremony.collecting import deadline, is_dead, require_token_asked_for
 from approver_gui.flows.ceremony.operations import (
     DeleteUserOperation,
     KeyName,

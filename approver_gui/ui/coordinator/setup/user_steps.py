@@ -39,11 +39,7 @@ from approver_gui.ui.coordinator.setup.fields import (
     LoginFields,
     NewHsmPasswordField,
 )
-from approver_gui.ui.coordinator.setup.step_panel import (
-    SetupController,
-    SetupDialog,
-    StepPanel,
-)
+from approver_gui.ui.coordinator.setup.step_panel import SetupController, SetupDialog, StepPanel
 from approver_gui.ui.dialogs import SecretField
 from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import FlowLayout
