@@ -18,7 +18,6 @@ from PySide6.QtCore import (
     QRectF,
     QSize,
     Qt,
-    QTimer,
     Signal,
 )
 from PySide6.QtGui import (
@@ -46,22 +45,19 @@ from approver_gui.flows.files import read_file, write_file
 from approver_gui.system import IS_LINUX
 from approver_gui.text import say
 from approver_gui.ui.dialogs import TaskDialog, ask_new_file
-from approver_gui.ui.fields import ComboBox, accept_files, local_paths, take_copies
-from approver_gui.ui.layouts import FlowLayout
+from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.layouts import FlowLayout, clear, reading_order, vbox
 from approver_gui.ui.page_stack import room_for, scaled
-from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import (
-    Label,
+from approver_gui.ui.panels import (
     MessagePanel,
-    button,
-    clear,
-    is_enter,
-    reading_order,
-    set_property,
+    accept_files,
+    local_paths,
     show_error,
-    vbox,
+    take_copies,
 )
-from approver_gui.ui.worker import BackgroundSearch, Worker
+from approver_gui.ui.theme import tr
+from approver_gui.ui.widgets import Label, button, is_enter, set_property
+from approver_gui.ui.worker import BackgroundSearch, Timer, Worker
 
 SERIES_MS = 500  # how long each code of a series is shown: a slow camera sees it at least twice
 LEAST_PX, USUAL_PX, LARGE_PX, AROUND_PX = 240, 420, 760, 300
@@ -85,17 +81,15 @@ class CodeView(QWidget):
         self.codes: tuple[CodeSquares, ...] = ()
         self.at = 0
         self.setMinimumSize(LEAST_PX, LEAST_PX)
-        self._turns = QTimer(self)
-        self._turns.setInterval(SERIES_MS)
-        self._turns.timeout.connect(lambda: self.turn_to((self.at + 1) % len(self.codes)))
+        self._turns = Timer(self, SERIES_MS, self._turn)
+
+    def _turn(self) -> None:
+        self.turn_to((self.at + 1) % len(self.codes))
 
     def show_codes(self, codes: Sequence[CodeSquares]) -> None:
         self.codes = tuple(codes)
         self.turn_to(0)
-        if len(codes) > 1:
-            self._turns.start()
-        else:
-            self._turns.stop()
+        self._turns.turn(on=len(codes) > 1)
 
     def hold(self, at: int) -> None:
         self._turns.stop()
@@ -342,7 +336,7 @@ class ReadCodeDialog(TaskDialog):
         self.go_on()
         kinds = tr("Pictures (*.png *.jpg *.jpeg *.bmp *.webp);;All files (*)")
         names, _kind = QFileDialog.getOpenFileNames(self, tr("Open a picture"), "", kinds)
-        self.open_pictures([Path(name) for name in names])
+        self.open_pictures([*map(Path, names)])
 
     def open_pictures(self, paths: Sequence[Path]) -> None:
         for path in paths:
@@ -416,12 +410,8 @@ class ReadCodeDialog(TaskDialog):
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Keep the Enter at a scanned code's end from pressing a button."""
-        if (
-            self._line
-            and isinstance(event, QKeyEvent)
-            and event.type() == QEvent.Type.KeyPress
-            and is_enter(event)
-        ):
+        is_press = event.type() == QEvent.Type.KeyPress
+        if self._line and is_press and isinstance(event, QKeyEvent) and is_enter(event):
             self._on_scanned()
             return True
         return super().eventFilter(watched, event)

@@ -1,19 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Fields of forms: check boxes, lists to choose from, numbers, files, and where they drop."""
+"""Fields of forms: check boxes, lists to choose from, numbers, files."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, QSignalBlocker, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import (
-    QDragEnterEvent,
-    QDragLeaveEvent,
-    QDropEvent,
-    QFocusEvent,
-    QPaintEvent,
-    QShowEvent,
-)
+from PySide6.QtGui import QFocusEvent, QPaintEvent, QShowEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QCheckBox,
@@ -32,18 +25,9 @@ from PySide6.QtWidgets import (
 
 from approver_gui.text import safe_text
 from approver_gui.ui.dialogs import TaskDialog, ask_file
+from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import (
-    ElidedLabel,
-    Label,
-    Panel,
-    button,
-    hbox,
-    plain_tip,
-    set_property,
-    shortened,
-    vbox,
-)
+from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, shortened
 
 # --- check boxes and radio buttons with words on several lines, which Qt's own cannot ---
 
@@ -120,49 +104,6 @@ class RadioButton(_InLines, QRadioButton):
     """One of several choices."""
 
 
-# --- dropped files, taken as copies: nobody may remove the originals ---
-
-
-class DropArea(Panel):
-    """Where files are dropped."""
-
-    dropped = Signal(list)  # of Path
-
-    def __init__(self) -> None:
-        super().__init__("drop")
-        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # nothing in it is for the keyboard
-        self.setAcceptDrops(True)
-
-    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        accept_files(event)
-        set_property(self, "hot", event.isAccepted())
-
-    def dragLeaveEvent(self, event: QDragLeaveEvent) -> None:
-        set_property(self, "hot", value=False)
-        super().dragLeaveEvent(event)
-
-    def dropEvent(self, event: QDropEvent) -> None:
-        set_property(self, "hot", value=False)
-        take_copies(event)
-        self.dropped.emit(local_paths(event))
-
-
-def accept_files(event: QDragEnterEvent) -> None:
-    if any(url.isLocalFile() for url in event.mimeData().urls()):
-        event.acceptProposedAction()
-
-
-def take_copies(event: QDropEvent) -> None:
-    """Accept a drop as a copy: nobody may take it for a reason to remove the file."""
-    event.setDropAction(Qt.DropAction.CopyAction)
-    event.accept()
-
-
-def local_paths(event: QDropEvent) -> list[Path]:
-    urls = event.mimeData().urls()
-    return [Path(url.toLocalFile()) for url in urls if url.isLocalFile()]
-
-
 # --- lists to choose one thing from ---
 
 AT_A_GLANCE = 12
@@ -216,6 +157,14 @@ class ComboBox(QComboBox):
             self.choose(before)
         self.currentTextChanged.emit(self.currentText())
 
+    def offer_names(self, names: Iterable[str]) -> None:
+        self.offer([(name, name) for name in names])
+
+    def keep_room(self, characters: int) -> None:
+        """Be wide enough for so many characters, and measure none of the names."""
+        self.setSizeAdjustPolicy(self.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        self.setMinimumContentsLength(characters)
+
     def _let_type(self, *, on: bool) -> None:
         """Prepare for many things, or for few."""
 
@@ -235,9 +184,7 @@ class SearchableComboBox(ComboBox):
 
     def __init__(self) -> None:
         super().__init__()
-        policy = QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
-        self.setSizeAdjustPolicy(policy)
-        self.setMinimumContentsLength(ROOM)
+        self.keep_room(ROOM)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setMaxVisibleItems(AT_A_GLANCE)
         self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
@@ -258,16 +205,13 @@ class SearchableComboBox(ComboBox):
             return
         self.setEditable(on)
         if on:
-            line = _SearchField()
+            line = _SearchField(placeholderText=tr("Type a part of the name"))
             line.setAccessibleName(self.accessibleName())
-            line.setPlaceholderText(tr("Type a part of the name"))
             self.setLineEdit(line)
             line.editingFinished.connect(self._take_only_one)
-            finder = QCompleter(self.model(), self)
-            finder.setCompletionMode(QCompleter.CompletionMode.PopupCompletion)
+            finder = QCompleter(self.model(), self, maxVisibleItems=AT_A_GLANCE)
             finder.setFilterMode(Qt.MatchFlag.MatchContains)
             finder.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
-            finder.setMaxVisibleItems(AT_A_GLANCE)
             self.setCompleter(finder)
 
     def _take_only_one(self) -> None:
@@ -292,10 +236,8 @@ class FilterField(QLineEdit):
     """A line that says what to look for, heard while it is typed."""
 
     def __init__(self, words: str, changed: Callable[[], None], name: str = "") -> None:
-        super().__init__()
-        self.setPlaceholderText(words)
+        super().__init__(placeholderText=words, clearButtonEnabled=True)
         self.setAccessibleName(name or tr("Filter"))
-        self.setClearButtonEnabled(True)
         self.textChanged.connect(lambda _text: changed())
 
 
@@ -379,9 +321,7 @@ class NumberField(QSpinBox):
     """A field for a whole number, typed or changed by the arrow keys."""
 
     def __init__(self, lowest: int, highest: int, value: int, suffix: str = "") -> None:
-        super().__init__()
-        self.setRange(lowest, highest)
-        self.setSuffix(suffix)
+        super().__init__(minimum=lowest, maximum=highest, suffix=suffix)
         self.setValue(value)
         # The style sheet's padding does not reach the number.
         self.lineEdit().setTextMargins(NUMBER_MARGIN, 0, 0, 0)

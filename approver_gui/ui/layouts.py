@@ -1,42 +1,128 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Layouts that fit narrow windows: what has no room beside goes below."""
+"""Layouts: rows and columns, and those in which what has no room beside goes below."""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import TypeVar
 
 from PySide6.QtCore import QPoint, QRect, QSize, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QBoxLayout, QFormLayout, QLayout, QLayoutItem, QSplitter, QWidget
+from PySide6.QtWidgets import (
+    QBoxLayout,
+    QGridLayout,
+    QHBoxLayout,
+    QLayout,
+    QLayoutItem,
+    QSizePolicy,
+    QSplitter,
+    QVBoxLayout,
+    QWidget,
+)
 
 from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.widgets import Label, hbox
+
+# --- rows and columns, with margins in steps of 4 pixels ---
 
 
-class OneLineLabel(Label):
-    """Words in one line, or in several where a whole row has no room for them."""
-
-    def __init__(self) -> None:
-        super().__init__(role="muted", wrap=True)
-
-    def sizeHint(self) -> QSize:
-        return self.fontMetrics().size(Qt.TextFlag.TextSingleLine.value, f"{self.text()} ")
+Item = QWidget | QLayout | None
+"""None stands for the room that stretches."""
+Margin = int | tuple[int, int, int, int]
+L = TypeVar("L", bound=QBoxLayout)
 
 
-class FormRows(QFormLayout):
-    """Fields, each with a caption that stands level with it."""
+def vbox(
+    parent: QWidget | None = None,
+    *items: Item,
+    spacing: int = 8,
+    margin: Margin = 0,
+    grows: int | None = None,
+) -> QVBoxLayout:
+    """Return items below one another; the one at the place ``grows`` takes the rest."""
+    layout = QVBoxLayout(parent) if parent else QVBoxLayout()
+    return _filled(layout, items, spacing, margin, grows)
 
-    def __init__(self, parent: QWidget | None = None, indent: int = 0) -> None:
-        super().__init__(parent)
-        self.setContentsMargins(indent, 0, 0, 0)
-        self.setSpacing(12)
-        self.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.ExpandingFieldsGrow)
 
-    def captioned(
-        self, caption: str, field: QWidget, line: QWidget | QLayout | None = None
-    ) -> Label:
-        label = Label(caption)
-        label.setBuddy(field)
-        most = 2 * label.sizeHint().height()  # a list of names is higher than a line
-        label.setMinimumHeight(min(field.sizeHint().height(), most))
-        self.addRow(label, line or field)
-        return label
+def hbox(
+    *items: Item, spacing: int = 8, margin: Margin = 0, grows: int | None = None
+) -> QHBoxLayout:
+    layout = _filled(QHBoxLayout(), items, spacing, margin, grows)
+    fixed = QSizePolicy.Policy.Fixed
+    for item in items:
+        if isinstance(item, QWidget) and item.sizePolicy().verticalPolicy() is fixed:
+            # Else the lowest of them sets the height, and higher ones are cut.
+            layout.setAlignment(item, Qt.AlignmentFlag.AlignVCenter)
+    return layout
+
+
+def _filled(
+    layout: L, items: Sequence[Item], spacing: int, margin: Margin, grows: int | None
+) -> L:
+    layout.setContentsMargins(*((margin,) * 4 if isinstance(margin, int) else margin))
+    layout.setSpacing(spacing)
+    for item in items:
+        if item is None:
+            layout.addStretch(1)
+        elif isinstance(item, QLayout):
+            layout.addLayout(item)
+        else:
+            layout.addWidget(item)
+    if grows is not None:
+        layout.setStretch(grows, 1)
+    return layout
+
+
+def marked(mark: QWidget, content: QWidget | QLayout, *more: QWidget) -> QHBoxLayout:
+    line = hbox(mark, content, *more, spacing=12, grows=1)
+    line.setAlignment(mark, Qt.AlignmentFlag.AlignTop)
+    return line
+
+
+def grid(across: int, down: int) -> QGridLayout:
+    """Return a grid with so many pixels between its cells; the second column stretches."""
+    layout = QGridLayout()
+    layout.setHorizontalSpacing(across)
+    layout.setVerticalSpacing(down)
+    layout.setColumnStretch(1, 1)
+    return layout
+
+
+def widget_of(layout: QLayout) -> QWidget:
+    """Return a layout as one widget, which can be hidden or scrolled as a whole."""
+    widget = QWidget()
+    widget.setLayout(layout)
+    return widget
+
+
+def direction(*, beside: bool) -> QBoxLayout.Direction:
+    return QBoxLayout.Direction.LeftToRight if beside else QBoxLayout.Direction.TopToBottom
+
+
+def clear(layout: QLayout) -> None:
+    """Take all widgets out of a layout; they are gone from the screen at once."""
+    while item := layout.takeAt(0):
+        if widget := item.widget():
+            widget.hide()
+            widget.deleteLater()
+
+
+def reading_order(layout: QLayout) -> Iterator[QWidget]:
+    """Yield the widgets of a layout that the Tab key can reach, as they are read."""
+    items = (layout.itemAt(at) for at in range(layout.count()))
+    for item in (item for item in items if item):
+        widget = item.widget()
+        inner = widget.layout() if widget else item.layout()
+        if widget and (widget.focusPolicy() & Qt.FocusPolicy.TabFocus or widget.focusProxy()):
+            yield widget
+        if inner:
+            yield from reading_order(inner)
+
+
+def set_tab_order(widgets: Sequence[QWidget]) -> None:
+    for first, second in pairwise(widgets):
+        QWidget.setTabOrder(first, second)
+
+
+# --- for narrow windows ---
 
 
 class FlowLayout(QLayout):
@@ -248,5 +334,4 @@ class TurningRow(QWidget):
         self.turn(beside=len(shown) * (widest + GAP) - GAP <= self.width())
 
     def turn(self, *, beside: bool) -> None:
-        way = QBoxLayout.Direction.LeftToRight if beside else QBoxLayout.Direction.TopToBottom
-        self.line.setDirection(way)
+        self.line.setDirection(direction(beside=beside))

@@ -3,7 +3,14 @@
 
 from PySide6.QtCore import QCoreApplication, QEvent, QObject, QPoint, QSize, Qt, QTimer
 from PySide6.QtGui import QFontInfo
-from PySide6.QtWidgets import QApplication, QFrame, QScrollArea, QStackedWidget, QWidget
+from PySide6.QtWidgets import (
+    QApplication,
+    QFrame,
+    QLayout,
+    QScrollArea,
+    QStackedWidget,
+    QWidget,
+)
 
 USUAL_LETTERS = 14
 """Pixels of the letters that sizes in pixels are made for: 10.5 points, as desktops have it."""
@@ -40,12 +47,13 @@ def room_for(window: QWidget) -> QSize:
 class ScrollArea(QScrollArea):
     """Scrolls one widget; asks for little height itself, and takes what there is."""
 
-    def __init__(self, content: QWidget) -> None:
-        super().__init__()
-        self.setWidgetResizable(True)
+    def __init__(self, content: QWidget | QLayout) -> None:
+        super().__init__(widgetResizable=True)
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.setFrameShape(QFrame.Shape.NoFrame)
-        self.setWidget(content)
+        self.setWidget(content if isinstance(content, QWidget) else QWidget())
+        if isinstance(content, QLayout) and (inside := self.widget()):
+            inside.setLayout(content)
 
     def sizeHint(self) -> QSize:
         return QSize(super().sizeHint().width(), scaled(LEAST_HEIGHT))
@@ -60,9 +68,11 @@ class ScrollArea(QScrollArea):
 class PageStack(QStackedWidget):
     """Pages of which one is shown; it needs the room of that one, not of the largest."""
 
-    def __init__(self) -> None:
+    def __init__(self, *pages: QWidget) -> None:
         super().__init__()
         self.currentChanged.connect(lambda _at: self.updateGeometry())
+        for page in pages:
+            self.addWidget(page)
 
     def minimumSizeHint(self) -> QSize:
         page = self.currentWidget()

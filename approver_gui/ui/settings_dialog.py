@@ -5,9 +5,9 @@ import os
 from collections.abc import Mapping
 from dataclasses import replace
 
-from PySide6.QtCore import Qt, QUrl
+from PySide6.QtCore import QUrl
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QComboBox, QDialog, QTextBrowser, QWidget
+from PySide6.QtWidgets import QComboBox, QTextBrowser, QWidget
 
 from approver_gui import __version__
 from approver_gui.settings import (
@@ -18,11 +18,11 @@ from approver_gui.settings import (
 )
 from approver_gui.translations import resources
 from approver_gui.ui.app import diagnostics
-from approver_gui.ui.dialogs import TaskDialog
+from approver_gui.ui.dialogs import PlainDialog, TaskDialog
 from approver_gui.ui.fields import ComboBox, NumberField
-from approver_gui.ui.page_stack import opening_size
+from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.theme import help_page, tr
-from approver_gui.ui.widgets import Label, button, hbox, vbox
+from approver_gui.ui.widgets import Label, button
 from approver_gui.ui.window import WindowContext
 
 
@@ -48,10 +48,9 @@ class SettingsDialog(TaskDialog):
         else:
             self.field(tr("An answer of cloudhsm-cli may take"), self.patience)
         looks = {"light": tr("light"), "dark": tr("dark")}
-        self.appearance = _choice(looks, settings.appearance)
-        self.field(tr("Appearance"), self.appearance)
-        self.language = _choice({"en": "English", "de": "Deutsch"}, settings.language)
-        self.field(tr("Language"), self.language)
+        self.appearance = self.field(tr("Appearance"), _choice(looks, settings.appearance))
+        languages = {"en": "English", "de": "Deutsch"}
+        self.language = self.field(tr("Language"), _choice(languages, settings.language))
         self.form.addRow(Label(), Label(tr("The new language is used after a restart.")))
         self._recent = settings.recent
         self.forget = button(tr("Clear the list of recent files"), self._forget)
@@ -93,19 +92,15 @@ def _choice(options: Mapping[str, str], chosen: str) -> QComboBox:
 # --- the manual ---
 
 
-class HelpWindow(QDialog):
+class HelpWindow(PlainDialog):
     """Shows a page of ``resources/help``; links lead to other pages, never outside."""
 
     def __init__(
         self, page: str, language: str, parent: QWidget | None, guide: str = "approver"
     ) -> None:
-        super().__init__(parent)
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setWindowTitle(tr("Help"))
-        self.resize(opening_size(self, 760, 640))
+        super().__init__(tr("Help"), parent, 760, 640)
         self._language = language
-        self.browser = QTextBrowser()
-        self.browser.setOpenLinks(False)
+        self.browser = QTextBrowser(openLinks=False)
         self.browser.anchorClicked.connect(self._on_link)
         self.browser.setAccessibleName(tr("Help"))
         above = hbox(
@@ -126,13 +121,11 @@ class HelpWindow(QDialog):
             self.show_page(name)
 
 
-class AboutDialog(QDialog):
+class AboutDialog(PlainDialog):
     """What this is, and which version."""
 
     def __init__(self, parent: QWidget | None) -> None:
-        super().__init__(parent)
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setWindowTitle(tr("About Approver GUI"))
+        super().__init__(tr("About Approver GUI"), parent)
         title = Label("Approver GUI", role="headline")
         version = Label(tr("Version {version}").format(version=__version__), role="muted")
         words = tr(

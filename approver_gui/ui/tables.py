@@ -4,9 +4,9 @@
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Generic, TypeVar
 
-from PySide6 import QtWidgets
 from PySide6.QtCore import (
     QAbstractTableModel,
     QItemSelectionModel,
@@ -19,6 +19,7 @@ from PySide6.QtCore import (
     QSize,
     Qt,
     Signal,
+    SignalInstance,
 )
 from PySide6.QtGui import (
     QAction,
@@ -33,6 +34,7 @@ from PySide6.QtWidgets import (
     QAbstractItemView,
     QHeaderView,
     QMenu,
+    QPlainTextEdit,
     QSizePolicy,
     QSplitter,
     QTableView,
@@ -40,25 +42,33 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.flows.files import guarded, spreadsheet, write_file
-from approver_gui.signing.checks import Finding
+from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.text import safe_text
 from approver_gui.tokens.findings import sort_by_severity
 from approver_gui.ui.dialogs import ask_new_file
 from approver_gui.ui.fields import AT_A_GLANCE, FilterField
+from approver_gui.ui.layouts import hbox
 from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import (
+from approver_gui.ui.panels import MessageBar
+from approver_gui.ui.theme import (
     MARK_PX,
+    colour_of,
+    drawn,
+    fixed_font,
+    mark,
+    mark_colour,
+    tr,
+    translate,
+)
+from approver_gui.ui.widgets import (
     MAX_LABEL_CHARACTERS,
     Label,
     button,
     button_words,
-    colour_of,
     copy_text,
-    drawn,
-    hbox,
     plain_tip,
     set_property,
+    text_view,
 )
 from approver_gui.ui.worker import Worker
 
@@ -85,6 +95,15 @@ class Column(Generic[R]):
     colour: Callable[[R], str] | None = None
     icon: Callable[[R], QIcon] | None = None
     font: QFont | None = None
+
+
+def verdict_column(
+    title: str, text: Callable[[R], str], verdict: Callable[[R], Verdict | None]
+) -> Column[R]:
+    """Return a column in the colour, and with the mark, of each row's verdict."""
+    return Column(
+        title, text, lambda row: mark_colour(verdict(row)), lambda row: mark(verdict(row))
+    )
 
 
 class TableModel(QAbstractTableModel, Generic[R]):
@@ -164,7 +183,7 @@ class Table(QTableView, Generic[R]):
 
     ``row`` is each one's height in pixels. Where the table ``wraps``, the last column has
     sentences, rows are as high as they need, and the ``fewest`` are always in sight. With
-    ``most`` it is as high as its rows, up to so many.
+    ``most`` it is as high as its rows, up to so many. With ``one_line`` no cell has two.
     """
 
     def __init__(
@@ -177,8 +196,9 @@ class Table(QTableView, Generic[R]):
         fewest: int = 0,
         most: int = 0,
         wraps: bool = False,
+        one_line: bool = False,
     ) -> None:
-        super().__init__()
+        super().__init__(showGrid=False, wordWrap=not one_line, cornerButtonEnabled=False)
         self.rows = rows if isinstance(rows, TableModel) else TableModel(rows, self)
         self._fewest, self._most, self._wraps = fewest, most, wraps
         self._needed: Sequence[int] = ()
@@ -189,10 +209,7 @@ class Table(QTableView, Generic[R]):
         self.whole = 0  # so many of the first columns are cut last
         self.setModel(self.rows)
         self.setAccessibleName(name)
-        self.setShowGrid(False)
-        self.setWordWrap(True)
         self.setIconSize(QSize(MARK_PX, MARK_PX))
-        self.setCornerButtonEnabled(False)
         self.setTabKeyNavigation(False)
         self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
         self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
@@ -251,6 +268,14 @@ class Table(QTableView, Generic[R]):
         self._needed = widths
         self.horizontalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Interactive)
         self.fit()
+
+    def current(self) -> R | None:
+        at = self.currentIndex().row()
+        return self.rows.rows[at] if at >= 0 else None
+
+    def on_turn(self, act: Callable[[], None]) -> None:
+        """Have something done whenever another row is the current one."""
+        self.selectionModel().currentRowChanged.connect(lambda *_rows: act())
 
     def choose(self, at: int) -> None:
         """Make a row the current one, and select it alone."""
@@ -411,20 +436,17 @@ class DetailedTable(QSplitter):
         super().__init__(Qt.Orientation.Vertical)
         self._table, self._name, self._words = table, name, words
         self._height, self._is_fixed = sizes[0], is_fixed
-        self.detail: QtWidgets.QPlainTextEdit | None = None
+        self.detail: QPlainTextEdit | None = None
         self.setChildrenCollapsible(False)
         self.addWidget(table)
         self.setMinimumHeight(scaled(sizes[1]))
         # What the row would like to have is no reason to scroll the whole page.
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
-        table.selectionModel().currentRowChanged.connect(self._show)
+        table.on_turn(self._show)
         table.rows.modelReset.connect(self._hide)
 
-    def _made(self) -> "QtWidgets.QPlainTextEdit":
-        detail = QtWidgets.QPlainTextEdit()
-        detail.setReadOnly(True)
-        detail.setTabChangesFocus(True)
-        detail.setAccessibleName(self._name)
+    def _made(self) -> QPlainTextEdit:
+        detail = text_view(self._name)
         set_property(detail, "fixed", value=self._is_fixed)
         self.addWidget(detail)
         self.setStretchFactor(0, 1)
@@ -433,7 +455,8 @@ class DetailedTable(QSplitter):
         self.setSizes([room - height, height])
         return detail
 
-    def _show(self, current: QModelIndex, _before: QModelIndex) -> None:
+    def _show(self) -> None:
+        current = self._table.currentIndex()
         words = self._words(current.row()) if current.isValid() else ""
         if not words:
             self._hide()
@@ -494,6 +517,10 @@ class TableToolBar(QWidget, Generic[R]):
         table.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         table.customContextMenuRequested.connect(self._open_menu)
         self._render()
+
+    def report_to(self, said: SignalInstance, trouble: MessageBar) -> None:
+        self.said.connect(said)
+        self.failed.connect(trouble.show_trouble)
 
     def show_rows(self, rows: Sequence[R]) -> None:
         """Take other rows; filter and order stay as they are."""
@@ -579,7 +606,7 @@ class TableToolBar(QWidget, Generic[R]):
             (cells,) = self._model.texts([self._model.rows[at]])
             if text := cells[column]:
                 words = tr("Copy {text}").format(text=button_words(text))
-                menu.addAction(words).triggered.connect(lambda: copy_text(text, self._table))
+                menu.addAction(words, lambda: copy_text(text, self._table))
             menu.addAction(self._copying)
         menu.addAction(tr("Select all")).triggered.connect(self._table.selectAll)
         menu.addAction(self.export_button.text()).triggered.connect(self.export)
@@ -588,10 +615,7 @@ class TableToolBar(QWidget, Generic[R]):
         orders = menu.addMenu(tr("Sort by"))
         titles = [tr("as it came"), *(column.title for column in self._model.columns)]
         for place, title in enumerate(titles, -1):
-            act = orders.addAction(title)
-            act.triggered.connect(
-                lambda _on=False, place=place: header.setSortIndicator(place, rises)
-            )
+            orders.addAction(title, partial(header.setSortIndicator, place, rises))
         return menu
 
 

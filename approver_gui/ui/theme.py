@@ -23,6 +23,7 @@ from PySide6.QtGui import (
     QFontDatabase,
     QFontInfo,
     QGuiApplication,
+    QIcon,
     QPainter,
     QPalette,
     QPixmap,
@@ -31,6 +32,7 @@ from PySide6.QtGui import (
 from PySide6.QtSvg import QSvgRenderer
 from PySide6.QtWidgets import QApplication, QWidget
 
+from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS, user_language
 from approver_gui.text import SYSTEM_WORDS, Sentence, local_time
 from approver_gui.translations import german, resources
@@ -284,3 +286,38 @@ def help_page(name: str, language: str) -> str:
     german = folder / f"{name}.de.md"
     page = german if language_of(language) == "de" and german.is_file() else None
     return (page or folder / f"{name}.md").read_text("utf-8")
+
+
+# --- marks: icons of ``resources/icons``, each in the colour that goes with it ---
+
+
+MARK_PX = 14
+_COLOURS = {"next": "accent"} | dict.fromkeys(
+    ("waiting", "key", "read", "note", "signed", "claimed", "undo"), "muted"
+)
+
+
+def colour_of(mark: str) -> str:
+    return str(getattr(colours(), _COLOURS.get(mark, mark)))
+
+
+def mark_name(verdict: Verdict | None) -> str:
+    """Return the icon's name: an empty circle where there is no verdict."""
+    return verdict.value if verdict else "waiting"
+
+
+def mark_colour(verdict: Verdict | None) -> str:
+    return colour_of(mark_name(verdict))
+
+
+def mark(verdict: Verdict | None) -> QIcon:
+    return drawn(mark_name(verdict), mark_colour(verdict))
+
+
+def drawn(name: str, colour: str, size: int = MARK_PX) -> QIcon:
+    app = QGuiApplication.instance()
+    ratio = app.devicePixelRatio() if isinstance(app, QGuiApplication) else 1.0
+    icon, pixmap = QIcon(), icon_pixmap(name, colour, size, ratio)
+    for mode in (QIcon.Mode.Normal, QIcon.Mode.Selected):
+        icon.addPixmap(pixmap, mode)
+    return icon

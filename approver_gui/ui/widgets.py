@@ -1,11 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Labels, buttons, panels, icons and messages that every page uses."""
+"""Labels, buttons and icons that every page uses."""
 
 import html
 import re
-import traceback
-from collections.abc import Callable, Iterator, Sequence
-from itertools import pairwise
+from collections.abc import Callable, Sequence
 from typing import TypeVar
 
 from PySide6.QtCore import QEvent, QRect, QSize, Qt
@@ -13,8 +11,6 @@ from PySide6.QtGui import (
     QColor,
     QEnterEvent,
     QFocusEvent,
-    QGuiApplication,
-    QIcon,
     QKeyEvent,
     QPainter,
     QPaintEvent,
@@ -23,60 +19,22 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import (
     QApplication,
-    QBoxLayout,
-    QFrame,
-    QGridLayout,
-    QHBoxLayout,
+    QFormLayout,
     QLabel,
     QLayout,
-    QMessageBox,
+    QLineEdit,
+    QPlainTextEdit,
     QProgressBar,
     QPushButton,
     QSizePolicy,
     QToolTip,
-    QVBoxLayout,
     QWidget,
 )
 
-from approver_gui.errors import ApproverError, exception_chain
-from approver_gui.signing.checks import Verdict
 from approver_gui.text import SHOWN_WORDS, grouped_hex, safe_text, to_pgp_words
+from approver_gui.ui.layouts import clear, grid, vbox
 from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.theme import colours, icon_pixmap, tr, translate
-
-# --- marks: icons of ``resources/icons``, each in the colour that goes with it ---
-
-MARK_PX = 14
-_COLOURS = {"next": "accent"} | dict.fromkeys(
-    ("waiting", "key", "read", "note", "signed", "claimed", "undo"), "muted"
-)
-
-
-def colour_of(mark: str) -> str:
-    return str(getattr(colours(), _COLOURS.get(mark, mark)))
-
-
-def mark_name(verdict: Verdict | None) -> str:
-    """Return the icon's name: an empty circle where there is no verdict."""
-    return verdict.value if verdict else "waiting"
-
-
-def mark_colour(verdict: Verdict | None) -> str:
-    return colour_of(mark_name(verdict))
-
-
-def mark(verdict: Verdict | None) -> QIcon:
-    return drawn(mark_name(verdict), mark_colour(verdict))
-
-
-def drawn(name: str, colour: str, size: int = MARK_PX) -> QIcon:
-    app = QGuiApplication.instance()
-    ratio = app.devicePixelRatio() if isinstance(app, QGuiApplication) else 1.0
-    icon, pixmap = QIcon(), icon_pixmap(name, colour, size, ratio)
-    for mode in (QIcon.Mode.Normal, QIcon.Mode.Selected):
-        icon.addPixmap(pixmap, mode)
-    return icon
-
+from approver_gui.ui.theme import colour_of, colours, icon_pixmap, tr
 
 # --- where long names and paths may go on in the next line ---
 
@@ -103,8 +61,9 @@ def _broken(run: re.Match[str]) -> str:
     return "\u200b".join(_PIECE.findall(word.removesuffix(end))) + end
 
 
-# --- labels, buttons and panels ---
+# --- labels and buttons ---
 
+W = TypeVar("W", bound=QWidget)
 MAX_LABEL_CHARACTERS = 2000
 MAX_BUTTON_CHARACTERS = 44
 SMALLEST_PILL, PILL_MARK, FEWEST_LETTERS = 120, 12, 8
@@ -150,6 +109,11 @@ class Label(QLabel):
             self.setAccessibleName(shown if broken != shown else "")
         self._is_broken = broken != shown
         self.setText(broken)
+
+    def tell(self, untrusted: str) -> None:
+        """Show words; without any the label is gone."""
+        self.show_text(untrusted)
+        self.setVisible(bool(untrusted))
 
     def setFocusPolicy(self, policy: Qt.FocusPolicy) -> None:
         """Leave room for the line that shows the focus."""
@@ -250,27 +214,6 @@ class Icon(QWidget):
             painter.drawPixmap(0, 0, pixmap)
 
 
-class Panel(QFrame):
-    """A framed surface that the Tab key reaches, so that a screen reader reads it."""
-
-    def __init__(self, kind: str) -> None:
-        super().__init__()
-        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        self.set_kind(kind)
-
-    def set_kind(self, kind: str) -> None:
-        set_property(self, "panel", kind)
-
-
-def empty_panel(title: str, words: str) -> Panel:
-    panel = Panel("read")
-    heading, text = Label(title, role="question"), Label(words, role="muted", wrap=True)
-    vbox(panel, heading, text, margin=24)
-    panel.setAccessibleName(title)
-    panel.setAccessibleDescription(words)
-    return panel
-
-
 class DigestLabel(QWidget):
     """A digest as hex in groups of four and, below, its first words to compare by voice."""
 
@@ -302,10 +245,7 @@ class DigestList(QWidget):
         super().__init__()
         self._has_focus_stop = focus
         self._one = DigestLabel(groups_per_line, focus=focus)
-        self._several = QGridLayout()
-        self._several.setHorizontalSpacing(12)
-        self._several.setVerticalSpacing(8)
-        self._several.setColumnStretch(1, 1)
+        self._several = grid(12, 8)
         vbox(self, self._one, self._several, spacing=0)
 
     def show_digests(self, digests: Sequence[bytes]) -> None:
@@ -439,11 +379,22 @@ def button(
 
 def progress_bar(name: str, steps: int = 0) -> QProgressBar:
     """Return a bar that tells how far something is, or without steps that it goes on."""
-    bar = QProgressBar()
-    bar.setRange(0, steps)
-    bar.setTextVisible(False)
+    bar = QProgressBar(maximum=steps, textVisible=False)
     bar.setAccessibleName(name)
     return bar
+
+
+def text_view(name: str, text: str = "") -> QPlainTextEdit:
+    """Return text that can be read and selected, and that the Tab key leaves."""
+    view = QPlainTextEdit(text, readOnly=True, tabChangesFocus=True)
+    view.setAccessibleName(name)
+    return view
+
+
+def set_accessible(widget: QWidget, name: str, words: str) -> None:
+    """Tell a screen reader what something is called, and what it says."""
+    widget.setAccessibleName(name)
+    widget.setAccessibleDescription(words)
 
 
 def is_enter(event: QKeyEvent) -> bool:
@@ -483,195 +434,49 @@ def copy_text(text: str, near: QWidget) -> None:
     QToolTip.showText(place, tr("Copied"), near, QRect())
 
 
-# --- layouts, with margins in steps of 4 pixels ---
-
-Item = QWidget | QLayout | None
-"""None stands for the room that stretches."""
-Margin = int | tuple[int, int, int, int]
-L = TypeVar("L", bound=QBoxLayout)
-
-
-def vbox(
-    parent: QWidget | None = None,
-    *items: Item,
-    spacing: int = 8,
-    margin: Margin = 0,
-    grows: int | None = None,
-) -> QVBoxLayout:
-    """Return items below one another; the one at the place ``grows`` takes the rest."""
-    layout = QVBoxLayout(parent) if parent else QVBoxLayout()
-    return _filled(layout, items, spacing, margin, grows)
-
-
-def hbox(
-    *items: Item, spacing: int = 8, margin: Margin = 0, grows: int | None = None
-) -> QHBoxLayout:
-    layout = _filled(QHBoxLayout(), items, spacing, margin, grows)
-    fixed = QSizePolicy.Policy.Fixed
-    for item in items:
-        if isinstance(item, QWidget) and item.sizePolicy().verticalPolicy() is fixed:
-            # Else the lowest of them sets the height, and higher ones are cut.
-            layout.setAlignment(item, Qt.AlignmentFlag.AlignVCenter)
-    return layout
-
-
-def _filled(
-    layout: L, items: Sequence[Item], spacing: int, margin: Margin, grows: int | None
-) -> L:
-    layout.setContentsMargins(*((margin,) * 4 if isinstance(margin, int) else margin))
-    layout.setSpacing(spacing)
-    for item in items:
-        if item is None:
-            layout.addStretch(1)
-        elif isinstance(item, QLayout):
-            layout.addLayout(item)
-        else:
-            layout.addWidget(item)
-    if grows is not None:
-        layout.setStretch(grows, 1)
-    return layout
-
-
-def marked(mark: QWidget, content: QWidget | QLayout, *more: QWidget) -> QHBoxLayout:
-    line = hbox(mark, content, *more, spacing=12, grows=1)
-    line.setAlignment(mark, Qt.AlignmentFlag.AlignTop)
-    return line
-
-
-def clear(layout: QLayout) -> None:
-    """Take all widgets out of a layout; they are gone from the screen at once."""
-    while item := layout.takeAt(0):
-        if widget := item.widget():
-            widget.hide()
-            widget.deleteLater()
-
-
-def reading_order(layout: QLayout) -> Iterator[QWidget]:
-    """Yield the widgets of a layout that the Tab key can reach, as they are read."""
-    items = (layout.itemAt(at) for at in range(layout.count()))
-    for item in (item for item in items if item):
-        widget = item.widget()
-        inner = widget.layout() if widget else item.layout()
-        if widget and (widget.focusPolicy() & Qt.FocusPolicy.TabFocus or widget.focusProxy()):
-            yield widget
-        if inner:
-            yield from reading_order(inner)
-
-
-def set_tab_order(widgets: Sequence[QWidget]) -> None:
-    for first, second in pairwise(widgets):
-        QWidget.setTabOrder(first, second)
-
-
-# --- how an act ended: an error in three sentences, a bug with text to copy ---
-
-
-class MessageBar(Panel):
-    """How an act ended, on the page where it was begun: what went wrong, or what was done."""
+class OneLineLabel(Label):
+    """Words in one line, or in several where a whole row has no room for them."""
 
     def __init__(self) -> None:
-        super().__init__("stop")
-        self._mark = Icon("stop", size=20)
-        self._labels = (Label(role="question", wrap=True), Label(wrap=True), Label(wrap=True))
-        self._offers = hbox()
-        words = vbox(None, *self._labels, spacing=4)
-        vbox(self, marked(self._mark, words), self._offers, margin=12)
-        self.hide()
+        super().__init__(role="muted", wrap=True)
 
-    def offer(self, words: str, act: Callable[[], None]) -> None:
-        self._offers.addWidget(button(words, act))
-        self._offers.addStretch(1)
-
-    def show_trouble(self, error: ApproverError | None, about: str = "") -> None:
-        if error is None:
-            self.hide()
-            return
-        title = f"{safe_text(about)}: " * bool(about) + translate(error.title)
-        self._draw("stop", title, translate(error.detail), translate(error.hint))
-
-    def show_done(self, what: str, more: str = "") -> None:
-        self._draw("good", what, more, "")
-
-    def _draw(self, kind: str, *sentences: str) -> None:
-        clear(self._offers)
-        self.set_kind(kind)
-        self._mark.draw(kind)
-        for label, words in zip(self._labels, sentences, strict=True):
-            label.show_text(words)
-            label.setVisible(bool(words))
-        title, *more = sentences
-        self.setAccessibleName(title)
-        self.setAccessibleDescription(" ".join(more).strip())
-        self.show()
+    def sizeHint(self) -> QSize:
+        return self.fontMetrics().size(Qt.TextFlag.TextSingleLine.value, f"{self.text()} ")
 
 
-def show_error(error: ApproverError, parent: QWidget | None) -> QMessageBox:
-    words = f"{translate(error.detail)}\n\n{translate(error.hint)}"
-    return _open_box(parent, translate(error.title), words)
+class FormRows(QFormLayout):
+    """Fields, each with a caption that stands level with it.
 
-
-def show_bug(bug: BaseException, parent: QWidget | None) -> QMessageBox:
-    """Open a dialog that says where a bug struck, not its message, which may quote secrets."""
-    words = tr(
-        "The program has a fault. Files that were already saved are safe. Copy the"
-        " text below, send it to the people who maintain the program, then restart"
-        " it."
-    )
-    where = f"{exception_chain(bug)}\n{''.join(traceback.format_tb(bug.__traceback__))}"
-    return _open_box(parent, tr("Something unexpected happened"), words, where)
-
-
-def _open_box(parent: QWidget | None, title: str, words: str, where: str = "") -> QMessageBox:
-    box = QMessageBox(parent)
-    box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-    box.setIcon(QMessageBox.Icon.Warning)
-    box.setTextFormat(Qt.TextFormat.PlainText)
-    box.setWindowTitle(title)
-    box.setText(title)
-    box.setInformativeText(words)
-    box.setStandardButtons(QMessageBox.StandardButton.Close)
-    if where:
-        box.setDetailedText(where)
-    box.open()
-    return box
-
-
-_SURFACES = {"next": "read", "key": "read"}
-
-
-class MessagePanel(Panel):
-    """Mark, caption and words, with buttons behind them; gone where there are no words."""
+    ``changed`` is called when a line was typed in, ``entered`` at the Enter key there.
+    """
 
     def __init__(
-        self, mark: str, caption: str = "", words: str = "", acts: Sequence[QPushButton] = ()
+        self,
+        parent: QWidget | None = None,
+        indent: int = 0,
+        changed: Callable[[], None] = lambda: None,
+        entered: Callable[[], None] | None = None,
     ) -> None:
-        super().__init__(_SURFACES.get(mark, mark))
-        self._caption = Label(caption, role="strong", wrap=True)
-        if not caption:
-            self._caption.hide()  # shown before it has a parent, it would be a window
-        self.words = Label(wrap=True)
-        self._mark = Icon(mark)
-        inside = vbox(None, self._caption, self.words, spacing=4)
-        line = hbox(self._mark, inside, *acts, spacing=12, margin=(12, 10, 12, 10), grows=1)
-        if not acts:  # beside a button the words stand in the middle, and the mark with them
-            line.setAlignment(self._mark, Qt.AlignmentFlag.AlignTop)
-        self.setLayout(line)
-        self._write(words)
-        if not words:
-            self.hide()
+        super().__init__(parent)
+        self._changed, self._entered = changed, entered
+        self.setContentsMargins(indent, 0, 0, 0)
+        self.setSpacing(12)
+        self.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.ExpandingFieldsGrow)
 
-    def tell(self, words: str, mark: str = "", caption: str | None = None) -> None:
-        if mark:
-            self.set_kind(_SURFACES.get(mark, mark))
-            self._mark.draw(mark)
-        if caption is not None:
-            self._caption.show_text(caption)
-            self._caption.setVisible(bool(caption))
-        self._write(words)
-        self.setVisible(bool(words))
+    def add(self, caption: str, field: W, line: QLayout | None = None) -> W:
+        field.setAccessibleName(caption)
+        self.captioned(caption, field, line)
+        if isinstance(field, QLineEdit):
+            field.textChanged.connect(lambda _text: self._changed())
+            if self._entered:
+                field.returnPressed.connect(self._entered)
+        return field
 
-    def _write(self, words: str) -> None:
-        self.words.show_text(words)
-        name = self._caption.text() or words
-        self.setAccessibleName(name)
-        self.setAccessibleDescription(words if name != words else "")
+    def captioned(
+        self, caption: str, field: QWidget, line: QWidget | QLayout | None = None
+    ) -> None:
+        label = Label(caption)
+        label.setBuddy(field)
+        most = 2 * label.sizeHint().height()  # a list of names is higher than a line
+        label.setMinimumHeight(min(field.sizeHint().height(), most))
+        self.addRow(label, line or field)

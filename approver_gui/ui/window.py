@@ -12,6 +12,8 @@ from PySide6.QtGui import (
     QAction,
     QCloseEvent,
     QColor,
+    QDragEnterEvent,
+    QDropEvent,
     QIcon,
     QKeySequence,
     QPainter,
@@ -32,13 +34,12 @@ from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.settings import AppFolders, Settings, save
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.translations import resources
-from approver_gui.ui import widgets
+from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.page_stack import PageStack, ScrollArea, follow_focus, opening_size
+from approver_gui.ui.panels import accept_files, local_paths, show_bug, show_error, take_copies
 from approver_gui.ui.theme import apply_style_sheet, colours, set_appearance
-from approver_gui.ui.widgets import FOCUS_LINE, Label, StatusButton, hbox, vbox
+from approver_gui.ui.widgets import FOCUS_LINE, Label, StatusButton
 from approver_gui.ui.worker import Worker, workers_of
-
-P = TypeVar("P", bound=QWidget)
 
 # --- what a window is about, in a colour and a few words ---
 
@@ -144,6 +145,31 @@ class Tabs(QTabBar):
                 painter.drawRoundedRect(place, 6, 6)
 
 
+# --- pages ---
+
+
+class Page(QWidget):
+    """What is behind a tab. One that accepts drops gets their files in :meth:`take_files`."""
+
+    said = Signal(str)  # for the status bar
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setObjectName("page")
+
+    def take_files(self, paths: Sequence[Path]) -> None:
+        raise NotImplementedError
+
+    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        accept_files(event)
+
+    def dropEvent(self, event: QDropEvent) -> None:
+        take_copies(event)
+        self.take_files(local_paths(event))
+
+
+P = TypeVar("P", bound=Page)
+
 # --- the window ---
 
 WIDTH, HEIGHT = 1120, 760
@@ -164,9 +190,7 @@ class BaseWindow(QMainWindow):
         self.menus = [self.menuBar().addMenu(words) for words in menus]
         self.tabs = Tabs(title, tabs)
         self.tabs.asked.connect(self.page_asked)
-        self.pages = PageStack()
-        for _ in tabs:
-            self.pages.addWidget(QWidget())
+        self.pages = PageStack(*(QWidget() for _ in tabs))
         header = QFrame()
         header.setObjectName("header")
         line = hbox(self.tabs, None, *self.pills, spacing=4, margin=(16, 0, 24, 0))
@@ -277,7 +301,7 @@ class WindowController(QObject):
         """Show a page by the place of its tab."""
 
     def heard(self, page: P) -> P:
-        page.said.connect(self.say)  # type: ignore[attr-defined]
+        page.said.connect(self.say)
         for worker in workers_of(page):
             worker.crashed.connect(self.explain_crash)
         return page
@@ -299,7 +323,7 @@ class WindowController(QObject):
         return action
 
     def report(self, error: ApproverError) -> None:
-        widgets.show_error(error, self.window)
+        show_error(error, self.window)
 
     def report_settings(self, trouble: Sentence | None) -> None:
         if trouble:
@@ -308,7 +332,7 @@ class WindowController(QObject):
             self.report(FileAccessError(title, trouble, hint))
 
     def explain_crash(self, bug: BaseException) -> None:
-        widgets.show_bug(bug, self.window)
+        show_bug(bug, self.window)
 
     def say(self, words: str) -> None:
         self.window.statusBar().showMessage(safe_text(words), STATUS_MS)

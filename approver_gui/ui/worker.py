@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The only place that starts threads.
+"""The only place that starts threads, and timers for what is done from time to time.
 
 A worker runs its jobs one after the other on one background thread; answers come back on the
 thread of the window, through one queued signal. A job never asks the user anything.
@@ -12,7 +12,7 @@ from contextlib import suppress
 from typing import Generic, TypeVar
 from weakref import WeakSet
 
-from PySide6.QtCore import QObject, QRunnable, Qt, QThreadPool, Signal, Slot
+from PySide6.QtCore import QObject, QRunnable, Qt, QThreadPool, QTimer, Signal, Slot
 
 from approver_gui.errors import ApproverError
 from approver_gui.signing.messages import Secret
@@ -169,6 +169,21 @@ def _wiping(job: Callable[[], T], secrets: Sequence[Secret]) -> T:
     finally:
         for secret in secrets:
             secret.wipe()
+
+
+class Timer(QTimer):
+    """Does something every so many milliseconds while it is on, or only ``once``."""
+
+    def __init__(
+        self, parent: QObject, interval_ms: int, act: Callable[[], None], *, once: bool = False
+    ) -> None:
+        super().__init__(parent, interval=interval_ms, singleShot=once)
+        self.timeout.connect(act)
+
+    def turn(self, *, on: bool) -> None:
+        """Start or stop; what runs already goes on undisturbed."""
+        if on != self.isActive():
+            self.start() if on else self.stop()
 
 
 class _Job(QRunnable):

@@ -19,6 +19,7 @@ from PySide6.QtCore import QDateTime, QTimer
 from PySide6.QtWidgets import QApplication, QDateTimeEdit, QGridLayout, QLineEdit, QWidget
 
 from approver_gui.ui.fields import CheckBox, SearchableComboBox
+from approver_gui.ui.layouts import hbox, set_tab_order, vbox
 from approver_gui.ui.page_stack import ScrollArea
 from approver_gui.ui.theme import (
     apply_style_sheet,
@@ -27,7 +28,7 @@ from approver_gui.ui.theme import (
     new_app,
     tr,
 )
-from approver_gui.ui.widgets import Label, button, hbox, set_tab_order, vbox
+from approver_gui.ui.widgets import Label, button
 
 ZONES = Path("/usr/share/zoneinfo/zone1970.tab")
 LANGUAGES = (("en", "English"), ("de", "Deutsch"))

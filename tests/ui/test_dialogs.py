@@ -23,7 +23,7 @@ class Question(TaskDialog):
         self.acts = 0
         self.why = self.note("A note that is long enough to go on in a second line. " * 4)
         self.name = QLineEdit()
-        self.caption = self.field("Name", self.name)
+        self.field("Name", self.name)
         self.refresh()
 
     def is_complete(self) -> bool:
@@ -48,7 +48,7 @@ def test_the_act_waits_for_its_fields_and_says_what_is_missing(question):
     question.field("Motto", QLineEdit(), optional=True)
     question.refresh()
     assert question.name.accessibleName() == "Name"
-    assert question.caption.buddy() is question.name
+    assert question.form.labelForField(question.name).buddy() is question.name
     words = "Still missing: Name"
     assert not question.primary.isEnabled()
     assert words in told(question)

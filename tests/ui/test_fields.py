@@ -14,10 +14,10 @@ from approver_gui.ui.fields import (
     CheckBox,
     CheckList,
     ComboBox,
-    DropArea,
     SearchableComboBox,
 )
-from approver_gui.ui.widgets import vbox
+from approver_gui.ui.layouts import vbox
+from approver_gui.ui.panels import DropArea
 
 # --- a check box whose words take as many lines as they need ---
 

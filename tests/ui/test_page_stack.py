@@ -6,6 +6,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
+from approver_gui.ui.layouts import vbox
 from approver_gui.ui.page_stack import (
     TITLE_BAR,
     PageStack,
@@ -14,7 +15,7 @@ from approver_gui.ui.page_stack import (
     opening_size,
     scaled,
 )
-from approver_gui.ui.widgets import Label, vbox
+from approver_gui.ui.widgets import Label
 from tests.ui.dressing import letters
 
 

@@ -13,6 +13,7 @@ from PySide6.QtTest import QAbstractItemModelTester, QTest
 from PySide6.QtWidgets import QAbstractItemView, QApplication, QWidget
 
 from approver_gui.errors import FileAccessError
+from approver_gui.ui.layouts import vbox
 from approver_gui.ui.tables import (
     LEAST_ROW,
     ROWS_FITTED,
@@ -24,7 +25,6 @@ from approver_gui.ui.tables import (
     separator,
 )
 from approver_gui.ui.theme import fixed_font
-from approver_gui.ui.widgets import vbox
 from approver_gui.ui.worker import Worker
 from tests.ui.onlooker import Onlooker
 

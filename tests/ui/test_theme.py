@@ -8,8 +8,9 @@ from PySide6.QtWidgets import QDialog, QWidget
 
 from approver_gui.text import say
 from approver_gui.ui import theme
+from approver_gui.ui.layouts import vbox
 from approver_gui.ui.theme import DARK, LIGHT, Colours, scheme_of
-from approver_gui.ui.widgets import Label, vbox
+from approver_gui.ui.widgets import Label
 
 READABLE = 4.5
 VISIBLE = 3.0

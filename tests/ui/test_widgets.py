@@ -12,6 +12,8 @@ from approver_gui.errors import FileAccessError
 from approver_gui.text import say, to_pgp_words
 from approver_gui.ui.dialogs import SecretField
 from approver_gui.ui.fields import NUMBER_MARGIN, NumberField
+from approver_gui.ui.layouts import hbox, reading_order, set_tab_order, vbox
+from approver_gui.ui.panels import MessageBar, Panel, show_bug, show_error
 from approver_gui.ui.theme import DARK, LIGHT, apply_style_sheet, colours, set_appearance
 from approver_gui.ui.widgets import (
     DigestLabel,
@@ -20,18 +22,10 @@ from approver_gui.ui.widgets import (
     Heading,
     Icon,
     Label,
-    MessageBar,
-    Panel,
     StatusButton,
     button,
     button_words,
-    hbox,
     plain_tip,
-    reading_order,
-    set_tab_order,
-    show_bug,
-    show_error,
-    vbox,
 )
 from tests.ui.findings import told
 

@@ -35,9 +35,10 @@ from approver_gui.tokens.operation_file import parse_operation as parse_sheet
 from approver_gui.tokens.policy import is_policy
 from approver_gui.ui.coordinator.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.tables import Column, Table
+from approver_gui.ui.layouts import vbox
+from approver_gui.ui.tables import Column, Table, verdict_column
 from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import Label, mark, mark_colour, vbox
+from approver_gui.ui.widgets import Label
 
 # --- What happened in a ceremony ---
 
@@ -309,11 +310,10 @@ class EventTable(QWidget):
         self._shown: CeremonyEventLog | None = None
         columns: Sequence[Column[CeremonyEvent]] = (
             Column(tr("time"), lambda one: time_of_day(one.at), font=fixed_font()),
-            Column(
+            verdict_column(
                 tr("verdict"),
                 lambda one: translate(VERDICT_WORDS[one.verdict]) if one.verdict else "",
-                colour=lambda one: mark_colour(one.verdict),
-                icon=lambda one: mark(one.verdict),
+                lambda one: one.verdict,
             ),
             Column(tr("what happened"), lambda one: translate(one.words)),
         )
@@ -326,7 +326,6 @@ class EventTable(QWidget):
         vbox(self, Label(name, role="question"), self.table, spacing=4, grows=1)
 
     def show_chronicle(self, chronicle: CeremonyEventLog) -> None:
-        if chronicle is self._shown:
-            return
-        self._shown = chronicle
-        self.table.show_rows(chronicle.happenings[::-1])
+        if chronicle is not self._shown:
+            self._shown = chronicle
+            self.table.show_rows(chronicle.happenings[::-1])

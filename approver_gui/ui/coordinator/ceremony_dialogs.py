@@ -5,9 +5,9 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QFont
-from PySide6.QtWidgets import QCheckBox, QDialog, QGridLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.ceremony.batch import (
@@ -31,35 +31,25 @@ from approver_gui.ui.codes import LARGE_PX, CodePanel
 from approver_gui.ui.coordinator.ceremony_words import clock_face
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.operation_forms import OutputChoice
-from approver_gui.ui.dialogs import TaskDialog, ask_folder
+from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_folder
 from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import TurningRow
+from approver_gui.ui.layouts import TurningRow, clear, grid, hbox, vbox
 from approver_gui.ui.page_stack import ScrollArea, room_for, scaled
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.tables import Column, Table
 from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import (
-    DigestLabel,
-    Label,
-    MessagePanel,
-    button,
-    button_words,
-    clear,
-    hbox,
-    set_property,
-    vbox,
-)
+from approver_gui.ui.widgets import DigestLabel, Label, button, button_words, set_property
+from approver_gui.ui.worker import Timer
 
 SCALE = 2.0
 WORDS_A_LINE, TICK_MS = 4, 1000
 
 
-class ReadAloudDialog(QDialog):
+class ReadAloudDialog(PlainDialog):
     """Shows the token's digest, or the payload's; the other windows stay usable."""
 
     def __init__(self, ceremony: Ceremony, parent: QWidget | None) -> None:
-        super().__init__(parent)
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setWindowTitle(tr("Read aloud"))
+        super().__init__(tr("Read aloud"), parent)
         self.resize(1000, 660)
         self._digests = _digests(ceremony)
         names = [name for name, _ in self._digests]
@@ -68,12 +58,10 @@ class ReadAloudDialog(QDialog):
         self.hex = Label(fixed=True)
         self.hex.setFont(_large(fixed_font(), SCALE))
         self.hex.setStyleSheet(f"font-size: {self.hex.font().pointSizeF():.1f}pt")
-        self._words = QGridLayout()
-        self._words.setHorizontalSpacing(16)
-        self._words.setVerticalSpacing(8)
+        self._words = grid(16, 8)
         what = Label(translate(ceremony.operation.sentence()), wrap=True)
         parts = (what, hbox(self.which, None), self.hex, self._words, None)
-        vbox(content := QWidget(), *parts, spacing=24, margin=24)
+        content = vbox(None, *parts, spacing=24, margin=24)
         self.finish = button(tr("Close"), self.reject)
         foot = hbox(None, self.finish, margin=(24, 12, 24, 12))
         vbox(self, ScrollArea(content), foot, spacing=0, grows=0)
@@ -204,12 +192,6 @@ class CopyDialog(TaskDialog):
         self.primary.setText(self._words[bool(folder)].format(folder=name))
         super().refresh()
 
-    def add_box(self, words: str) -> QCheckBox:
-        box = QCheckBox(words)
-        box.setChecked(True)
-        self.form.addRow(box)
-        return box
-
     def show_copied(self, words: str) -> None:
         """Stay open for another medium; closing is the next step."""
         self.go_on()
@@ -224,10 +206,7 @@ class CopyDialog(TaskDialog):
 
     def add_results(self, *widgets: QWidget) -> None:
         self.result_panel = MessagePanel("good")
-        for at, widget in enumerate(
-            (self.result_panel, *widgets), self.body.indexOf(self.form)
-        ):
-            self.body.insertWidget(at + 1, widget)
+        self.put_below(self.result_panel, *widgets)
 
 
 class ShowCodeDialog(TaskDialog):
@@ -257,8 +236,7 @@ class ShowCodeDialog(TaskDialog):
         vbox(beside, self.left, self.payload, note, voice, *said, None, spacing=12)
         self.body.insertWidget(0, TurningRow(self.code, beside), 1)
         self.cancel.setText(tr("Close"))
-        self._clock = QTimer(self, interval=TICK_MS)
-        self._clock.timeout.connect(self.look)
+        self._clock = Timer(self, TICK_MS, self.look)
         self._clock.start()
         self._draw()
         self.look()
@@ -327,14 +305,14 @@ class HandOutDialog(CopyDialog):
         inside = attached_files(ceremony)
         self.payload = QCheckBox()
         if inside and inside.payload is not None:
-            self.payload = self.add_box(tr("Put the file to be signed beside it"))
+            self.payload = self.check_box(tr("Put the file to be signed beside it"))
         elif inside and inside.name:
             note = tr(
                 "The file to be signed is too large to go with the token: approvers see its"
                 " digest, unless you copy the file yourself."
             )
             self.note(note)
-        self.watched = self.add_box(tr("Look there for the signed files"))
+        self.watched = self.check_box(tr("Look there for the signed files"))
         self.digest = DigestLabel(groups_per_line=8, words=32, focus=True)
         self.digest.show_digest(ceremony.token.digest)
         compare = tr("Approvers compare these words before they sign:")
@@ -384,8 +362,8 @@ class HandOutBatchDialog(CopyDialog):
             " folder, and decide on each token."
         )
         self.note(note)
-        self.payloads = self.add_box(tr("Put the files to be signed beside them"))
-        self.watched = self.add_box(tr("Look there for the signed files"))
+        self.payloads = self.check_box(tr("Put the files to be signed beside them"))
+        self.watched = self.check_box(tr("Look there for the signed files"))
         columns: Sequence[Column[HandedOutToken]] = (
             Column(tr("token"), lambda one: one.path.name),
             Column(
@@ -401,11 +379,11 @@ class HandOutBatchDialog(CopyDialog):
     def act(self) -> None:
         found = self._read()
         if not found.live:
-            title, hint = (
+            title, what = (
                 say("No token is valid any more"),
-                say("Close this, and ask for new tokens."),
+                say("There is nothing to hand out."),
             )
-            self.fail(RefusedError(title, say("There is nothing to hand out."), hint))
+            self.fail(RefusedError(title, what, say("Close this, and ask for new tokens.")))
             return
         deeds = [one.deed for one in found.places if one.deed]
         args = found.batch, deeds, self.folder() or Path(), self._context.journal
@@ -441,10 +419,9 @@ class SaveBatchDialog(CopyDialog):
         own = dict.fromkeys(one.item.path.parent for one in self._signed)
         super().__init__(question, where, words, context, watch, parent=parent, own=own)
         self.add_folder(self._signed[0].item.path.parent)
-        self.output = OutputChoice()
+        self.output = self.field(tr("Signature as"), OutputChoice())
         self.output.choose(self._signed[0].item.wish.output)
         self.output.currentIndexChanged.connect(lambda _at: self._list())
-        self.field(tr("Signature as"), self.output)
         columns: Sequence[Column[str]] = (
             Column(tr("file"), str),
             Column(

@@ -11,8 +11,7 @@ from datetime import datetime
 from itertools import count
 from pathlib import Path
 
-from PySide6.QtCore import Qt, QTimer, Signal
-from PySide6.QtGui import QDragEnterEvent, QDropEvent
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
@@ -73,11 +72,13 @@ from approver_gui.ui.coordinator.ceremony_view import (
 from approver_gui.ui.coordinator.ceremony_words import headline, headline_of, row_of
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch, alert_user
 from approver_gui.ui.dialogs import ask_files, ask_folder, ask_new_file, ask_to_discard
-from approver_gui.ui.fields import accept_files, local_paths, take_copies
-from approver_gui.ui.layouts import TurningSplitter
+from approver_gui.ui.layouts import TurningSplitter, vbox, widget_of
 from approver_gui.ui.page_stack import PageStack
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, MessageBar, mark, plain_tip, vbox
+from approver_gui.ui.panels import MessageBar
+from approver_gui.ui.theme import mark, tr, translate
+from approver_gui.ui.widgets import Label, plain_tip
+from approver_gui.ui.window import Page
+from approver_gui.ui.worker import Timer
 
 
 @dataclass(frozen=True, slots=True)
@@ -235,10 +236,9 @@ WIDTHS, HEIGHTS, BOTH_PX = (244, 556), (120, 400), 660
 """Of the list and of the ceremony beside it, and where both have room; in pixels."""
 
 
-class CeremonyPage(QWidget):
+class CeremonyPage(Page):
     """Draws the ceremonies of this run and starts their steps."""
 
-    said = Signal(str)  # for the status line
     operation_asked = Signal()
     login_asked = Signal()
     report_asked = Signal(str)  # of the ceremony or run with this id
@@ -250,7 +250,6 @@ class CeremonyPage(QWidget):
         self, context: CoordinatorContext, list_media: Callable[[], tuple[Path, ...]] = media
     ) -> None:
         super().__init__()
-        self.setObjectName("page")
         self.setAcceptDrops(True)
         self._context = context
         self.board = CeremonyPageState().after(context.state, context.clock())
@@ -261,20 +260,16 @@ class CeremonyPage(QWidget):
         self.trouble, self._above = MessageBar(), QWidget()
         self.deeds, self.view, self.outcome = CeremonyList(), CeremonyView(), OutcomeView()
         self.batch_view, self._empty = BatchView(), QWidget()
-        self._views = PageStack()
-        for view in (self._empty, self.view, self.outcome, self.batch_view):
-            self._views.addWidget(view)
+        self._views = PageStack(self._empty, self.view, self.outcome, self.batch_view)
         vbox(self._above, self.trouble, margin=(24, 16, 24, 0))
-        shown = QWidget()
-        vbox(shown, self._above, self._views, spacing=0, grows=1)
+        shown = widget_of(vbox(None, self._above, self._views, spacing=0, grows=1))
         both = TurningSplitter(
             self.deeds, shown, widths=WIDTHS, heights=HEIGHTS, wide=BOTH_PX, moves=False
         )
         vbox(self, both)
         self.adder = FileImporter(context, self)
         self.watch = FolderWatch(context.worker, list_media, self)
-        self._clock = QTimer(self, interval=TICK_MS)
-        self._clock.timeout.connect(self.tick)
+        self._clock = Timer(self, TICK_MS, self.tick)
         self._connect()
         self._render()
 
@@ -318,7 +313,7 @@ class CeremonyPage(QWidget):
                 (live.box.read_code, self._on_read_code),
                 (live.box.cancel, self.adder.cancel),
             ]
-            live.box.dropped.connect(self.add_files)
+            live.box.dropped.connect(self.take_files)
             live.box.folder_chosen.connect(self.watch.choose)
             live.box.folder_asked.connect(self._on_folder)
         for made, act in acts:
@@ -390,7 +385,7 @@ class CeremonyPage(QWidget):
 
     # --- signed files ------------------------------------------------------------------
 
-    def add_files(self, files: Sequence[Path | File]) -> None:
+    def take_files(self, files: Sequence[Path | File]) -> None:
         """Add signed files, or those in folders, to what is shown."""
         if not files:
             return
@@ -439,7 +434,7 @@ class CeremonyPage(QWidget):
 
     def _on_add(self) -> None:
         kinds = tr("Token files (*.json *.token);;All files (*)")
-        self.add_files(ask_files(self, tr("Add signed files"), self._start(), kinds))
+        self.take_files(ask_files(self, tr("Add signed files"), self._start(), kinds))
 
     def _start(self) -> Path | None:
         return self.watch.watch.folder if self.watch.watch else None
@@ -727,10 +722,8 @@ class CeremonyPage(QWidget):
         self._above.setVisible(board.trouble is not None)
         self.trouble.show_trouble(board.trouble)
         self.deeds.show_deeds(board, now)
-        is_live = bool(board.live)
-        self.watch.turn(on=is_live)
-        if is_live != self._clock.isActive():
-            self._clock.start() if is_live else self._clock.stop()
+        self.watch.turn(on=bool(board.live))
+        self._clock.turn(on=bool(board.live))
         deed, batch = board.deed, board.batch
         view: QWidget = self._empty
         if batch:
@@ -747,23 +740,15 @@ class CeremonyPage(QWidget):
 
     def _scene(self, operation: Operation | Drill) -> CeremonyViewState:
         board, state = self.board, self._context.state
+        survey = state.survey if isinstance(state, LoggedIn) else None
         return CeremonyViewState(
             chronicle=board.chronicle(board.chosen),
             is_acting=board.chosen in {board.acting, *board.stepping},
-            is_logged_in=isinstance(state, LoggedIn),
-            caution=key_caution(operation, state.survey)
-            if isinstance(state, LoggedIn)
-            else None,
+            is_logged_in=survey is not None,
+            caution=key_caution(operation, survey) if survey else None,
         )
 
     def _render_watched(self) -> None:
         watched = WatchedFolderState(self.watch.watch, self.watch.media)
         for view in (self.view, self.batch_view):
             view.box.show_watched(watched)
-
-    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        accept_files(event)
-
-    def dropEvent(self, event: QDropEvent) -> None:
-        take_copies(event)
-        self.add_files(local_paths(event))

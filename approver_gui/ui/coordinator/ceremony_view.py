@@ -12,7 +12,6 @@ from PySide6.QtWidgets import (
     QFrame,
     QGridLayout,
     QLayout,
-    QPlainTextEdit,
     QPushButton,
     QSizePolicy,
     QVBoxLayout,
@@ -65,30 +64,25 @@ from approver_gui.ui.coordinator.ceremony_words import (
     way_of,
 )
 from approver_gui.ui.coordinator.operation_forms import OutputChoice
-from approver_gui.ui.fields import ComboBox, DropArea
-from approver_gui.ui.layouts import FlowLayout
+from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.layouts import FlowLayout, clear, hbox, marked, vbox, widget_of
 from approver_gui.ui.page_stack import ScrollArea, scaled
+from approver_gui.ui.panels import DropArea, MessagePanel, Panel
 from approver_gui.ui.tables import Column, Table
-from approver_gui.ui.theme import fixed_font, tr, translate
+from approver_gui.ui.theme import fixed_font, mark, mark_colour, tr, translate
 from approver_gui.ui.widgets import (
     ElidedLabel,
     Heading,
     Icon,
     Label,
-    MessagePanel,
-    Panel,
     button,
     button_words,
-    clear,
     copy_text,
-    hbox,
-    mark,
-    mark_colour,
-    marked,
     plain_tip,
     progress_bar,
+    set_accessible,
     set_property,
-    vbox,
+    text_view,
 )
 
 # --- Where signed files come in ---
@@ -121,9 +115,9 @@ class DropBox(DropArea):
         self.watch = ComboBox(tr("Folder that is watched for signed files"))
         self.watch.setMaximumWidth(scaled(WATCH_PX))
         self.watch.activated.connect(self._on_chosen)
-        caption, watched = Label(tr("Watch")), QWidget()
+        caption = Label(tr("Watch"))
         caption.setBuddy(self.watch)
-        watched.setLayout(hbox(caption, self.watch, spacing=12))
+        watched = widget_of(hbox(caption, self.watch, spacing=12))
         title, ways = Label(words, role="question"), (self.add, self.read_code, watched)
         parts: tuple[QWidget | QLayout, ...]
         if is_low:
@@ -244,10 +238,11 @@ class ScrolledView(QWidget):
 
     def lay_out(self, *parts: QWidget | QLayout, footer: QWidget) -> QVBoxLayout:
         """Put parts below one another, then what happened, and the footer at the end."""
-        content, margin = QWidget(), (MARGIN, 16, MARGIN, 16)
-        inside = vbox(content, *parts, self.happenings, spacing=16, margin=margin)
-        inside.setStretchFactor(self.happenings, 1)
-        vbox(self, ScrollArea(content), footer, spacing=0, grows=0)
+        margin = (MARGIN, 16, MARGIN, 16)
+        inside = vbox(
+            None, *parts, self.happenings, spacing=16, margin=margin, grows=len(parts)
+        )
+        vbox(self, ScrollArea(inside), footer, spacing=0, grows=0)
         return inside
 
     def show_deed(self, deed: Deed) -> None:
@@ -455,11 +450,10 @@ class CeremonyButtons(Footer):
         self._words = safe_text(words)
         self._fit_words()
         self.act.setToolTip(plain_tip(safe_text(words)))
-        self.act.setAccessibleName(words)
         self.act.setEnabled((is_ready or is_drill) and not is_acting)
         note = tr("Waiting for the answer...") if is_acting else translate(missing(ceremony))
         self.missing.show_text(note)
-        self.act.setAccessibleDescription(note)
+        set_accessible(self.act, words, note)
         self.waiting.setVisible(is_acting)
         # One next step at a time: first the token has to reach people.
         is_first = not ceremony.files and not is_ready
@@ -487,9 +481,7 @@ class CeremonyView(LiveView):
         self.show_deed(ceremony)
         self.headline.setAccessibleDescription(in_line(facts(ceremony.operation)))
         self.counted.show_text(translate(progress(ceremony)))
-        wanted = demand(ceremony)
-        self._demand.show_text(translate(wanted))
-        self._demand.setVisible(wanted is not None)
+        self._demand.tell(translate(demand(ceremony)))
         self.seats.show_seats(ceremony, scene.chronicle)
         self.bar.show_ceremony(ceremony, is_acting=scene.is_acting)
         self.show_around(scene)
@@ -668,14 +660,10 @@ class OutcomeView(ScrolledView):
     def _made_signature_panel(self) -> Panel:
         self.signature_panel = Panel("signed")
         self.signature_panel.setAccessibleName(tr("Signature"))
-        self.form = OutputChoice()
-        self.form.setAccessibleName(tr("Form of the signature"))
+        self.form = OutputChoice(tr("Form of the signature"))
         self.form.currentIndexChanged.connect(lambda _at: self._draw_signature())
-        self.signature = QPlainTextEdit()
-        self.signature.setReadOnly(True)
-        self.signature.setTabChangesFocus(True)
+        self.signature = text_view(tr("Signature"))
         self.signature.setFont(fixed_font())
-        self.signature.setAccessibleName(tr("Signature"))
         lines = self.signature.fontMetrics().lineSpacing() * SIGNATURE_LINES
         self.signature.setFixedHeight(lines + 24)
         self.copy = button(
@@ -693,8 +681,7 @@ class OutcomeView(ScrolledView):
         self, deed: Deed, chronicle: CeremonyEventLog, *, is_logged_in: bool
     ) -> None:
         self.show_deed(deed)
-        self.by.show_text(_by(deed))
-        self.by.setVisible(bool(self.by.text()))
+        self.by.tell(_by(deed))
         self._draw_stage(deed)
         self.happenings.show_chronicle(chronicle)
         self._draw_footer(deed, is_logged_in=is_logged_in)
@@ -718,8 +705,7 @@ class OutcomeView(ScrolledView):
         clear(self._checks)
         self._checks_title.setVisible(bool(checks))
         for number, check in enumerate(checks, 1):
-            label = Label(f"{number}.  {translate(check)}", wrap=True)
-            label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+            label = Label(f"{number}.  {translate(check)}", wrap=True, focus=True)
             self._checks.addWidget(label)
 
     def _draw_signature(self) -> None:

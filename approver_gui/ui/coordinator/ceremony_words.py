@@ -105,8 +105,6 @@ def _size(given: PayloadSource, size: int) -> Sentence:
             return say("a ready digest")
         case PayloadSource.TOO_LARGE:
             return say("{size} bytes, sent as their digest").put(size=f"{size:,}")
-        case _:
-            assert_never(given)
 
 
 def missing(ceremony: Ceremony) -> Sentence | None:

@@ -3,6 +3,7 @@
 
 from collections.abc import Callable, Sequence
 from datetime import timedelta
+from functools import partial
 from typing import Generic, TypeVar
 
 from PySide6.QtCore import QSize, Signal
@@ -36,22 +37,13 @@ from approver_gui.ui.coordinator.ceremony_words import clock_face
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.fields import ComboBox, SearchableComboBox
-from approver_gui.ui.layouts import FlowLayout
+from approver_gui.ui.layouts import FlowLayout, clear, hbox, vbox
 from approver_gui.ui.page_stack import ScrollArea
+from approver_gui.ui.panels import MessageBar, MessagePanel
 from approver_gui.ui.tables import Column, Table, TableToolBar
-from approver_gui.ui.theme import colours, fixed_font, tr, translate
-from approver_gui.ui.widgets import (
-    Label,
-    MessageBar,
-    MessagePanel,
-    button,
-    clear,
-    hbox,
-    mark,
-    progress_bar,
-    vbox,
-)
-from approver_gui.ui.window import ClusterBadge
+from approver_gui.ui.theme import colours, fixed_font, mark, tr, translate
+from approver_gui.ui.widgets import Label, button, progress_bar
+from approver_gui.ui.window import ClusterBadge, Page
 from approver_gui.ui.worker import Worker
 
 # --- The tables ---
@@ -71,8 +63,7 @@ class TitledTable(QWidget, Generic[R]):
         self, caption: str, columns: Sequence[Column[R]], nothing: str, name: str = ""
     ) -> None:
         super().__init__()
-        self.view = Table(columns, caption, most=MOST_ROWS)
-        self.view.setWordWrap(False)
+        self.view = Table(columns, caption, most=MOST_ROWS, one_line=True)
         self.model = self.view.rows
         self._nothing = Label(nothing, role="muted", wrap=True)
         self.bar = TableToolBar(self.view, name) if name else None
@@ -274,10 +265,9 @@ class DrillDialog(TaskDialog):
         if is_admin(state):
             words = tr("In the end it deletes all your tokens on the cluster.")
         self.note(words)
-        self.which = SearchableComboBox()
+        self.which = self.field(tr("Who is drilled"), SearchableComboBox())
         self.which.offer([(drill, _words(drill)) for drill in page.seen.drills])
         self.which.currentTextChanged.connect(lambda _text: self.refresh())
-        self.field(tr("Who is drilled"), self.which)
 
     def lacks(self) -> str:
         return tr("Choose who is drilled.") if self.which.thing() is None else ""
@@ -310,26 +300,22 @@ class DeleteTokensDialog(TaskDialog):
         lost = tr("Ceremonies that end with this: {count}. Every approval for them is lost.")
         words = lost if live else tr("No ceremony here needs a token.")
         self.note(words.format(count=live))
-        self.whose = ComboBox()
-        self.whose.addItem(tr("my own tokens"), TokenScope.USER)
-        self.whose.addItem(tr("the tokens of all users"), TokenScope.ALL)
-        self.field(tr("Whose"), self.whose)
+        self.whose = self.field(tr("Whose"), ComboBox())
+        own, every = tr("my own tokens"), tr("the tokens of all users")
+        self.whose.offer([(TokenScope.USER, own), (TokenScope.ALL, every)])
         self.word = tr("delete")
-        self.typed = QLineEdit()
-        self.field(tr("Type {word}").format(word=self.word), self.typed)
+        self.typed = self.field(tr("Type {word}").format(word=self.word), QLineEdit())
+        self.accepted.connect(
+            partial(page.said.emit, tr("The tokens were deleted on the cluster."))
+        )
 
     def lacks(self) -> str:
         is_typed = self.typed.text().strip().lower() == self.word
         return "" if is_typed else tr("Type {word}").format(word=self.word)
 
     def act(self) -> None:
-        scope = TokenScope(self.whose.currentData())  # Qt makes plain text of it
-
-        def done(_state: LoggedIn) -> None:
-            self.succeed()
-            self._page.said.emit(tr("The tokens were deleted on the cluster."))
-
-        self._page.context.do(lambda flow: flow.delete_tokens(scope), done, self.fail)
+        scope = TokenScope(str(self.whose.thing()))
+        self._page.context.do(lambda flow: flow.delete_tokens(scope), self.succeed, self.fail)
 
 
 # --- The page ---
@@ -338,16 +324,14 @@ MOST_PANELS = 3
 """How many forecasts are shown, the worst ones, and how many disagreements."""
 
 
-class ClusterPage(QWidget):
+class ClusterPage(Page):
     """Everything that the last survey says."""
 
-    said = Signal(str)  # for the status bar
     begun = Signal(str)  # a drill: the id of its ceremony
     connect_asked = Signal()
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
-        self.setObjectName("page")
         self.context = context
         self.survey: ClusterState | None = None
         self._roster: Roster | None = None
@@ -366,15 +350,13 @@ class ClusterPage(QWidget):
         self.hsms, self.values = hsms_of(), values_of()
         for bar in (self.tokens.bar, self.users.bar, self.keys.bar):
             if bar:
-                bar.said.connect(self.said)
-                bar.failed.connect(self.trouble.show_trouble)
+                bar.report_to(self.said, self.trouble)
         acts = (self.connect_button, self.delete, self.drill, self.refresh)
         title = FlowLayout(Label(tr("Cluster"), role="headline"), *acts, apart=len(acts))
         told = (title, self._taken, self.trouble, self._progress)
         above = vbox(None, *told, margin=(0, 0, 24, 0))
-        content = QWidget()
         tables = (self.tokens, self.users, self.keys, self.values, self.hsms)
-        vbox(content, self._health, *tables, None, spacing=24, margin=(0, 8, 24, 24))
+        content = vbox(None, self._health, *tables, None, spacing=24, margin=(0, 8, 24, 24))
         self._area = ScrollArea(content)
         layout = vbox(self, above, self._area, margin=(24, 24, 0, 0), grows=1)
         layout.addStretch()
@@ -547,30 +529,26 @@ class ClusterNameDialog(TaskDialog):
             " cluster for another."
         )
         self.note(words)
-        self.name = QLineEdit(face.name)
-        self.name.setMaxLength(MAX_NAME_CHARACTERS)
-        self.purpose, self.colour = ComboBox(), ComboBox()
-        for purpose in ClusterPurpose:
-            self.purpose.addItem(translate(purpose.words()), purpose)
-        for colour in Colour:
-            self.colour.addItem(swatch(colour), translate(colour.words()), colour)
-        self.purpose.setCurrentIndex(self.purpose.findData(face.purpose))
-        self.colour.setCurrentIndex(self.colour.findData(face.colour))
-        self.field(tr("Name"), self.name)
-        self.field(tr("What it is for"), self.purpose)
-        self.field(tr("Colour"), self.colour)
+        self.name = self.field(tr("Name"), QLineEdit(face.name, maxLength=MAX_NAME_CHARACTERS))
+        self.purpose = self.field(tr("What it is for"), ComboBox())
+        self.purpose.offer([(one, translate(one.words())) for one in ClusterPurpose])
+        self.purpose.choose(face.purpose)
+        self.colour = self.field(tr("Colour"), ComboBox())
+        self.colour.offer([(one, translate(one.words())) for one in Colour])
+        self.colour.choose(face.colour)
+        for at, colour in enumerate(Colour):
+            self.colour.setItemIcon(at, swatch(colour))
         self.purpose.currentIndexChanged.connect(lambda _at: self._on_purpose())
         self.colour.currentIndexChanged.connect(lambda _at: self.refresh())
 
     def _on_purpose(self) -> None:
         _name, _colour, purpose = self.wish()
-        self.colour.setCurrentIndex(self.colour.findData(USUAL_COLOUR[purpose]))
+        self.colour.choose(USUAL_COLOUR[purpose])
         self.refresh()
 
     def wish(self) -> tuple[str, Colour, ClusterPurpose]:
-        # Qt makes text of what a list holds.
-        purpose = ClusterPurpose(self.purpose.currentData())
-        return self.name.text(), Colour(self.colour.currentData()), purpose
+        purpose = ClusterPurpose(str(self.purpose.thing()))
+        return self.name.text(), Colour(str(self.colour.thing())), purpose
 
     def lacks(self) -> str:
         if not self.name.text().strip():

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import assert_never
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QButtonGroup, QCheckBox, QComboBox, QLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QButtonGroup, QCheckBox, QComboBox, QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, OtherClusterError
 from approver_gui.flows.ceremony.ceremony import (
@@ -45,19 +45,12 @@ from approver_gui.ui.coordinator.cluster_page import swatch, words_of
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.dialogs import SecretField, ask_file, ask_new_file
 from approver_gui.ui.fields import ROOM, ComboBox, RadioButton
-from approver_gui.ui.layouts import FormRows
+from approver_gui.ui.layouts import hbox, reading_order, set_tab_order, vbox
 from approver_gui.ui.page_stack import ScrollArea, scaled
+from approver_gui.ui.panels import MessageBar
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
-    Label,
-    MessageBar,
-    button,
-    hbox,
-    progress_bar,
-    reading_order,
-    set_tab_order,
-    vbox,
-)
+from approver_gui.ui.widgets import FormRows, Label, button, progress_bar
+from approver_gui.ui.window import Page
 
 # --- Who logs in ---
 
@@ -73,44 +66,27 @@ class LoginForm(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._users: Sequence[User] = ()
-        self.user = ComboBox()
-        # Else it measures the name of each of a thousand users when it is shown.
-        policy = QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
-        self.user.setSizeAdjustPolicy(policy)
-        self.user.setMinimumContentsLength(ROOM)
-        self.username, self.role = QLineEdit(), ComboBox(items=[role.value for role in ROLES])
-        self.password = SecretField(tr("Password"))
+        self._form = form = FormRows(self, 0, self.changed.emit, self.entered.emit)
+        self.user = form.add(tr("User"), ComboBox())
+        self.user.keep_room(ROOM)  # there may be a thousand names
+        self.username = form.add(tr("User name"), QLineEdit())
+        self.role = form.add(tr("Role"), ComboBox(items=[role.value for role in ROLES]))
+        self.password = form.add(tr("Password"), SecretField())
         self.second_factor = QCheckBox(tr("This user has a second factor"))
-        self._form = FormRows(self)
-        for caption, field in (
-            (tr("User"), self.user),
-            (tr("User name"), self.username),
-            (tr("Role"), self.role),
-            (tr("Password"), self.password),
-        ):
-            field.setAccessibleName(caption)
-            self._form.captioned(caption, field)
-        self._form.addRow(Label(), self.second_factor)
+        form.addRow(Label(), self.second_factor)
         self.user.currentIndexChanged.connect(lambda _at: self._turn())
-        for line in (self.username, self.password):
-            line.textChanged.connect(lambda _text: self.changed.emit())
-            line.returnPressed.connect(self.entered)
 
     def show_users(self, users: Sequence[User]) -> None:
         """Offer these users, crypto users first; the one that was chosen stays chosen."""
-        chosen = self.user.currentText()
         able = [user for user in users if user.role in ROLES]
         self._users = sorted(able, key=lambda one: (ROLES.index(Role(one.role)), one.username))
-        self.user.blockSignals(True)
-        self.user.clear()
         free = tr("{user}, {role}")
         locked = tr("{user} (locked)").format(user=free)
-        for user in self._users:
-            words = locked if user.is_locked else free
-            self.user.addItem(words.format(user=safe_text(user.username), role=user.role))
-        self.user.addItem(tr("another user..."))
-        self.user.setCurrentIndex(max(0, self.user.findText(chosen)))
-        self.user.blockSignals(False)
+        names = [
+            (locked if one.is_locked else free).format(user=one.username, role=one.role)
+            for one in self._users
+        ]
+        self.user.offer_names([*names, tr("another user...")])
         self._turn()
 
     def choose(self, username: str) -> None:
@@ -239,9 +215,8 @@ class SshDestinationField(QLineEdit):
     """A line for one destination; an older version remembered options before it, too."""
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__(placeholderText="custodian@bastion")
         self._remembered = ""
-        self.setPlaceholderText("custodian@bastion")
 
     def show_way(self, way: OverSsh) -> None:
         self._remembered = shlex.join(way.prefix[1:])
@@ -268,47 +243,26 @@ class ConnectionForm(ConnectionKindForm):
 
     def __init__(self) -> None:
         super().__init__()
-        self.tool, self.far_tool = QLineEdit(TOOL), QLineEdit(TOOL)
-        self.cluster, self.far_cluster = QLineEdit(), QLineEdit()
-        self.destination = SshDestinationField()
+        form = self._form(tr("An embedded cluster: a rehearsal, not an HSM"))
+        file = hbox(self.state_file, self.choose, self.new)
+        form.add(tr("Cluster file"), self.state_file, file)
+        optional = tr("only where the tool is configured for several clusters")
+        form = self._form(tr("cloudhsm-cli on this machine"))
+        self.tool = form.add(tr("Path of the tool"), QLineEdit(TOOL))
+        self.cluster = form.add(tr("Cluster id"), QLineEdit(placeholderText=optional))
+        form = self._form(tr("cloudhsm-cli on another machine, over ssh"))
+        self.destination = line = SshDestinationField()
         self.no_destination = Label(role="stop", wrap=True)
         self.no_destination.hide()
-        optional = tr("only where the tool is configured for several clusters")
-        for cluster in (self.cluster, self.far_cluster):
-            cluster.setPlaceholderText(optional)
-        file = hbox(self.state_file, self.choose, self.new)
-        where = vbox(None, self.destination, self.no_destination)
-        self._add(
-            tr("An embedded cluster: a rehearsal, not an HSM"),
-            (tr("Cluster file"), self.state_file, file),
-        )
-        self._add(
-            tr("cloudhsm-cli on this machine"),
-            (tr("Path of the tool"), self.tool, None),
-            (tr("Cluster id"), self.cluster, None),
-        )
-        self._add(
-            tr("cloudhsm-cli on another machine, over ssh"),
-            (tr("Destination"), self.destination, where),
-            (tr("Path of the tool there"), self.far_tool, None),
-            (tr("Cluster id"), self.far_cluster, None),
-        )
-        self.destination.textChanged.connect(lambda _text: self._show_trouble())
+        line.textChanged.connect(lambda _text: self.no_destination.tell(line.lacks()))
+        form.add(tr("Destination"), line, vbox(None, line, self.no_destination))
+        self.far_tool = form.add(tr("Path of the tool there"), QLineEdit(TOOL))
+        self.far_cluster = form.add(tr("Cluster id"), QLineEdit(placeholderText=optional))
         self.start()
 
-    def _add(self, words: str, *rows: tuple[str, QLineEdit, QLayout | None]) -> None:
-        form = FormRows(page := QWidget(), INDENT)
-        for caption, field, line in rows:
-            field.setAccessibleName(caption)
-            form.captioned(caption, field, line)
-            field.textChanged.connect(lambda _text: self.changed.emit())
-            field.returnPressed.connect(self.entered)
-        self.add_way(words, page)
-
-    def _show_trouble(self) -> None:
-        lacking = self.destination.lacks()
-        self.no_destination.show_text(lacking)
-        self.no_destination.setVisible(bool(lacking))
+    def _form(self, way: str) -> FormRows:
+        self.add_way(way, page := QWidget())
+        return FormRows(page, INDENT, self.changed.emit, self.entered.emit)
 
     def connection(self) -> Connection | None:
         try:
@@ -348,8 +302,6 @@ class ConnectionForm(ConnectionKindForm):
                 self.destination.show_way(connection)
                 self.far_tool.setText(connection.tool)
                 self.far_cluster.setText(connection.cluster_id or "")
-            case _:
-                assert_never(connection)
         self.note_old()
 
 
@@ -359,15 +311,13 @@ WIDEST = 720
 CHALLENGE_FILE = "login.token.json"
 
 
-class ConnectPage(QWidget):
+class ConnectPage(Page):
     """Connect, log in, answer the challenge; each with one primary button."""
 
-    said = Signal(str)  # for the status bar
     setup_asked = Signal()  # the cluster is not one's own yet, or nobody can log in to it
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
-        self.setObjectName("page")
         self._context = context
         self._working = False
         self.headline = Label(role="headline", wrap=True)
@@ -388,7 +338,7 @@ class ConnectPage(QWidget):
         self.set_up = button(tr("Set up a cluster..."), self.setup_asked.emit)
         acts = (self.connect_button, self.save, self.open, self.log_in)
         self._buttons = (*acts, self.disconnect_button, self.set_up)
-        holder, inside = QWidget(), QWidget()
+        inside = QWidget()
         inside.setMaximumWidth(scaled(WIDEST))
         self._inside = vbox(
             inside,
@@ -398,8 +348,7 @@ class ConnectPage(QWidget):
             None,
             spacing=16,
         )
-        vbox(holder, inside, margin=24, grows=0)
-        vbox(self, ScrollArea(holder))
+        vbox(self, ScrollArea(vbox(None, inside, margin=24, grows=0)))
         if last := context.settings.connection:
             with suppress(ValueError):  # of a newer version, or typed into the file
                 self.way.show_connection(parse(last))
@@ -521,9 +470,8 @@ class ConnectPage(QWidget):
 
     def _fail(self, error: ApproverError) -> None:
         self._done()
-        self.trouble.show_trouble(error)
         self.meant.setVisible(isinstance(error, OtherClusterError))
-        self.trouble.setFocus()
+        self.trouble.fail(error)
 
     # --- drawing -----------------------------------------------------------------------
 
@@ -602,5 +550,4 @@ class ConnectPage(QWidget):
             act.setAccessibleDescription(lacking)
             if act.isVisibleTo(self):
                 missing = lacking
-        self.missing.show_text(missing)
-        self.missing.setVisible(bool(missing) and idle)
+        self.missing.tell(missing if idle else "")

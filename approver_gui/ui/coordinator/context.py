@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
-from PySide6.QtCore import QObject, QTimer, Signal
+from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
@@ -28,11 +28,10 @@ from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders, Settings
 from approver_gui.ui.theme import tr
 from approver_gui.ui.window import WindowContext
-from approver_gui.ui.worker import Worker
+from approver_gui.ui.worker import Failed, Timer, Worker
 
 A = TypeVar("A")
 T = TypeVar("T")
-Failed = Callable[[ApproverError], None]
 
 
 class CoordinatorContext(WindowContext):
@@ -196,16 +195,13 @@ class FolderWatch(QObject):
         self.media: tuple[Path, ...] = ()
         self._own: tuple[tuple[Path, bytes], ...] = ()
         self._is_looking = False
-        self._timer = QTimer(self, interval=LOOK_MS)
-        self._timer.timeout.connect(self.look)
+        self._timer = Timer(self, LOOK_MS, self.look)
 
     def turn(self, *, on: bool) -> None:
         """Look from time to time, or rest: what comes meanwhile is found afterwards."""
         if on and not self._timer.isActive():
-            self._timer.start()
             self.look()
-        elif not on:
-            self._timer.stop()
+        self._timer.turn(on=on)
 
     def choose(self, folder: Path | None) -> None:
         if self.watch is None or self.watch.folder != folder:

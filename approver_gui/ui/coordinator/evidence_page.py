@@ -11,17 +11,7 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import (
-    QBuffer,
-    QIODevice,
-    QMarginsF,
-    QModelIndex,
-    QRectF,
-    QSizeF,
-    Qt,
-    QUrl,
-    Signal,
-)
+from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRectF, QSizeF, Qt, QUrl, Signal
 from PySide6.QtGui import (
     QPageLayout,
     QPageSize,
@@ -54,7 +44,7 @@ from approver_gui.flows.evidence.receipt import (
 )
 from approver_gui.flows.evidence.report import Report, ReportContext, report_of
 from approver_gui.flows.evidence.report import report_html as page_of
-from approver_gui.journal import Entry, LogTail
+from approver_gui.journal import LogTail
 from approver_gui.keys.roster import Roster
 from approver_gui.text import Sentence, local_time
 from approver_gui.tokens.findings import VERDICT_WORDS
@@ -65,23 +55,13 @@ from approver_gui.ui.coordinator.hsm_log_page import TimelinePage
 from approver_gui.ui.dialogs import TaskDialog, ask_file, ask_new_file
 from approver_gui.ui.fields import RadioButton
 from approver_gui.ui.journal_page import JournalPage
-from approver_gui.ui.layouts import FlowLayout, TurningSplitter
+from approver_gui.ui.layouts import FlowLayout, TurningSplitter, clear, vbox
 from approver_gui.ui.page_stack import PageStack
-from approver_gui.ui.tables import Column, Table, TableToolBar
+from approver_gui.ui.panels import MessageBar, MessagePanel, empty_panel
+from approver_gui.ui.tables import Column, Table, TableToolBar, verdict_column
 from approver_gui.ui.theme import language_of, tr, translate
-from approver_gui.ui.widgets import (
-    Label,
-    MessageBar,
-    MessagePanel,
-    button,
-    clear,
-    empty_panel,
-    mark,
-    mark_colour,
-    set_property,
-    vbox,
-)
-from approver_gui.ui.window import Tabs
+from approver_gui.ui.widgets import Label, button, set_property
+from approver_gui.ui.window import Page, Tabs
 from approver_gui.ui.worker import Worker, workers_of
 
 # --- A report: read here, saved as HTML or PDF, printed ---
@@ -107,18 +87,16 @@ class ReportView(QWidget):
         vbox(self, self.paper, self.trouble, acts, spacing=12, grows=0)
 
     def show_report(self, report: Report, ident: str) -> None:
-        html = page_of(report, tr, language_of(self._context.settings.language))
-        if html == self.html:
-            return
-        is_same = ident == self._ident
-        self._ident, self._title, self.html = ident, translate(report.title), html
-        self.trouble.show_trouble(None)
-        place = self.paper.verticalScrollBar().value() if is_same else 0
-        self.paper.setHtml(html)
-        self.paper.verticalScrollBar().setValue(place)
-        self.paper.setAccessibleName(self._title)
-        spoken = f"{translate(report.what)} {translate(report.outcome)}"
-        self.paper.setAccessibleDescription(spoken)
+        place = self.paper.verticalScrollBar().value() if ident == self._ident else 0
+        if self.paper.show_report(report, self._context.settings.language):
+            self._ident, self._title, self.html = (
+                ident,
+                translate(report.title),
+                self.paper.page,
+            )
+            self.trouble.show_trouble(None)
+            self.paper.verticalScrollBar().setValue(place)
+            self.paper.setAccessibleName(self._title)
 
     def _save(self, suffix: str) -> None:
         data = as_pdf(self.html, self._title) if suffix == "pdf" else self.html.encode()
@@ -151,15 +129,23 @@ class ReportBrowser(QTextBrowser):
     """Shows what it is given, and never follows or fetches anything."""
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__(openLinks=False)
         set_property(self, "paper", value=True)
-        self.setOpenLinks(False)
         self.setTabChangesFocus(True)
+        self.page = ""  # as it was given, and as it is saved
 
-    def loadResource(self, kind: int, name: QUrl | str) -> object:
+    def show_report(self, report: Report, language: str) -> bool:
+        """Show a report, and return whether it is another one than before."""
+        before, self.page = self.page, page_of(report, tr, language_of(language))
+        if self.page != before:
+            self.setHtml(self.page)
+            self.setAccessibleDescription(
+                f"{translate(report.what)} {translate(report.outcome)}"
+            )
+        return self.page != before
+
+    def loadResource(self, _kind: int, _name: QUrl | str) -> None:
         """Load nothing: a report is whole in itself."""
-        del kind, name
-        return None
 
 
 def as_pdf(html: str, title: str) -> bytes:
@@ -238,15 +224,14 @@ class ReceiptDialog(TaskDialog):
         operation = TokenFactsPanel("read", tr("The operation"))
         facts = [one for one in facts_of(sheet_statements(sheet)) if one[1]]
         operation.show_facts(translate(headline(sheet)), [*facts, result])
-        self.body.insertWidget(0, operation)
         self._findings = vbox(spacing=8)
-        self.body.insertLayout(0, self._findings)
+        self.put_above(self._findings, operation)
         self.cancel.setText(tr("Close"))
         self.primary.setVisible(sheet.payload is not None)
         self._show(opened.judged)
 
     def _show(self, judged: CheckedReceipt) -> None:
-        self._set_working(working=False)
+        self.go_on()
         clear(self._findings)
         verdict = translate(VERDICT_WORDS[judged.verdict])
         title = tr("Verdict: {verdict}").format(verdict=verdict)
@@ -260,7 +245,7 @@ class ReceiptDialog(TaskDialog):
         if chosen := ask_file(self, tr("The signed file"), beside_last=True):
             self.compare(chosen)
         else:
-            self._set_working(working=False)
+            self.go_on()
 
     def compare(self, path: Path) -> None:
         """Judge the receipt again, with the file that should have been signed."""
@@ -293,15 +278,12 @@ class RecordOutcomeDialog(TaskDialog):
             self._answers.addButton(answer, ident)
             self.put_above(answer)
         self._answers.idToggled.connect(lambda _id, _on: self.refresh())
-        self.reason = QLineEdit()
-        self.reason.setMaxLength(MAX_REASON_CHARACTERS)
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.precious = (self.reason,)
         self.field(tr("What you looked at, and what you saw"), self.reason)
 
     def choose(self, answer: int) -> None:
         self._answers.button(answer).setChecked(True)
-
-    def precious(self) -> Sequence[QLineEdit]:
-        return (self.reason,)
 
     def is_complete(self) -> bool:
         return self._answers.checkedId() > 0 and bool(self.reason.text().strip())
@@ -342,11 +324,10 @@ class HistoryView(QWidget):
         self.trouble = MessageBar()
         self.table = _table()
         self.rows = self.table.rows
-        self.table.selectionModel().currentRowChanged.connect(self._choose)
+        self.table.on_turn(self._choose)
         self.bar = TableToolBar(self.table, "ceremonies")
         self.bar.arranged.connect(self._select_chosen)
-        self.bar.said.connect(self.said)
-        self.bar.failed.connect(self.trouble.show_trouble)
+        self.bar.report_to(self.said, self.trouble)
         vbox(found := QWidget(), self.bar, self.table, spacing=4, grows=1)
         self.report = ReportView(worker, context)
         self.report.said.connect(self.said)
@@ -388,18 +369,14 @@ class HistoryView(QWidget):
         def keep(found: tuple[int, str]) -> None:
             answer, reason = found
             note = partial(settle, self._journal, chosen.id, reason, was_done=answer == DONE)
-            self._worker.run(note, done, dialog.fail)
+            self._worker.run(note, dialog.succeed, dialog.fail)
 
-        def done(_entry: Entry) -> None:
-            dialog.succeed()
-            self.settled.emit()
+        dialog.accepted.connect(self.settled)
+        dialog.open_for(keep)
 
-        dialog.wanted.connect(keep)
-        dialog.open()
-
-    def _choose(self, current: QModelIndex, _before: QModelIndex) -> None:
-        if current.isValid():
-            self._chosen = self.rows.rows[current.row()].id
+    def _choose(self) -> None:
+        if current := self.table.current():
+            self._chosen = current.id
             self._render_report()
 
     def _render(self) -> None:
@@ -445,11 +422,8 @@ class HistoryView(QWidget):
 def _table() -> Table[PastOperation]:
     """Return a table whose rows have room for what was to be done, in several lines."""
     columns: Sequence[Column[PastOperation]] = (
-        Column(
-            tr("how it stands"),
-            lambda one: translate(one.stands),
-            lambda one: mark_colour(one.verdict),
-            lambda one: mark(one.verdict),
+        verdict_column(
+            tr("how it stands"), lambda one: translate(one.stands), lambda one: one.verdict
         ),
         Column(tr("what"), lambda one: translate(one.what)),
         Column(tr("begun"), lambda one: local_time(one.at)),
@@ -470,10 +444,9 @@ def _table() -> Table[PastOperation]:
 # --- The page with its three parts ---
 
 
-class EvidencePage(QWidget):
+class EvidencePage(Page):
     """What was done, the journal, the HSM's log; nothing here changes what was done."""
 
-    said = Signal(str)
     questions_found = Signal(int)  # so many ceremonies have an end that nobody knows
 
     def __init__(self, context: CoordinatorContext) -> None:
@@ -491,10 +464,9 @@ class EvidencePage(QWidget):
         self.journal = JournalPage(context.journal, path)
         self.log = TimelinePage(context)
         self.done.settled.connect(self.read)
-        self.pages = PageStack()
+        self.pages = PageStack(self.done, self.journal, self.log)
         for page in (self.done, self.journal, self.log):
             page.said.connect(self.said)
-            self.pages.addWidget(page)
         titles = (tr("Ceremonies"), tr("Journal"), tr("The HSM's log"))
         self.tabs = Tabs(tr("Evidence"), titles)
         self.tabs.asked.connect(self.turn_to)

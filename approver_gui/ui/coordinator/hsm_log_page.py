@@ -11,7 +11,7 @@ from datetime import timedelta
 from functools import lru_cache, partial
 from pathlib import Path
 
-from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtWidgets import QHeaderView, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
@@ -39,24 +39,19 @@ from approver_gui.ui.coordinator.setup.fields import CommandLines
 from approver_gui.ui.dialogs import ask_files, ask_folder
 from approver_gui.ui.fields import FilterField
 from approver_gui.ui.journal_words import act_words, entry_words, fact_words
-from approver_gui.ui.layouts import FlowLayout
-from approver_gui.ui.tables import Column, DetailedTable, Table, TableModel
-from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.panels import MessageBar, MessagePanel, Panel
+from approver_gui.ui.tables import Column, DetailedTable, Table, TableModel, verdict_column
+from approver_gui.ui.theme import mark, tr, translate
 from approver_gui.ui.widgets import (
     ElidedLabel,
     Label,
-    MessageBar,
-    MessagePanel,
-    Panel,
     button,
-    hbox,
-    mark,
-    mark_colour,
     progress_bar,
+    set_accessible,
     set_property,
-    vbox,
 )
-from approver_gui.ui.worker import Worker
+from approver_gui.ui.worker import Timer, Worker
 
 # --- The table ---
 
@@ -83,11 +78,10 @@ class TimelineRows(TableModel[int]):
         self.row: Callable[[int], TimelineRow] = _no_row
         super().__init__(
             (
-                Column(
+                verdict_column(
                     tr("where it stands"),
                     lambda number: _stands(self.row(number)),
-                    lambda number: mark_colour(VERDICTS.get(self.row(number).kind)),
-                    lambda number: mark(VERDICTS.get(self.row(number).kind)),
+                    lambda number: VERDICTS.get(self.row(number).kind),
                 ),
                 Column(tr("when"), lambda number: _when(self.row(number))),
                 Column(tr("in the HSM's log"), lambda number: _event(self.row(number))),
@@ -108,8 +102,7 @@ def _no_row(_number: int) -> TimelineRow:
 
 def timeline_table(rows: TimelineRows) -> Table[int]:
     """Return a table whose columns are not measured: a million rows cost what ten do."""
-    table = Table(rows, tr("The HSM's log beside the journal"))
-    table.setWordWrap(False)
+    table = Table(rows, tr("The HSM's log beside the journal"), one_line=True)
     digit = table.fontMetrics().horizontalAdvance("0")
     table.need([digits * digit for digits in _WIDTHS])
     table.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
@@ -230,8 +223,7 @@ def nothing_open(fetching: CommandLines) -> Panel:
     )
     told = (Label(words, wrap=True), Label(way, role="muted", wrap=True))
     vbox(panel, Label(title, role="question"), *told, fetching, margin=24)
-    panel.setAccessibleName(title)
-    panel.setAccessibleDescription(f"{words} {way}")
+    set_accessible(panel, title, f"{words} {way}")
     return panel
 
 
@@ -283,7 +275,10 @@ class TimelinePage(QWidget):
         self.show_unexplained = button(tr("Show these events"), self._show_unexplained)
         self.findings = MessagePanel("doubt", acts=(self.show_unexplained,))
         self.trouble = MessageBar()
-        self._progress, self._filters = self._progress_row(), self._filter_row()
+        self.bar, self.progress_words = progress_bar(tr("Reading the log")), Label(role="muted")
+        self.stop = button(tr("Stop reading"), self.cancel)
+        reading = hbox(self.bar, self.progress_words, self.stop, spacing=12, grows=0)
+        self._progress, self._filters = widget_of(reading), self._filter_row()
         self.rows = TimelineRows(self)
         self.table = timeline_table(self.rows)
         self.both = DetailedTable(
@@ -298,17 +293,9 @@ class TimelinePage(QWidget):
         above = (line, self.notes, self.findings, self.trouble, self._progress, self._filters)
         layout = vbox(self, *above, self.both, spacing=12, margin=24, grows=len(above))
         layout.addWidget(self.empty, 1, Qt.AlignmentFlag.AlignTop)
-        self._look = QTimer(self, interval=LOOK_MS)
-        self._look.timeout.connect(self._render_progress)
+        self._look = Timer(self, LOOK_MS, self._render_progress)
         context.state_changed.connect(self._render_buttons)
         self._render()
-
-    def _progress_row(self) -> QWidget:
-        row, self.bar = QWidget(), progress_bar(tr("Reading the log"))
-        self.progress_words = Label(role="muted")
-        self.stop = button(tr("Stop reading"), self.cancel)
-        row.setLayout(hbox(self.bar, self.progress_words, self.stop, spacing=12, grows=0))
-        return row
 
     def _filter_row(self) -> QWidget:
         for kind in MatchKind:
@@ -320,8 +307,7 @@ class TimelinePage(QWidget):
         self.filter = FilterField(words, self._filter)
         self.shown = Label(role="muted")
         line = hbox(self.filter, self.shown, spacing=12, grows=0)
-        vbox(row := QWidget(), FlowLayout(*self.kinds.values()), line)
-        return row
+        return widget_of(vbox(None, FlowLayout(*self.kinds.values()), line))
 
     def ask_files(self) -> None:
         title = tr("Logs of the HSMs: text, or JSON of filter-log-events")

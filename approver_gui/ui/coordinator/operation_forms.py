@@ -7,7 +7,6 @@ A file is read once; what is sent later is that copy, or what was computed of a 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtGui import QIcon
@@ -60,16 +59,15 @@ from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.setup.fields import NewHsmPasswordField
 from approver_gui.ui.dialogs import SecretField, ask_file, ask_files, ask_folder
 from approver_gui.ui.fields import CheckList, ComboBox, SearchableComboBox
-from approver_gui.ui.layouts import FormRows
+from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.page_stack import scaled
 from approver_gui.ui.tables import Column, Table
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import DigestLabel, ElidedLabel, Label, button, hbox, mark, vbox
+from approver_gui.ui.theme import mark, tr, translate
+from approver_gui.ui.widgets import DigestLabel, ElidedLabel, FormRows, Label, W, button
 from approver_gui.ui.worker import Worker
 
 # --- Every kind but signing ---
 
-W = TypeVar("W", bound=QWidget)
 WIDEST, AROUND_PX = 520, 56
 """Pixels: no field needs more but for long names of keys; and what is around a name."""
 ROLES = (Role.CRYPTO_USER, Role.ADMIN)
@@ -88,16 +86,12 @@ class OperationForm(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.form = FormRows(self)
+        self.form = FormRows(self, changed=self.changed.emit)
 
     def field(self, caption: str, widget: W) -> W:
-        widget.setAccessibleName(caption)
-        widget.setMaximumWidth(scaled(WIDEST))
-        self.form.captioned(caption, widget)
+        self.form.add(caption, widget).setMaximumWidth(scaled(WIDEST))
         if isinstance(widget, QComboBox):
             widget.currentTextChanged.connect(lambda _text: self.changed.emit())
-        elif isinstance(widget, QLineEdit):
-            widget.textChanged.connect(lambda _text: self.changed.emit())
         elif isinstance(widget, CheckList):
             widget.changed.connect(self.changed)
         return widget
@@ -315,7 +309,7 @@ class ShareForm(OperationForm):
         if key and self._state and self._gives:
             having = {one.lower() for one in (*key.owners, *key.shared_with)}
             names = [one for one in _crypto_users(self._state) if one.lower() not in having]
-        self.user.offer([(one, one) for one in names])
+        self.user.offer_names(names)
 
     def missing(self) -> str:
         shared = tr("Every crypto user has this key already.")
@@ -390,7 +384,7 @@ class NewKeyForm(OperationForm):
         """Offer the kinds of keys that a cluster can have, and its crypto users."""
         self._users = tuple(users)
         self.kind.offer([(kind, kind.value) for kind in possible_kinds(survey)])
-        self.owner.offer([(name, name) for name in owners])
+        self.owner.offer_names(owners)
         self._offer_shares()
 
     def _offer_shares(self) -> None:
@@ -647,9 +641,7 @@ class SignForm(OperationForm):
             self._on_read()
             self.failed.emit(error)
 
-        self._context.worker.run(
-            job, lambda value: end(done, value), lambda error: end(fail, error)
-        )
+        self._context.worker.run(job, partial(end, done), partial(end, fail))
         self._on_read()
 
     def _on_choose_pem(self) -> None:

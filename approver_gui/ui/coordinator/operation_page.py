@@ -6,10 +6,11 @@ It is fixed when the button is pressed, and never changed.
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal, SignalInstance
-from PySide6.QtGui import QDragEnterEvent, QDropEvent, QResizeEvent, QShowEvent
-from PySide6.QtWidgets import QBoxLayout, QLineEdit, QSizePolicy, QStackedWidget, QWidget
+from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent
+from PySide6.QtWidgets import QLineEdit, QSizePolicy, QStackedWidget
 
 from approver_gui.errors import ApproverError, ChangedKeyError, RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, ask_next, sentence_of
@@ -35,21 +36,13 @@ from approver_gui.ui.coordinator.operation_forms import (
     ShareForm,
     SignForm,
 )
-from approver_gui.ui.fields import ComboBox, accept_files, local_paths, take_copies
-from approver_gui.ui.layouts import FlowLayout
+from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.layouts import FlowLayout, clear, direction, hbox, vbox
 from approver_gui.ui.page_stack import ScrollArea, scaled
+from approver_gui.ui.panels import MessageBar, MessagePanel, Panel, accept_files
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
-    Heading,
-    Label,
-    MessageBar,
-    MessagePanel,
-    Panel,
-    button,
-    clear,
-    hbox,
-    vbox,
-)
+from approver_gui.ui.widgets import Heading, Label, button, set_accessible
+from approver_gui.ui.window import Page
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,14 +146,12 @@ class PreviewPanel(Panel):
         if found is None:
             return
         self.sentence.show_text(translate(found.sentence))
-        self.approvers.show_text(translate(found.approvers))
-        self.approvers.setVisible(found.refusal is None)
+        self.approvers.tell("" if found.refusal else translate(found.approvers))
         heard = [translate(found.approvers)]
         for kind, words in _warnings(found):
             self._cautions.addWidget(MessagePanel(kind, words=words))
             heard.append(words)
-        self.setAccessibleName(translate(found.sentence))
-        self.setAccessibleDescription(" ".join(heard))
+        set_accessible(self, translate(found.sentence), " ".join(heard))
 
 
 def _warnings(found: OperationPreview) -> Iterator[tuple[str, str]]:
@@ -184,22 +175,19 @@ WIDE = 960
 """Pixels for letters of the usual size: room for a form and a list beside it."""
 
 
-class OperationPage(QWidget):
+class OperationPage(Page):
     """Asks what is to be done, and asks the cluster for the token."""
 
-    said = Signal(str)
     begun = Signal(str)  # the id of a ceremony or run
     many_begun = Signal(object)  # a Batch, of which the first file was asked for
     left = Signal()  # without a new operation
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
-        self.setObjectName("page")
         self.setAcceptDrops(True)
         self._context = context
         self._is_asking = False
         self._prospect: OperationPreview | None = None
-        self._kinds: tuple[OperationForm, ...] = ()
         self.sign = SignForm(context)
         self.share, self.unshare = ShareForm(gives=True), ShareForm(gives=False)
         self.attribute, self.password = AttributeForm(), PasswordForm()
@@ -230,7 +218,7 @@ class OperationPage(QWidget):
         self.headline = Heading(tr("What is to be done?"))
         self.kind = ComboBox(tr("What is to be done"))
         self.kind.setMinimumWidth(300)
-        self.kind.currentIndexChanged.connect(self._on_kind)
+        self.kind.currentTextChanged.connect(self._on_kind)
         self.trouble, self.panel = MessageBar(), PreviewPanel()
         self.anew = button(tr("The key was made anew: trust it"), self._on_anew)
         self.anew.hide()
@@ -238,8 +226,7 @@ class OperationPage(QWidget):
         title = FlowLayout(self.headline, self.kind, spacing=24)
         self._beside = hbox(self._forms, self.sign.files, spacing=24, grows=1)
         below = (self.panel, self.trouble, hbox(self.anew, None), None)
-        vbox(content := QWidget(), title, self._beside, *below, spacing=24, margin=24)
-        self._area = ScrollArea(content)
+        self._area = ScrollArea(vbox(None, title, self._beside, *below, spacing=24, margin=24))
         self._area.verticalScrollBar().rangeChanged.connect(lambda *_range: self._show_panel())
         self.back = button(tr("Back to the ceremonies"), self.left.emit)
         self.missing = Label(role="muted", wrap=True)
@@ -262,19 +249,15 @@ class OperationPage(QWidget):
         of_users = (self.create_user, self.delete_user, self.quorum)
         kinds = of_users if state.who.role == Role.ADMIN else of_keys
         offered: tuple[OperationForm, ...] = (*kinds, self.password)
-        if offered != self._kinds:
-            self._kinds = offered
-            self.kind.clear()
-            self.kind.addItems([self._titles[form] for form in offered])
+        self.kind.offer([(form, self._titles[form]) for form in offered])
 
-    def _on_kind(self, at: int) -> None:
-        if 0 <= at < len(self._kinds):
-            self._forms.setCurrentWidget(self._kinds[at])
+    def _on_kind(self, _title: str) -> None:
+        if isinstance(form := self.kind.thing(), OperationForm):
+            self._forms.setCurrentWidget(form)
             if isinstance(self._context.state, LoggedIn):
-                self._kinds[at].show_state(self._context.state)
+                form.show_state(self._context.state)
             self._fit_forms()
-            self.trouble.show_trouble(None)
-        self._render()
+        self._on_changed()
 
     def _fit_forms(self) -> None:
         """Let the form that is shown set the height, not the highest of all."""
@@ -294,7 +277,7 @@ class OperationPage(QWidget):
 
     def choose(self, form: OperationForm) -> None:
         """Turn to one kind of operation, as if it had been chosen from the list."""
-        self.kind.setCurrentIndex(self._kinds.index(form))
+        self.kind.choose(form)
 
     def start_like(self, before: SignPayload) -> None:
         """Begin to sign as before, with files that are still to be chosen."""
@@ -364,8 +347,7 @@ class OperationPage(QWidget):
         self.anew.setVisible(isinstance(error, ChangedKeyError))
         self._is_asking = False
         self._render()
-        self.trouble.show_trouble(error)
-        self.trouble.setFocus()
+        self.trouble.fail(error)
 
     # --- drawing -----------------------------------------------------------------------
 
@@ -383,7 +365,6 @@ class OperationPage(QWidget):
         self.ask.setEnabled(can_ask and not self._is_asking)
         for choice in (self.kind, self._forms):
             choice.setEnabled(not self._is_asking)
-        self.ask.setAccessibleDescription(missing)
         form, count = self._form(), len(self._files())
         self.sign.files.setVisible(form is self.sign and len(self.sign.files.paths) > 1)
         words = tr("Ask for the token")
@@ -393,7 +374,7 @@ class OperationPage(QWidget):
             words = tr("Ask for {count} tokens").format(count=count)
         elif form is self.new_key:  # nobody need approve that
             words = tr("Make the key")
-        self.ask.setAccessibleName(words)
+        set_accessible(self.ask, words, missing)
         self._fit_button()
 
     def _show_panel(self) -> None:
@@ -440,16 +421,13 @@ class OperationPage(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Put the list of files below the form where there is no room beside it."""
         super().resizeEvent(event)
-        is_wide = self.width() >= scaled(WIDE)
-        way = QBoxLayout.Direction.LeftToRight if is_wide else QBoxLayout.Direction.TopToBottom
-        self._beside.setDirection(way)
+        self._beside.setDirection(direction(beside=self.width() >= scaled(WIDE)))
         self._fit_button()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
         if self._form() is self.sign:
             accept_files(event)
 
-    def dropEvent(self, event: QDropEvent) -> None:
-        take_copies(event)
+    def take_files(self, paths: Sequence[Path]) -> None:
         if self._form() is self.sign:
-            self.sign.take_all(local_paths(event))
+            self.sign.take_all(paths)

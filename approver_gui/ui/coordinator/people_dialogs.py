@@ -29,23 +29,17 @@ from approver_gui.tokens.policy import change_of, change_statements, loosened, q
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.approver.review import TokenFactsPanel, facts_of
-from approver_gui.ui.coordinator.context import CoordinatorContext, Failed
+from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.operation_page import no_reason
 from approver_gui.ui.coordinator.setup.fields import ChecksTable
 from approver_gui.ui.coordinator.setup.quorum_steps import PendingRegistration
 from approver_gui.ui.dialogs import SecretField, TaskDialog
 from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.layouts import hbox, vbox
+from approver_gui.ui.panels import MessagePanel, Panel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
-    DigestLabel,
-    Label,
-    MessagePanel,
-    Panel,
-    button,
-    button_words,
-    hbox,
-    vbox,
-)
+from approver_gui.ui.widgets import DigestLabel, Label, button, button_words
+from approver_gui.ui.worker import Failed
 
 T = TypeVar("T")
 
@@ -61,8 +55,7 @@ class PersonDialog(TaskDialog):
             " person, or keep the requester from approving."
         )
         self.note(words)
-        self.typed = QLineEdit(member.person)
-        self.typed.setMaxLength(MAX_PERSON_CHARACTERS)
+        self.typed = QLineEdit(member.person, maxLength=MAX_PERSON_CHARACTERS)
         self.field(tr("Name of the person"), self.typed)
         self._before = member.person
 
@@ -86,8 +79,7 @@ class RemoveKeyDialog(TaskDialog):
             " registration: remove that there, if it shall go, too."
         )
         self.note(words)
-        self.typed = QLineEdit()
-        self.field(tr("Type the user name"), self.typed)
+        self.typed = self.field(tr("Type the user name"), QLineEdit())
 
     def lacks(self) -> str:
         words = tr("Type the user name: {user}").format(user=self._name)
@@ -123,17 +115,14 @@ class RegisterDialog(TaskDialog):
                 " given with the old one, and are still to be used, are void then."
             )
             self.note(words)
-        self.password = SecretField(tr("Password"))
-        self._caption = self.field(tr("Password, typed by the user"), self.password)
+        self.password = self.field(tr("Password, typed by the user"), SecretField())
         self.token = PendingRegistration(context, self._run)
         self.token.changed.connect(self.refresh)
         self.token.checked.connect(self._on_reply)
         self.token.failed.connect(self.fail)
         self.keys: TrustedKeyPanel | None = None  # once a key came back
         self.doubt = MessagePanel("doubt")
-        place = self.body.indexOf(self.form)
-        for at, part in enumerate((self.token, self.doubt), place + 1):
-            self.body.insertWidget(at, part)
+        self.put_below(self.token, self.doubt)
 
     def is_complete(self) -> bool:
         asked, keys = self.token.asked, self.keys
@@ -175,8 +164,8 @@ class RegisterDialog(TaskDialog):
         self._context.worker.run(job, self._on_asked, failed, (secret,))
 
     def _on_asked(self, asked: Registration) -> None:
-        for part in (self.password, self._caption, self._explained):
-            part.hide()
+        self.form.setRowVisible(self.password, False)
+        self._explained.hide()
         self.token.show_registration(asked)
         self.primary.setText(tr("Register the key"))
         self.go_on()
@@ -297,10 +286,10 @@ class TrustedKeyPanel(Panel):
                 digests.addLayout(vbox(None, Label(caption, role="muted"), digest, spacing=4))
         digests.addStretch(1)
         words = tr("I compared the words with {user}").format(user=name)
-        self.ticked, self.typed = QCheckBox(button_words(words)), QLineEdit()
+        self.ticked = QCheckBox(button_words(words))
         self.ticked.toggled.connect(lambda _on: self.changed.emit())
         words = safe_text(tr("Type {user} once the new words were compared").format(user=name))
-        self.typed.setPlaceholderText(words)
+        self.typed = QLineEdit(placeholderText=words)
         self.typed.setAccessibleName(words)
         self.typed.textChanged.connect(lambda _text: self.changed.emit())
         above = [Label(title, role="strong", wrap=True)] if title else []
@@ -350,30 +339,28 @@ class PolicyDialog(TaskDialog):
         if persons:
             self.form.addRow(Label(tr("Among them must be"), role="strong"))
         self.persons = {
-            one: self._box(button_words(one), on=one in required) for one in persons
+            one: self.check_box(button_words(one), on=one in required) for one in persons
         }
-        self.asked_by, self.reason = QLineEdit(requester), QLineEdit()
-        self.asked_by.setReadOnly(bool(requester))
-        self.reason.setMaxLength(MAX_REASON_CHARACTERS)
+        self.asked_by = QLineEdit(requester, readOnly=bool(requester))
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         if to_change:
             self.field(tr("Your HSM user name"), self.asked_by)
             self.field(tr("Why the rules shall change"), self.reason, optional=True)
 
     def _add_rules(self, policy: Policy) -> None:
-        self.needed = ComboBox()
+        self.needed = self.field(tr("Approvals, at least"), ComboBox())
         self.needed.addItem(tr("as many as the cluster says"), None)
         for count in sorted({*range(LEAST_M, MOST_M + 1), policy.needed or LEAST_M}):
             self.needed.addItem(str(count), count)
         self.needed.setCurrentIndex(max(0, self.needed.findData(policy.needed)))
         self.needed.currentIndexChanged.connect(lambda _at: self.refresh())
-        self.field(tr("Approvals, at least"), self.needed)
-        self.requester = self._box(
+        self.requester = self.check_box(
             tr("Whoever asks for a token does not approve it"), on=policy.excludes_requester
         )
-        self.votes = self._box(
+        self.votes = self.check_box(
             tr("A person with several users counts once"), on=policy.one_vote_a_person
         )
-        self.sheet = self._box(
+        self.sheet = self.check_box(
             tr("Who approves a token approves the operation's sheet, too"),
             on=policy.requires_sheet,
         )
@@ -382,13 +369,6 @@ class PolicyDialog(TaskDialog):
             " they do not count."
         )
         self.sheet.setToolTip(words)
-
-    def _box(self, words: str, *, on: bool) -> QCheckBox:
-        box = QCheckBox(words)
-        box.setChecked(on)
-        box.toggled.connect(lambda _on: self.refresh())
-        self.form.addRow(box)
-        return box
 
     def wish(self) -> Policy:
         checked = (person for person, box in self.persons.items() if box.isChecked())
@@ -463,9 +443,7 @@ class PolicyApprovalsDialog(TaskDialog):
         self.more = button(tr("Add signed files..."))
         said = TokenFactsPanel("read", tr("The change"))
         said.show_facts(tr("as the approvers signed it"), facts_of(change_statements(change)))
-        for at, part in enumerate((self.standing, self.checks, said)):
-            self.body.insertWidget(at, part)
-        self.body.insertLayout(2, hbox(self.more, None))
+        self.put_above(self.standing, self.checks, hbox(self.more, None), said)
         self.show_collected(collected)
 
     def show_collected(self, collected: PolicyApprovals) -> None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TypeVar
 
-from PySide6.QtCore import QModelIndex, Qt, Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QWidget
 
@@ -40,26 +40,20 @@ from approver_gui.ui.coordinator.people_dialogs import (
     policy_words,
 )
 from approver_gui.ui.dialogs import TaskDialog, ask_file, ask_files, ask_new_file
-from approver_gui.ui.layouts import FlowLayout, TurningSplitter
+from approver_gui.ui.layouts import FlowLayout, TurningSplitter, hbox, vbox, widget_of
 from approver_gui.ui.page_stack import ScrollArea
-from approver_gui.ui.tables import Column, Table, TableToolBar
-from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.panels import MessageBar, MessagePanel, Panel, empty_panel
+from approver_gui.ui.tables import Column, Table, TableToolBar, verdict_column
+from approver_gui.ui.theme import mark_name, tr, translate
 from approver_gui.ui.widgets import (
     DigestLabel,
     Icon,
     Label,
-    MessageBar,
-    MessagePanel,
-    Panel,
     button,
-    empty_panel,
-    hbox,
-    mark,
-    mark_colour,
-    mark_name,
+    set_accessible,
     set_property,
-    vbox,
 )
+from approver_gui.ui.window import Page
 
 # --- The approval rules ---
 
@@ -101,8 +95,7 @@ class PolicyPanel(Panel):
         to_change = present_terms(kept).to_change if self._needs_approvals() else 0
         who = state.who.username if isinstance(state, LoggedIn) else ""
         dialog = PolicyDialog(kept.policy, kept, self, to_change=to_change, requester=who)
-        dialog.wanted.connect(lambda policy: self._take(dialog, policy))
-        dialog.open()
+        dialog.open_for(partial(self._take, dialog))
 
     def _take(self, dialog: PolicyDialog, policy: Policy) -> None:
         kept = self._page.roster
@@ -153,8 +146,7 @@ class PolicyPanel(Panel):
     def _open(self, found: PolicyApprovals) -> None:
         dialog = PolicyApprovalsDialog(found, self)
         dialog.more.clicked.connect(lambda: self._collect(dialog))
-        dialog.wanted.connect(lambda _none: self._put_into_force(dialog))
-        dialog.open()
+        dialog.open_for(lambda _none: self._put_into_force(dialog))
 
     def _put_into_force(self, dialog: PolicyApprovalsDialog) -> None:
         step = partial(self._page.people.put_into_force, self._changing, dialog.collected.token)
@@ -219,9 +211,8 @@ class PersonPanel(ScrollArea):
         if member.key:
             self._digest.show_digest(member.key.fingerprint())
             spoken = " ".join(to_pgp_words(member.key.fingerprint()))
-        self.panel.setAccessibleName(member.ident)
         told = f"{self._role.text()}. {self._person.text()} {self._proof.text()} {spoken}"
-        self.panel.setAccessibleDescription(told.strip())
+        set_accessible(self.panel, member.ident, told.strip())
         for one in self.acts:
             one.setAccessibleName(f"{one.text()} {member.username}")
 
@@ -237,15 +228,13 @@ SPARE = (4, 3, 2)
 MAX_WARNINGS = 4
 
 
-class PeoplePage(QWidget):
+class PeoplePage(Page):
     """A table of users on the left, the chosen one on the right; every act opens a dialog."""
 
-    said = Signal(str)  # for the status bar
     deletion_asked = Signal(object)  # of this user
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
-        self.setObjectName("page")
         self.context = context
         self.people = RosterChanges(context.keeper)
         self.roster = Roster()
@@ -255,15 +244,13 @@ class PeoplePage(QWidget):
         self.export = button(tr("Export roster..."), self.export_roster)
         title = Label(tr("Who can approve"), role="headline")
         self.trouble, self.warnings = MessageBar(), MessagePanel("doubt")
-        self.table = Table(_columns(), tr("Users"))
-        self.table.setWordWrap(False)
+        self.table = Table(_columns(), tr("Users"), one_line=True)
         self.table.spare = SPARE
         self.rows = self.table.rows
-        self.table.selectionModel().currentRowChanged.connect(self._choose)
+        self.table.on_turn(self._choose)
         self.bar = TableToolBar(self.table, "people")
         self.bar.arranged.connect(self._select_chosen)
-        found = QWidget()
-        vbox(found, self.bar, self.table, spacing=4, grows=1)
+        found = widget_of(vbox(None, self.bar, self.table, spacing=4, grows=1))
         self.panel = PersonPanel(can_register=context.meeting is not None)
         acts = (self.add_key, self.name_person, self.register, self.retire, self.remove_key)
         for pressed, act in zip(self.panel.acts, acts, strict=True):
@@ -278,8 +265,7 @@ class PeoplePage(QWidget):
         self._empty = empty_panel(tr("Nobody is known yet"), words)
         self.policy_panel = PolicyPanel(self)
         self.policy = self.policy_panel.change
-        self.bar.said.connect(self.said)
-        self.bar.failed.connect(self.trouble.show_trouble)
+        self.bar.report_to(self.said, self.trouble)
         above = FlowLayout(title, self.load, self.export, apart=2)
         layout = vbox(self, above, self.trouble, self.warnings, spacing=16, margin=24)
         layout.addWidget(self._both, 1)
@@ -345,8 +331,7 @@ class PeoplePage(QWidget):
             is_admin=isinstance(state, LoggedIn) and state.who.role == Role.ADMIN,
             parent=self,
         )
-        dialog.wanted.connect(lambda _none: self.deletion_asked.emit(member))
-        dialog.open()
+        dialog.open_for(lambda _none: self.deletion_asked.emit(member))
 
     def remove_key(self, member: RosterUser) -> None:
         remove = self.people.remove_key
@@ -360,8 +345,7 @@ class PeoplePage(QWidget):
             self.said.emit(tr("The file has nothing that is not known here"))
 
     def _ask(self, dialog: TaskDialog, step: Callable[[T, CoordinateFlow], Roster]) -> None:
-        dialog.wanted.connect(lambda wish: self.carry_out(dialog, partial(step, wish)))
-        dialog.open()
+        dialog.open_for(lambda wish: self.carry_out(dialog, partial(step, wish)))
 
     def carry_out(self, dialog: TaskDialog, step: Callable[[CoordinateFlow], Roster]) -> None:
         def done(roster: Roster) -> None:
@@ -419,9 +403,9 @@ class PeoplePage(QWidget):
             self.table.choose(idents.index(self._chosen))
         self._render_panel()
 
-    def _choose(self, current: QModelIndex, _before: QModelIndex) -> None:
-        if current.isValid():
-            self._chosen = self.rows.rows[current.row()].ident
+    def _choose(self) -> None:
+        if current := self.table.current():
+            self._chosen = current.ident
             self._render_panel()
 
     def _render_panel(self) -> None:
@@ -431,11 +415,10 @@ class PeoplePage(QWidget):
 
 def _columns() -> tuple[Column[RosterUser], ...]:
     return (
-        Column(
+        verdict_column(
             tr("how it stands"),
             lambda one: translate(standing(one)[1]),
-            lambda one: mark_colour(standing(one)[0]),
-            lambda one: mark(standing(one)[0]),
+            lambda one: standing(one)[0],
         ),
         Column(tr("user"), lambda one: one.username),
         Column(tr("role"), lambda one: one.role or tr("not known")),

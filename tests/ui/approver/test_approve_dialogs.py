@@ -24,7 +24,7 @@ from approver_gui.ui.approver.approve_dialogs import (
     OwnKeys,
     RejectDialog,
 )
-from approver_gui.ui.widgets import Panel
+from approver_gui.ui.panels import Panel
 from tests.builders import (
     NOW,
     a_login_token,

@@ -26,7 +26,7 @@ class Office:
         return ceremony
 
     def add(self, *files) -> None:
-        self.page.add_files(files)
+        self.page.take_files(files)
         self.settle()
 
     def press(self, button) -> None:

@@ -43,7 +43,7 @@ def test_a_new_ceremony_is_shown_with_the_largest_question_first(at):
     asked = (view.act, view.give_up, view.hand_out, view.read_aloud)
     for one in (*asked, outcome.again, outcome.save):
         one.clicked.emit()  # without a ceremony that does nothing
-    at.page.add_files(["nothing"])
+    at.page.take_files(["nothing"])
     at.settle()
     assert at.stage.state.ceremonies == ()
     ceremony = at.begin()

@@ -50,11 +50,12 @@ from approver_gui.ui.coordinator.setup.step_panel import (
 )
 from approver_gui.ui.dialogs import SecretField, ask_file, ask_files, ask_folder, ask_new_file
 from approver_gui.ui.fields import ComboBox, FileField
-from approver_gui.ui.layouts import FlowLayout
+from approver_gui.ui.layouts import FlowLayout, hbox, widget_of
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.password_fields import KeyringStatus
 from approver_gui.ui.tables import Column
 from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import Label, MessagePanel, button, hbox, set_property, shortened
+from approver_gui.ui.widgets import Label, button, set_property, shortened
 
 # --- Verify ------------------------------------------------------------------------------
 
@@ -79,13 +80,13 @@ class VerifyPanel(StepPanel):
         }
         self._unknown: dict[Root, CertificateFile] = {}
         self.other = button(tr("Another root of the manufacturer..."), self._on_other)
-        self._acts_row = QWidget()
-        self._acts_row.setLayout(FlowLayout(self.other))
         self.reason = QLineEdit(maxLength=500)
         self.reason.setPlaceholderText(tr("such as: expired, and it was in force when made"))
         self.why = Fields(self.enable, self._press)
         self.why.add(tr("Why the doubts do not matter here"), self.reason)
-        self.fill(*self.roots.values(), self.checks, self.why, self._acts_row)
+        self.fill(
+            *self.roots.values(), self.checks, self.why, widget_of(FlowLayout(self.other))
+        )
         self.first = self.reason
 
     def draw(self, facts: Facts) -> None:
@@ -152,6 +153,8 @@ def _paper(facts: Facts, root: Root) -> CertificateFile | None:
 class RootDialog(SetupDialog):
     """Compares a root that is not known with a fingerprint out of another source."""
 
+    is_complete = SetupDialog.is_filled_in
+
     def __init__(
         self, acts: SetupController, root: Root, paper: CertificateFile, parent: QWidget | None
     ) -> None:
@@ -159,13 +162,12 @@ class RootDialog(SetupDialog):
         act = tr("Trust this root certificate")
         super().__init__(acts, question, act, parent, role="stop")
         self._root, self._paper = root, paper
-        self.note(
-            tr(
-                "This program does not know the root certificate {subject}. Get its SHA-256"
-                " fingerprint from its owner by another route: their website, by telephone, on"
-                " paper. Never take it from where the file came from."
-            ).format(subject=paper.subject)
+        words = tr(
+            "This program does not know the root certificate {subject}. Get its SHA-256"
+            " fingerprint from its owner by another route: their website, by telephone, on"
+            " paper. Never take it from where the file came from."
         )
+        self.note(words.format(subject=paper.subject))
         if acts.target and acts.target.is_rehearsal:
             words = tr(
                 "This is a rehearsal, and nobody publishes its roots: type what is shown"
@@ -175,19 +177,17 @@ class RootDialog(SetupDialog):
         self.shown = Fingerprint(tr("Fingerprint of the file"))
         self.shown.show_fingerprint(paper.fingerprint)
         self.put_above(self.shown)
-        self.typed = QLineEdit(maxLength=200)
+        self.typed = self.field(
+            tr("Fingerprint from the other source"), QLineEdit(maxLength=200)
+        )
         set_property(self.typed, "fixed", value=True)
-        self.field(tr("Fingerprint from the other source"), self.typed)
         self.agreement = Label(role="muted", wrap=True)
-        self.body.insertWidget(self.body.indexOf(self.form) + 1, self.agreement)
+        self.put_below(self.agreement)
         self.typed.textChanged.connect(lambda _text: self._look())
         self._look()
 
     def _look(self) -> None:
         self.agreement.show_text(agreement(self.typed.text(), self._paper.fingerprint))
-
-    def is_complete(self) -> bool:
-        return bool(self.typed.text().strip())
 
     def act(self) -> None:
         typed = self.typed.text()
@@ -273,14 +273,12 @@ class PasteDialog(SetupDialog):
         super().__init__(acts, tr("Paste a certificate"), tr("Take it over"), parent)
         self.note(tr("All of it, from the line BEGIN to the line END."))
         self._kinds: tuple[CertificateRole | Root, ...] = (*FILE_NAMES, *ROOT_FILE_NAMES)
-        self.kind, self.text = ComboBox(), QPlainTextEdit()
-        self.kind.addItems([*FILE_NAMES.values(), *ROOT_FILE_NAMES.values()])
+        names = [*FILE_NAMES.values(), *ROOT_FILE_NAMES.values()]
+        self.kind = self.field(tr("Which certificate"), ComboBox(items=names))
+        self.text = self.field(tr("Its text (PEM)"), QPlainTextEdit(tabChangesFocus=True))
         set_property(self.text, "fixed", value=True)
-        self.text.setTabChangesFocus(True)
         self.text.setMinimumHeight(220)
         self.text.textChanged.connect(self.refresh)
-        self.field(tr("Which certificate"), self.kind)
-        self.field(tr("Its text (PEM)"), self.text)
 
     def lacks(self) -> str:
         pasted = len(self.text.toPlainText().strip())
@@ -446,9 +444,8 @@ class AuthorityPanel(StepPanel):
         super().__init__(SetupStep.AUTHORITY, acts, tr("Choose the issuing certificate"), about)
         self._cards: tuple[CaInfo, ...] = ()
         self._keyring = KeyringStatus(acts.context.worker, lambda: self._flow().keyring_name())
-        self.which = ComboBox()
         self.choice = Fields(self.enable)
-        self.choice.add(tr("CA on this machine"), self.which)
+        self.which = self.choice.add(tr("CA on this machine"), ComboBox())
         self.warning = MessagePanel("doubt")
         self.shown = Fingerprint(tr("Issuing certificate"))
         self.all = button(tr("CAs on this machine..."), self._on_all)
@@ -492,7 +489,7 @@ class AuthorityPanel(StepPanel):
             above = ", ".join(safe_text(one.subject) for one in issuer.above)
             caption = tr("{subject}, issued by {above}").format(subject=caption, above=above)
         self.shown.show_fingerprint(issuer.paper.fingerprint if issuer else None, caption)
-        self.warning.tell(translate(issuer.warning) if issuer and issuer.warning else "")
+        self.warning.tell(translate(issuer.warning if issuer else None))
 
     def is_open(self) -> bool:
         """Tell whether an authority can be chosen: until the cluster is initialised."""
@@ -549,11 +546,9 @@ class SignPanel(StepPanel):
             " against the request and the issuing certificate before it is kept."
         )
         super().__init__(SetupStep.SIGN, acts, tr("Sign the cluster's request"), about)
-        self.passphrase = SecretField(tr("Passphrase"))
         self.fields = Fields(self.enable, self._press)
-        self.fields.add(tr("Passphrase of the CA"), self.passphrase)
-        self.key = RequestKeyField()
-        self.fields.add(tr("Key of the request"), self.key)
+        self.passphrase = self.fields.add(tr("Passphrase of the CA"), SecretField())
+        self.key = self.fields.add(tr("Key of the request"), RequestKeyField())
         self.checks = ChecksTable()
         self.shown = Fingerprint(tr("Signed certificate"))
         self.lost = MessagePanel("next")

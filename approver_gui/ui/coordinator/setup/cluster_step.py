@@ -5,10 +5,10 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from decimal import Decimal, InvalidOperation
 from threading import Event
-from typing import TYPE_CHECKING, assert_never
+from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QTimer, Signal
-from PySide6.QtWidgets import QComboBox, QFrame, QLineEdit, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QFrame, QLineEdit, QWidget
 
 from approver_gui.cluster.port import MODES as MODES_BY_KIND
 from approver_gui.cluster.port import NO_LONGER_CREATED, Description, NewCluster
@@ -37,7 +37,6 @@ from approver_gui.flows.setup.target import (
     choice_by_hand,
 )
 from approver_gui.settings import HIGHEST_HSM_PRICE, LONGEST_REMINDER_H, Settings
-from approver_gui.text import safe_text
 from approver_gui.ui.coordinator.connect_page import (
     EMBEDDED,
     INDENT,
@@ -53,17 +52,11 @@ from approver_gui.ui.coordinator.setup.step_panel import (
 )
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.fields import ComboBox, NumberField
+from approver_gui.ui.layouts import hbox, vbox, widget_of
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import colours, tr, translate
-from approver_gui.ui.widgets import (
-    Icon,
-    Label,
-    MessagePanel,
-    button,
-    hbox,
-    plain_tip,
-    shortened,
-    vbox,
-)
+from approver_gui.ui.widgets import Icon, Label, button, plain_tip
+from approver_gui.ui.worker import Timer
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -97,9 +90,7 @@ class TargetForm(ConnectionKindForm):
         self.start()
 
     def _add(self, words: str, fields: Fields) -> None:
-        page = QWidget()
-        vbox(page, fields, margin=(INDENT, 0, 0, 0))
-        self.add_way(words, page)
+        self.add_way(words, widget_of(vbox(None, fields, margin=(INDENT, 0, 0, 0))))
 
     def target(self) -> SetupTarget | None:
         with suppress(ValueError):
@@ -144,8 +135,6 @@ class TargetForm(ConnectionKindForm):
                 self.cluster.setText(plane.cluster_id)
                 self.far_region.setText(plane.region)
                 self.far_tool.show_connection(target.connection)
-            case _:
-                assert_never(plane)
         self.note_old()
 
 
@@ -161,12 +150,10 @@ class ToolFields(Fields):
         super().__init__(changed, entered)
         for caption, field in before:
             self.add(caption, field)
-        self.place = ComboBox()
-        self.place.addItems([tr("on this machine"), tr("on another machine, over ssh")])
-        self.destination, self.path = SshDestinationField(), QLineEdit(TOOL)
-        self.add(tr("cloudhsm-cli is"), self.place)
-        self.add(tr("Destination"), self.destination)
-        self.add(tr("Path of the tool"), self.path)
+        places = (tr("on this machine"), tr("on another machine, over ssh"))
+        self.place = self.add(tr("cloudhsm-cli is"), ComboBox(items=places))
+        self.destination = self.add(tr("Destination"), SshDestinationField())
+        self.path = self.add(tr("Path of the tool"), QLineEdit(TOOL))
         self.place.currentIndexChanged.connect(lambda _at: self._turn())
         self._turn()
 
@@ -220,8 +207,7 @@ class CostLine(QFrame):
         parts = (self._mark, self.words, self.price, self.tear_down)
         vbox(self, hbox(*parts, spacing=12, margin=(20, 8, 24, 8), grows=1))
         self.hide()
-        self._timer = QTimer(self, interval=TICK_MS)
-        self._timer.timeout.connect(self.read)
+        self._timer = Timer(self, TICK_MS, self.read)
         self._timer.start()
         acts.changed.connect(self.read)
         acts.context.settings_changed.connect(self.read)
@@ -366,21 +352,18 @@ class TearDownDialog(FinalDialog):
 
     def _tell(self, described: Description, seconds: float) -> None:
         words = tr("{cluster}: {state}, {hsms} left. Waited {seconds} s so far...")
-        self.told.emit(
-            words.format(
-                cluster=described.cluster_id,
-                state=described.state,
-                hsms=translate(cost.hsm_words(len(described.hsms))),
-                seconds=int(seconds),
-            )
+        cluster, hsms = described.cluster_id, translate(cost.hsm_words(len(described.hsms)))
+        told = words.format(
+            cluster=cluster, state=described.state, hsms=hsms, seconds=int(seconds)
         )
+        self.told.emit(told)
 
     def _done(self, torn: TearDownResult) -> None:
         self.stop.hide()
         if torn.is_gone:
             self.succeed()
             return
-        self._set_working(working=False)
+        self.go_on()
         words = tr(
             "You stopped waiting. What was asked for goes on; open this dialog again to"
             " see the rest done."
@@ -414,10 +397,8 @@ class ClusterDialog(SetupDialog):
             " {old}; those that exist go on."
         )
         self.note(words.format(kind=KIND, old=", ".join(NO_LONGER_CREATED)))
-        self.mode = ComboBox()
-        self.mode.addItems(list(MODES_BY_KIND[KIND]))
+        self.mode = self.field(tr("Mode"), ComboBox(items=[*MODES_BY_KIND[KIND]]))
         self.subnets = QLineEdit(placeholderText="subnet-0a1b2c3d, subnet-4e5f6a7b")
-        self.field(tr("Mode"), self.mode)
         self.field(tr("Subnets"), self.subnets)
 
     def wish(self) -> NewCluster:
@@ -474,9 +455,8 @@ class ClusterPanel(StepPanel):
         self.target.entered.connect(self._press)
         self.chosen = Label(role="strong", wrap=True)
         self.there = Fields(self.enable)
-        self.which, self.zone = ComboBox(), ComboBox()
-        self.there.add(tr("Cluster"), self.which)
-        self.there.add(tr("Availability zone of the HSM"), self.zone)
+        self.which = self.there.add(tr("Cluster"), ComboBox())
+        self.zone = self.there.add(tr("Availability zone of the HSM"), ComboBox())
         self.lines = CommandLines()
         self.fill(self.target, self.chosen, self.there, self.lines)
         self.cancel = self.add_button(tr("Cancel"), self._on_cancel)
@@ -515,12 +495,12 @@ class ClusterPanel(StepPanel):
             one.setVisible(not self._is_choosing)
         self.proven.setVisible(self.proven.isVisibleTo(self) and not self._is_choosing)
         if wants_hsm and facts.described:
-            _offer(self.zone, facts.described.zones)
+            self.zone.offer_names(facts.described.zones)
         self.first = self.target.ways.checkedButton() if self._is_choosing else self.which
 
     def show_clusters(self, clusters: Sequence[Description]) -> None:
         self._clusters = tuple(clusters)
-        _offer(self.which, [f"{one.cluster_id} ({one.state})" for one in clusters])
+        self.which.offer_names(f"{one.cluster_id} ({one.state})" for one in clusters)
         self.enable()
 
     def is_open(self) -> bool:
@@ -641,10 +621,3 @@ def _make(flow: SetupFlow) -> None:
 
 def _add(flow: SetupFlow) -> None:
     flow.create_hsm(ZONE)
-
-
-def _offer(box: QComboBox, names: Sequence[str]) -> None:
-    shown = [shortened(safe_text(name)) for name in names]
-    if shown != [box.itemText(at) for at in range(box.count())]:
-        box.clear()
-        box.addItems(shown)

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
-from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QButtonGroup, QLineEdit, QWidget
 
 from approver_gui.flows.ceremony.operations import LEAST_M, MOST_M
@@ -36,17 +36,11 @@ from approver_gui.ui.coordinator.setup.step_panel import SetupController, StepPa
 from approver_gui.ui.coordinator.setup.user_steps import KeyForm, wished_users
 from approver_gui.ui.dialogs import SecretField, ask_files, ask_folder
 from approver_gui.ui.fields import ComboBox, RadioButton
+from approver_gui.ui.layouts import clear, hbox, vbox
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
-    DigestLabel,
-    Label,
-    MessagePanel,
-    button,
-    button_words,
-    clear,
-    hbox,
-    vbox,
-)
+from approver_gui.ui.widgets import DigestLabel, Label, button, button_words
+from approver_gui.ui.worker import Timer
 
 T = TypeVar("T")
 
@@ -103,8 +97,7 @@ class PendingToken(QWidget):
         digests = hbox(vbox(None, compare, self._digests), time, spacing=16, grows=0)
         acts = hbox(self.hand_out, self.watch, None)
         vbox(self, digests, acts, self.handed, self.drop, self.watched, spacing=12)
-        self._timer = QTimer(self, interval=TICK_MS)
-        self._timer.timeout.connect(self.tick)
+        self._timer = Timer(self, TICK_MS, self.tick)
         self.hide()
 
     def show_token(self, token: Registration | UserQuorumChange | None) -> None:
@@ -112,10 +105,8 @@ class PendingToken(QWidget):
         is_new, self._token = token is not self._token, token
         self.setVisible(token is not None)
         self.folder.turn(on=token is not None)
-        if token is None:
-            self._timer.stop()
-            return
-        if is_new:
+        self._timer.turn(on=token is not None)
+        if token is not None and is_new:
             self.note.show_text(translate(lives_until(token.deadline)))
             clear(self._digests)
             for digest in token.digests:
@@ -125,7 +116,6 @@ class PendingToken(QWidget):
             self.handed.tell("")
             self.drop.show_names(())
             self.folder.begin_anew()
-        self._timer.start()
         self.tick()
 
     def tick(self) -> None:
@@ -156,8 +146,7 @@ class PendingToken(QWidget):
         words = watch.words()
         if watch.state is FolderState.WATCHED:
             words = say("Signed files are taken from {path} as soon as they are there.")
-        self.watched.show_text(translate(words.put(path=str(watch.folder))))
-        self.watched.show()
+        self.watched.tell(translate(words.put(path=str(watch.folder))))
 
     def take(self, paths: Sequence[Path]) -> None:
         def read() -> list[tuple[str, bytes]]:
@@ -266,12 +255,11 @@ class RegisterPanel(StepPanel):
             tr("registered"),
             tr("no key registered yet"),
         )
-        self.list.view.selectionModel().currentRowChanged.connect(lambda *_rows: self._turn())
+        self.list.view.on_turn(self._turn)
         self.key = KeyForm(acts, self.enable)
         self.who = Label(role="question", wrap=True)
-        self.password = SecretField(tr("Password"))
         self.login = Fields(self.enable, self._press)
-        self.login.add(tr("Password, typed by the user"), self.password)
+        self.password = self.login.add(tr("Password, typed by the user"), SecretField())
         self.token = PendingRegistration(acts.context, self.work)
         self.token.changed.connect(self._on_files)
         self.token.checked.connect(self._show_key)
@@ -300,11 +288,11 @@ class RegisterPanel(StepPanel):
         if asked := self.token.asked:
             who = UserConfig(asked.username, asked.role)
             self.list.view.selectRow(wanted.index(who) if who in wanted else 0)
-        elif lacking and self._selected() not in lacking:
+        elif lacking and self.list.view.current() not in lacking:
             self.list.view.selectRow(wanted.index(lacking[0]))
 
     def _turn(self) -> None:
-        who, asked = self._selected(), self.token.asked
+        who, asked = self.list.view.current(), self.token.asked
         self.login.setVisible(who is not None and asked is None and self._lacks(who))
         self.who.setVisible(who is not None and (asked is not None or self._lacks(who)))
         if who:
@@ -322,10 +310,6 @@ class RegisterPanel(StepPanel):
 
     def _lacks(self, who: UserConfig) -> bool:
         return who in self.acts.facts.unregistered()
-
-    def _selected(self) -> UserConfig | None:
-        at, rows = self.list.view.currentIndex().row(), self.acts.facts.wishes.to_register
-        return rows[at] if 0 <= at < len(rows) else None
 
     def _on_files(self) -> None:
         if not self.token.files:
@@ -348,7 +332,7 @@ class RegisterPanel(StepPanel):
             return tr("Save these choices")
         if asked := self.token.asked:
             return button_words(tr("Register the key of {user}").format(user=asked.username))
-        who = self._selected()
+        who = self.list.view.current()
         if who is None or not self._lacks(who):
             return ""
         return button_words(tr("Ask for the token of {user}").format(user=who.username))
@@ -367,7 +351,7 @@ class RegisterPanel(StepPanel):
             self.run(lambda flow: flow.save_wishes(wishes), lambda _facts: self.start())
         elif asked := self.token.asked:
             self._finish(asked.username)
-        elif who := self._selected():
+        elif who := self.list.view.current():
             self._ask(who)
 
     def _ask(self, who: UserConfig) -> None:
@@ -459,7 +443,7 @@ class QuorumPanel(StepPanel):
             self._count(opened.tally)
         self.cancel.setVisible(opened is not None)
         able = [one.username for one in facts.wishes.admins if facts.user(one)]
-        self.admin.offer(able)
+        self.admin.user.offer_names(able)
         self._changed()
 
     def _show_wishes(self, wishes: ClusterConfig) -> None:

@@ -2,7 +2,7 @@
 """Steps after the initialisation: the tool's host, first admin, users, key, rehearsal."""
 
 import getpass
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 
@@ -27,7 +27,6 @@ from approver_gui.hsm.types import MAX_LABEL_CHARACTERS, Role
 from approver_gui.keys.passphrase import LABEL as LABEL_FIELD
 from approver_gui.keys.passphrase import refuse_secret_in
 from approver_gui.signing.checks import Verdict
-from approver_gui.signing.messages import Secret
 from approver_gui.text import safe_text
 from approver_gui.ui.coordinator.cluster_page import TitledTable
 from approver_gui.ui.coordinator.connect_page import ROLES
@@ -42,10 +41,11 @@ from approver_gui.ui.coordinator.setup.fields import (
 from approver_gui.ui.coordinator.setup.step_panel import SetupController, SetupDialog, StepPanel
 from approver_gui.ui.dialogs import SecretField
 from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout
+from approver_gui.ui.layouts import FlowLayout, vbox
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.tables import Column
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, MessagePanel, button, button_words, mark, vbox
+from approver_gui.ui.theme import mark, tr, translate
+from approver_gui.ui.widgets import Label, button, button_words
 
 LEAST_HSMS = 2
 """On so many a key must be. Source: AWS CloudHSM User Guide, "Key synchronization"."""
@@ -152,7 +152,9 @@ class ActivatePanel(StepPanel):
         self.password = NewHsmPasswordField(self.enable)
         self.password.again.returnPressed.connect(self._press)
         self.fields = Fields(self.enable)
-        self.fields.add(tr("Password of {admin}").format(admin=FIRST_ADMIN), self.password)
+        caption = tr("Password of {admin}").format(admin=FIRST_ADMIN)
+        self.password.setAccessibleName(caption)
+        self.fields.form.captioned(caption, self.password.first, self.password)
         self.fill(self.fields)
         self.first = self.password.first
 
@@ -196,7 +198,7 @@ class UsersPanel(StepPanel):
         self.name.textChanged.connect(lambda _text: self.enable())
         self.add_user = button(tr("Add to the list"), self._on_add)
         self.remove = button(tr("Remove from the list"), self._on_remove)
-        self.list.view.selectionModel().currentRowChanged.connect(lambda _a, _b: self.enable())
+        self.list.view.on_turn(self.enable)
         self.admin = LoginFields(Role.ADMIN, tr("Admin who creates them"), self.enable)
         line = FlowLayout(self.name, self.role, self.add_user, self.remove, apart=1)
         self.fill(self.list, line, self.admin, roles_table())
@@ -207,7 +209,7 @@ class UsersPanel(StepPanel):
             self._drawn = facts.wishes
             self.users = (facts.wishes if facts.wishes.users else suggestion()).users
         there = [one.username for one in facts.wishes.admins if facts.user(one)]
-        self.admin.offer(there or [FIRST_ADMIN])
+        self.admin.user.offer_names(there or [FIRST_ADMIN])
         self._show()
         self.first = self.admin.password if self._is_kept() else self.name
 
@@ -221,17 +223,13 @@ class UsersPanel(StepPanel):
     def _is_kept(self) -> bool:
         return self.users == self.acts.facts.wishes.users
 
-    def _selected(self) -> UserConfig | None:
-        at = self.list.view.currentIndex().row()
-        return self.users[at] if 0 <= at < len(self.users) else None
-
     def _on_add(self) -> None:
         if name := self.name.text().strip().lower():
             self.name.clear()
             self._change((*self.users, UserConfig(name, ROLES[self.role.currentIndex()])))
 
     def _on_remove(self) -> None:
-        gone = self._selected()
+        gone = self.list.view.current()
         self._change(tuple(one for one in self.users if one is not gone))
 
     def _change(self, users: tuple[UserConfig, ...]) -> None:
@@ -242,7 +240,7 @@ class UsersPanel(StepPanel):
     def enable(self) -> None:
         """Enable what can be pressed; who is on the cluster is not taken off the list."""
         super().enable()
-        chosen = self._selected()
+        chosen = self.list.view.current()
         self.add_user.setEnabled(bool(self.name.text().strip()))
         self.remove.setEnabled(chosen is not None and not self._is_there(chosen))
 
@@ -300,9 +298,7 @@ class NewUserDialog(SetupDialog):
         self.password = NewHsmPasswordField(self.refresh)
         caption = tr("Password of {user}").format(user=name)
         self.captioned(caption, self.password, self.password.first)
-
-    def precious(self) -> Sequence[QLineEdit]:
-        return (self.password.first,)
+        self.precious = (self.password.first,)
 
     def lacks(self) -> str:
         return self.password.lacks()
@@ -376,14 +372,13 @@ class CreateKeyPanel(StepPanel):
 
     def _on_find(self) -> None:
         if self.lacks():
-            self.wanting.show_text(self.lacks())
-            self.wanting.show()
+            self.wanting.tell(self.lacks())
         else:
             self._keep_and(lambda flow, login: flow.find_key(login))
 
     def _keep_and(self, act: Callable[[SetupFlow, Login], Facts]) -> None:
         """Keep what is wished for, and let the owner make the key or find it."""
-        wishes, secret = self.key.wishes(), Secret(self.password.text())
+        wishes, secret = self.key.wishes(), self.password.secret()
         login = Login(self.key.key().owner, Role.CRYPTO_USER, secret)
 
         def step(flow: SetupFlow) -> Facts:
@@ -469,8 +464,7 @@ class RehearsePanel(StepPanel):
             "The ceremony tab opens: log in there as {owner}. File and key are filled in."
             " This page goes on by itself once the signature is made."
         )
-        self.how.show_text(words.format(owner=facts.key.owner) if facts.key else "")
-        self.how.setVisible(facts.key is not None)
+        self.how.tell(words.format(owner=facts.key.owner) if facts.key else "")
 
     def act_words(self) -> str:
         key = self.acts.facts.key

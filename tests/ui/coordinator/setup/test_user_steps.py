@@ -134,7 +134,7 @@ def test_a_key_is_registered_once_what_came_back_is_right(peopled):
     peopled.bring("user1")
     assert panel.primary.text() == "Register the key of user1"
     peopled.press(SetupStep.REGISTER)
-    assert panel._selected().username == "user2"
+    assert panel.list.view.current().username == "user2"
     assert panel.password.text() == ""
 
 
@@ -148,7 +148,7 @@ def test_every_entry_of_a_token_is_shown_and_signed_until_its_time_is_over(peopl
     assert all(line in told(panel.token) for line in words)
     peopled.bring("user1")
     peopled.press(SetupStep.REGISTER)
-    assert panel._selected().username == "user2"
+    assert panel.list.view.current().username == "user2"
     peopled.ask_for_registration()
     assert words[1] not in told(panel.token)
 
@@ -181,7 +181,7 @@ def test_a_watched_folder_gives_two_files_and_the_key_of_somebody_else_is_told(p
     peopled.settle()
     assert list(panel.token.files) == ["user1.json", "user1.pem"]
     peopled.press(SetupStep.REGISTER)
-    assert panel._selected().username == "user2"
+    assert panel.list.view.current().username == "user2"
 
     peopled.ask_for_registration()
     peopled.bring("user2", "user1")
