@@ -11,7 +11,6 @@ Source: AWS CLI Command Reference, "cloudhsmv2", "logs filter-log-events"; AWS C
 Guide, "Initialize the cluster", "Deleting an AWS CloudHSM cluster".
 """
 
-import re
 import shlex
 from dataclasses import dataclass
 from pathlib import Path
@@ -19,10 +18,9 @@ from pathlib import Path
 from approver_gui.cluster.certificates import FILE_NAMES
 from approver_gui.cluster.port import BEFORE, CertificateRole, NewCluster
 from approver_gui.errors import RefusedError
+from approver_gui.flows.cluster_connection import PLAIN_ID
 from approver_gui.flows.setup.cluster_info import ISSUER, SIGNED
 from approver_gui.text import Sentence, say
-
-_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{0,63}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -222,7 +220,7 @@ def _quoted(value: str) -> str:
 
 
 def _id(value: str) -> str:
-    if not _ID.fullmatch(value):
+    if not PLAIN_ID.fullmatch(value):
         raise _refused(say("{value} is not an id that AWS would give.").put(value=value))
     return value
 
