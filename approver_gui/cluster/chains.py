@@ -94,7 +94,9 @@ def partition(one: Signed) -> str | None:
 
 def sort(papers: ClusterCertificates) -> tuple[CertificateSet, tuple[Finding, ...]]:
     """Return what can be judged, and what is missing or out of place."""
-    read = _read(papers)
+    names: list[tuple[Place, str]] = [*FILE_NAMES.items(), *ROOT_FILE_NAMES.items()]
+    texts = [(place, papers.part(place), name) for place, name in names]
+    read = {place: reading.read(pem, name) for place, pem, name in texts if pem is not None}
     certificates = {place: one for place, one in read.items() if isinstance(one, Certificate)}
     request = read.get(CertificateRole.CSR)
     wrong: dict[Place, Sentence] = {
@@ -117,12 +119,6 @@ def sort(papers: ClusterCertificates) -> tuple[CertificateSet, tuple[Finding, ..
     )
     own = request if isinstance(request, CertificateRequest) else None
     return CertificateSet(own, certificates), findings
-
-
-def _read(papers: ClusterCertificates) -> dict[Place, Certificate | CertificateRequest]:
-    names: list[tuple[Place, str]] = [*FILE_NAMES.items(), *ROOT_FILE_NAMES.items()]
-    texts = [(place, papers.part(place), name) for place, name in names]
-    return {place: reading.read(pem, name) for place, pem, name in texts if pem is not None}
 
 
 def _missing(

@@ -5,6 +5,7 @@ import time
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 
 from approver_gui.cluster.port import (
     AwsClusterState,
@@ -183,7 +184,9 @@ class TearDown:
         limits: WaitLimits = DEFAULT_LIMITS,
     ) -> None:
         self._plane, self._journal = plane, journal
-        self._pause, self._tell, self._limits = pause, tell, limits
+        self._wait_for = partial(
+            wait_for_state, plane, pause=pause, tell=tell, limits=limits, hopeless=()
+        )
 
     def go(self, shown: TearDownPlan, typed: str) -> TearDownResult:
         cluster_id = shown.cluster_id
@@ -216,15 +219,7 @@ class TearDown:
     ) -> Description | None:
         """Return how the cluster stands after waiting; None where it is gone."""
         try:
-            last = wait_for_state(
-                self._plane,
-                cluster_id,
-                reached,
-                pause=self._pause,
-                tell=self._tell,
-                limits=self._limits,
-                hopeless=(),
-            )
+            last = self._wait_for(cluster_id, reached)
         except HsmRefusedError as error:
             if error.code == PlaneRefusal.NOT_FOUND:
                 return None
