@@ -346,9 +346,11 @@ def _how(receipt: ReceiptFile) -> tuple[Mechanism, Hash] | None:
     """Return how the sheet says that the cluster signs; None where no cluster does so."""
     sheet = receipt.sheet.sheet
     try:
-        return Mechanism(sheet.argument("mechanism")), Hash(sheet.argument("hash"))
+        mechanism = Mechanism(sheet.argument("mechanism"))
+        hash_function = Hash(sheet.argument("hash"))
     except ValueError:
         return None
+    return (mechanism, hash_function) if hash_function in mechanism.hashes else None
 
 
 def _verifies(receipt: ReceiptFile, seen: SeenPayload | None) -> bool | None:

@@ -85,6 +85,13 @@ def test_the_token_of_another_sheet():
     assert judged(replace(RECEIPT, sheet=other))["Q2"] == "stop"
 
 
+@pytest.mark.parametrize("mechanism", ["rsa-pkcs", "ecdsa", "ed25519"])
+def test_a_way_in_which_no_cluster_signs_proves_nothing(mechanism):
+    way = {**dict(RECEIPT.sheet.sheet.arguments), "mechanism": mechanism, "hash": "shake256"}
+    other = new(replace(RECEIPT.sheet.sheet, arguments=tuple(way.items())))
+    assert judged(replace(RECEIPT, sheet=other))["Q4"] == "stop"
+
+
 def test_it_lies_beside_the_signature_under_a_free_name_and_is_noted(tmp_path):
     journal = Journal(tmp_path / "journal.jsonl", Clock())
     for name in ("pay.json.receipt.json", "pay.json-2.receipt.json"):
