@@ -6,8 +6,6 @@ somebody has saved them: the approvals are used, and no cluster makes a signatur
 """
 
 import base64
-import hashlib
-import os
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -17,10 +15,11 @@ from typing import Annotated
 from approver_gui.errors import FileAccessError, KeyStoreError
 from approver_gui.files import make_private_folder, sync_folder, write_atomically
 from approver_gui.flows.ceremony.operations import OutputForm, SignPayload
-from approver_gui.flows.files import names_in, read_file, write_file, writing
+from approver_gui.flows.ceremony.payload import sent_digest
+from approver_gui.flows.files import free_name, read_file, write_and_record, writing
 from approver_gui.incoming.records import HEX, Form, Named, Text, dump, exactly, load
 from approver_gui.journal import Act, Journal
-from approver_gui.keys.signatures import SignatureEncodings, digest_info, forms, verifies
+from approver_gui.keys.signatures import SignatureEncodings, forms, verifies
 from approver_gui.text import say
 
 FORMAT = "approver-gui/made/1"
@@ -51,9 +50,7 @@ class KeptSignature:
 
     def forms(self) -> SignatureEncodings | None:
         """Return the signature in every form, None where it does not verify."""
-        digest = self.digest
-        if self.mechanism == "rsa-pkcs":
-            digest = digest_info(self.hash_function, digest)
+        digest = sent_digest(self.mechanism, self.hash_function, self.digest)
         signed = (self.mechanism, self.hash_function, digest, self.signature)
         with suppress(KeyStoreError):
             if verifies(self.public_pem, *signed, is_digest=True, salt_bytes=self.salt_bytes):
@@ -182,8 +179,7 @@ def payload_name(name: str) -> str | None:
 def free_path(folder: Path, payload_name: str, form: OutputForm) -> Path:
     """Return the proposed name in a folder, with a number where it is taken."""
     stem = propose_name(payload_name, form).removesuffix(_ENDINGS[form])
-    paths = names_in(folder, stem, _ENDINGS[form])
-    return next(path for path in paths if not os.path.lexists(path))
+    return free_name(folder, stem, _ENDINGS[form])
 
 
 def not_saved_error(
@@ -204,13 +200,6 @@ def save(
     forms: SignatureEncodings, form: OutputForm, path: Path, journal: Journal, ceremony: str
 ) -> Path:
     """Write a signature to a new file and read it back; the file stays if the journal fails."""
-    data = content(forms, form)
-    write_file(path, data)
-    journal.record(
-        Act.SIGNATURE_SAVED,
-        ceremony=ceremony,
-        file=str(path),
-        form=form.value,
-        sha256=hashlib.sha256(data).hexdigest(),
-    )
+    data, act = content(forms, form), Act.SIGNATURE_SAVED
+    write_and_record(path, data, journal, act, ceremony=ceremony, form=form.value)
     return path

@@ -9,7 +9,6 @@ saved beside the signature, or where somebody wants it, and never over another f
 import base64
 import hashlib
 import json
-import os
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -18,11 +17,11 @@ from pathlib import Path
 from typing import Annotated, NoReturn, assert_never
 
 from approver_gui.errors import KeyStoreError, TokenFileError
-from approver_gui.files import open_regular
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
 from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.payload import sent_digest
 from approver_gui.flows.ceremony.signatures import payload_name
-from approver_gui.flows.files import names_in, read_file, unreadable, write_file
+from approver_gui.flows.files import free_name, read_file, read_in_pieces, write_and_record
 from approver_gui.incoming import records
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.incoming.records import HEX, Form, Named, RecordError, exactly
@@ -32,7 +31,7 @@ from approver_gui.keys.algorithms import Hash, Mechanism
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.pem import public_der
 from approver_gui.keys.roster import Roster
-from approver_gui.keys.signatures import digest_info, digester, verifies
+from approver_gui.keys.signatures import digester, verifies
 from approver_gui.signing.checks import Finding, Verdict, note, service_of, worst_verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
@@ -213,17 +212,13 @@ def read_signed_file(path: Path, receipt: ReceiptFile) -> SeenPayload:
     with suppress(KeyStoreError):  # the signature's finding will tell
         covered = digester(receipt.public_pem, *how) if how else None
     sha256, size, data = hashlib.sha256(), 0, b""
-    try:
-        with os.fdopen(open_regular(path, os.O_RDONLY), "rb") as file:
-            while piece := file.read(PIECE_BYTES):
-                size += len(piece)
-                sha256.update(piece)
-                if covered:
-                    covered.update(piece)
-                if how and how[0].ready is None and size <= how[0].most_bytes:
-                    data += piece
-    except OSError as error:
-        raise unreadable(path, error) from error
+    for piece in read_in_pieces(path, PIECE_BYTES):
+        size += len(piece)
+        sha256.update(piece)
+        if covered:
+            covered.update(piece)
+        if how and how[0].ready is None and size <= how[0].most_bytes:
+            data += piece
     return SeenPayload(size, sha256.digest(), covered.digest() if covered else b"", data)
 
 
@@ -365,12 +360,10 @@ def _verifies(receipt: ReceiptFile, seen: SeenPayload | None) -> bool | None:
             return None
         covered = seen.data
     try:
-        if mechanism is Mechanism.RSA_PKCS:
-            covered = digest_info(hash_function, covered)
         return verifies(
             receipt.public_pem,
             *how,
-            covered,
+            sent_digest(mechanism, hash_function, covered),
             receipt.signature,
             is_digest=True,
             salt_bytes=int(salt[:9]) if salt else None,
@@ -402,9 +395,8 @@ def save_beside(deed: Ceremony | DirectOperation, file: Path, journal: Journal) 
 def save_receipt_beside(receipt: bytes, file: Path, journal: Journal, ident: str) -> Path:
     """Write a receipt beside a file, as :func:`save_beside` does; return where it is."""
     stem = payload_name(file.name) or file.name
-    paths = names_in(file.parent, stem, ENDING)
-    path = next(one for one in paths if not os.path.lexists(one))
-    _write(receipt, path, journal, ident)
+    path = free_name(file.parent, stem, ENDING)
+    write_and_record(path, receipt, journal, Act.RECEIPT_SAVED, ceremony=ident)
     return path
 
 
@@ -413,10 +405,4 @@ def save(deed: Ceremony | DirectOperation, path: Path, journal: Journal) -> None
     receipt = receipt_of(deed)
     if receipt is None:
         raise ValueError("only what was approved and executed has a receipt")
-    _write(dump(receipt), path, journal, deed.id)
-
-
-def _write(data: bytes, path: Path, journal: Journal, ident: str) -> None:
-    write_file(path, data)
-    made = hashlib.sha256(data).hexdigest()
-    journal.record(Act.RECEIPT_SAVED, ceremony=ident, file=str(path), sha256=made)
+    write_and_record(path, dump(receipt), journal, Act.RECEIPT_SAVED, ceremony=deed.id)

@@ -21,7 +21,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, KeyStoreError, RefusedError
 from approver_gui.files import write_atomically
-from approver_gui.flows.files import changing, read_file, write_file
+from approver_gui.flows.files import changing, read_file, write_and_record
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.policy import PolicyStep, fault_of
@@ -237,9 +237,7 @@ class FileRosterKeeper:
 
     def export(self, path: Path) -> None:
         """Write the roster, as it is kept, to a new file elsewhere."""
-        data = dump(self.load())
-        write_file(path, data)
-        self._journal.record(Act.ROSTER_EXPORTED, file=str(path), sha256=_hex(data))
+        write_and_record(path, dump(self.load()), self._journal, Act.ROSTER_EXPORTED)
 
     def _keep(
         self, roster: Roster, named: Collection[str], act: Act, facts: Mapping[str, Fact]
