@@ -269,6 +269,10 @@ def having(key: Key) -> frozenset[str]:
     return frozenset(name.lower() for name in (*key.owners, *key.shared_with))
 
 
+def largest_quorum(key: Key) -> int:
+    return max(key.use_quorum, key.manage_quorum)
+
+
 def registration(user: User) -> Sentence:
     if REGISTERED in user.quorum:
         return say("registered")

@@ -13,7 +13,7 @@ from pathlib import Path
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.checks import able_users
-from approver_gui.flows.ceremony.cluster_state import ClusterState, having
+from approver_gui.flows.ceremony.cluster_state import ClusterState, having, largest_quorum
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import LEAST_M, some_of
 from approver_gui.flows.files import read_file
@@ -30,6 +30,14 @@ from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
 
 MAX_PERSON_CHARACTERS = 100
+_STANDING = {  # by whether the cluster has a key registered, and whether one is known here
+    (True, True): (Verdict.GOOD, say("can approve")),
+    (True, False): (Verdict.DOUBT, say("key not known here")),
+    (False, True): (Verdict.DOUBT, say("not registered")),
+    (False, False): (None, say("no key")),
+    (None, True): (Verdict.GOOD, say("key here")),
+    (None, False): (None, say("no key here")),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,19 +60,7 @@ def shown(state: CoordinateState, kept: Roster) -> Roster:
 
 def standing(member: RosterUser) -> tuple[Verdict | None, Sentence]:
     """Return how a user stands: good if approvals can be counted; None if nothing is wrong."""
-    match member.is_registered, member.key:
-        case (True, None):
-            return Verdict.DOUBT, say("key not known here")
-        case (False, None):
-            return None, say("no key")
-        case (None, None):
-            return None, say("no key here")
-        case (False, _):
-            return Verdict.DOUBT, say("not registered")
-        case (None, _):
-            return Verdict.GOOD, say("key here")
-        case _:
-            return Verdict.GOOD, say("can approve")
+    return _STANDING[member.is_registered, member.key is not None]
 
 
 def warnings(state: CoordinateState, roster: Roster) -> tuple[Sentence, ...]:
@@ -195,7 +191,14 @@ def _warnings(state: CoordinateState, roster: Roster) -> Iterator[Sentence]:
         )
         yield words.put(users=unknown)
     yield from _shared_keys(roster)
-    yield from _lost_persons(roster)
+    able = {one.person for one in roster.members if one.key}
+    lost = sorted(roster.policy.required_persons - able)
+    if lost:
+        words = say(
+            "The policy asks for an approval of {persons}, of whom no key is known: nothing can"
+            " be approved."
+        )
+        yield words.put(persons=", ".join(lost))
     yield from policy_warnings(
         roster, has_cluster=isinstance(state, LoggedIn) and state.face is not None
     )
@@ -216,17 +219,6 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
             yield words.put(users=tuple(one.username for one in members))
 
 
-def _lost_persons(roster: Roster) -> Iterator[Sentence]:
-    able = {one.person for one in roster.members if one.key}
-    lost = sorted(roster.policy.required_persons - able)
-    if lost:
-        words = say(
-            "The policy asks for an approval of {persons}, of whom no key is known: nothing can"
-            " be approved."
-        )
-        yield words.put(persons=", ".join(lost))
-
-
 def losses(member: RosterUser, survey: ClusterState) -> tuple[Sentence, ...]:
     """Return what would be lost with a user, the worst first; empty where nothing is known."""
     found = sorted(_losses(member, survey), key=lambda one: one[0])
@@ -245,7 +237,7 @@ def _losses(member: RosterUser, survey: ClusterState) -> Iterator[tuple[int, Sen
     for key in survey.keys:
         if key.key_class != KeyClass.PRIVATE:
             continue
-        needed = max(key.use_quorum, key.manage_quorum)
+        needed = largest_quorum(key)
         if name in having(key) and needed > 1:
             left = len(able_users(key, survey, name))
             yield _left(say("Key {label}").put(label=key.label), left, needed)

@@ -81,7 +81,14 @@ class PolicyMemory:
         """
         step = roster.steps[-1] if roster.steps else None
         if step and cluster and not is_same_cluster(step.change.cluster, cluster):
-            raise _other_cluster(step.change.cluster, cluster)
+            words = say(
+                "The approval rules in it are those of {theirs}, and this is {ours} (P9)."
+            )
+            raise RefusedError(
+                say("This roster is another cluster's"),
+                words.put(theirs=named(step.change.cluster), ours=named(cluster)),
+                say("Nothing was done. Take the roster of this cluster."),
+            )
         whose = cluster or (step.change.cluster if step else None)
         if whose is None:
             return None
@@ -141,15 +148,6 @@ def _older(last: SeenPolicy, number: int) -> RefusedError:
             " force here on {date} (P7). An older state was copied back."
         )
     return _not_latest(say("The roster's approval rules are older"), words, last, number)
-
-
-def _other_cluster(theirs: SheetCluster, ours: SheetCluster) -> RefusedError:
-    words = say("The approval rules in it are those of {theirs}, and this is {ours} (P9).")
-    return RefusedError(
-        say("This roster is another cluster's"),
-        words.put(theirs=named(theirs), ours=named(ours)),
-        say("Nothing was done. Take the roster of this cluster."),
-    )
 
 
 def require_lawful(old: Roster, new: Roster) -> None:
