@@ -153,12 +153,8 @@ def as_seen(text: str) -> str:
         elif piece[0] == "\n" or (command and command in _LEAVE_THE_ROW):
             lines.append(row.text)
             row.clear()
-        elif piece[0] == "\r":
-            row.go_to(0)
-        elif piece[0] == "\b":
-            row.go_to(row.cursor - 1)
-        elif command:
-            row.edit(command, int(number) if number else None)
+        else:
+            row.edit(command or piece[0], int(number) if number else None)
     return "\n".join([*lines, row.text])
 
 
