@@ -268,6 +268,13 @@ def test_the_audit_log_can_be_read_as_text_and_as_events(room, tmp_path):
     assert "there is no HSM '7'; these are: EMBEDDED-0001, EMBEDDED-0002" in person.data[-1]
 
 
+def test_a_cluster_without_hsms_refuses_to_give_its_log(room, tmp_path):
+    for unit in room.cluster.status().units:
+        room.cluster.delete_hsm(unit.serial)
+    person = room.converse(f"audit-log --path {tmp_path / 'log.txt'}")
+    assert person.data == ["No HSM of the cluster can be reached"]
+
+
 # --- a pipe; at a terminal the program itself is tried in test_main.py --------------------
 
 
