@@ -269,11 +269,11 @@ def _read_enum(kind: type[Enum], untrusted: object) -> object:
         raise RecordError(MISWRITTEN.put(value=str(untrusted))) from error
 
 
-def _read_bytes(untrusted: object) -> bytes:
+def _read_text(parse: Callable[[str], object], fault: Sentence, untrusted: object) -> object:
     try:
-        return base64_bytes(exactly(str, untrusted))
+        return parse(exactly(str, untrusted))
     except ValueError as error:
-        raise RecordError(say("this is no whole base64")) from error
+        raise RecordError(fault) from error
 
 
 def _read_hex(untrusted: object) -> bytes:
@@ -283,11 +283,8 @@ def _read_hex(untrusted: object) -> bytes:
     return bytes.fromhex(text)
 
 
-def _read_moment(untrusted: object) -> datetime:
-    try:
-        return moment(exactly(str, untrusted))
-    except ValueError as error:
-        raise RecordError(say("a time such as 2026-03-01T14:05:00Z is wanted")) from error
+_read_bytes = partial(_read_text, base64_bytes, say("this is no whole base64"))
+_read_moment = partial(_read_text, moment, say("a time such as 2026-03-01T14:05:00Z is wanted"))
 
 
 HEX = Form(_read_hex, bytes.hex)
