@@ -15,7 +15,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from queue import Empty, SimpleQueue
 from threading import Thread
-from typing import IO
+from typing import IO, Any
 
 from approver_gui.errors import KeyStoreError, WrongPassphraseError
 from approver_gui.keys.smart_cards import Card, CardKey, no_making
@@ -88,15 +88,8 @@ class SmartCardClient:
         The PIN is tried at one card only. Label and slot tell cards of one serial number apart,
         the public half keys of one id; KeyStoreError where it is not clear which is meant.
         """
-        asked = {
-            "do": "unlock",
-            "serial": serial,
-            "card": label,
-            "slot": slot,
-            "id": ident,
-            "spki": public.spki.hex() if public else "",
-            "pin": pin.reveal().decode("utf-8", "replace"),
-        }
+        asked = _with_pin("unlock", serial, ident, pin)
+        asked |= {"card": label, "slot": slot, "spki": public.spki.hex() if public else ""}
         return bool(self._ask(asked, self._answer_s).get("asks_each_time"))
 
     def sign(self, info: bytes) -> bytes:
@@ -112,16 +105,9 @@ class SmartCardClient:
         self, serial: str, ident: str, label: str, pin: Secret, *, card: Card | None = None
     ) -> None:
         """Make an RSA-2048 key on the card; on this very one of several with one number."""
-        asked = {
-            "do": "make",
-            "serial": serial,
-            "card": card.label if card else "",
-            "slot": card.slot if card else None,
-            "id": ident,
-            "label": label,
-            "pin": pin.reveal().decode("utf-8", "replace"),
-        }
-        self._ask(asked, TOUCH_S)
+        asked = _with_pin("make", serial, ident, pin)
+        asked |= {"card": card.label if card else "", "slot": card.slot if card else None}
+        self._ask({**asked, "label": label}, TOUCH_S)
 
     def close(self) -> None:
         self._process.kill()
@@ -163,10 +149,9 @@ class SmartCardClient:
                 advice or say("Take the card out, put it in again, and try once more."),
             ) from None
         self._reader.join()
-        try:
+        told = None
+        with suppress(ValueError):
             told = json.loads(line) if line.endswith(b"\n") else None
-        except ValueError as error:
-            raise self._puzzled() from error
         if not isinstance(told, dict):
             raise self._puzzled()
         if "trouble" in told:
@@ -182,9 +167,7 @@ class SmartCardClient:
             say("Nothing was signed. Put the card in again, and try once more."),
         )
 
-    def _card(self, told: object) -> Card:
-        if not isinstance(told, dict):
-            raise self._puzzled()
+    def _card(self, told: Mapping[str, Any]) -> Card:
         try:
             return Card(
                 module=self.module,
@@ -201,6 +184,11 @@ class SmartCardClient:
             )
         except (KeyError, TypeError, ValueError) as error:
             raise self._puzzled() from error
+
+
+def _with_pin(act: str, serial: str, ident: str, pin: Secret) -> dict[str, object]:
+    typed = pin.reveal().decode("utf-8", "replace")
+    return {"do": act, "serial": serial, "id": ident, "pin": typed}
 
 
 def _read_line(pipe: IO[bytes], answer: "SimpleQueue[bytes]") -> None:
