@@ -9,6 +9,7 @@ Devicetree (DTB) Format".
 import struct
 import zlib
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import zip_longest
 
 from approver_gui.payloads.picture import (
@@ -27,6 +28,8 @@ from approver_gui.payloads.picture import (
     moment,
 )
 from approver_gui.text import Sentence, say
+
+_DAMAGED = (struct.error, ValueError, OverflowError, OSError)
 
 # --- RPM packages ---
 
@@ -91,25 +94,20 @@ class _Header:
             # Neither hides the other.
             self.tags[tag] = (*self.tags.get(tag, ()), *values)
 
-    def at(self, tag: int, place: int) -> str:
+    def at(self, tag: int, place: int = 0) -> str:
         """Return one of the values of a tag; nothing where it has fewer."""
         values = self.tags.get(tag, ())
         return values[place] if place < len(values) else ""
 
-    def first(self, tag: int) -> str:
-        return self.at(tag, 0)
-
 
 def package(head: bytes) -> PayloadPreview | None:
     """Return what a package says, or its header alone, which is what ``rpmsign`` has signed."""
-    try:
+    with suppress(*_DAMAGED):
         if head.startswith(HEADER):
             return _picture(_Header(head, 0), say("header of an RPM package"))
         if head.startswith(PACKAGE):
             end = _Header(head, _LEAD_BYTES).end  # of the signatures, which say nothing
             return _picture(_Header(head, end + -end % 8), say("RPM package"))
-    except (struct.error, ValueError, OverflowError, OSError):
-        pass
     return None
 
 
@@ -129,12 +127,12 @@ def _values(store: bytes, kind: int, place: int, count: int) -> tuple[Sequence[s
 
 
 def _picture(header: _Header, kind: Sentence) -> PayloadPreview | None:
-    name, version, machine = (header.first(tag) for tag in (_NAME, _VERSION, _MACHINE))
+    name, version, machine = (header.at(tag) for tag in (_NAME, _VERSION, _MACHINE))
     if not name:
         return None
-    if release := header.first(_RELEASE):
+    if release := header.at(_RELEASE):
         version = f"{version}-{release}"
-    if epoch := header.first(_EPOCH):
+    if epoch := header.at(_EPOCH):
         version = f"{epoch}:{version}"
     scripts = (*_scripts(header), *_triggers(header))
     files = tuple(_files(header))
@@ -219,17 +217,17 @@ def _strong(
 
 
 def _about(header: _Header, version: str) -> tuple[tuple[Value, Value], ...]:
-    made, size = header.first(_MADE), header.first(_SIZE)
+    made, size = header.at(_MADE), header.at(_SIZE)
     return (
-        (say("Name"), cut(header.first(_NAME))),
+        (say("Name"), cut(header.at(_NAME))),
         (say("Version"), cut(version)),
         *filled(
-            (say("For machines"), cut(header.first(_MACHINE))),
-            (say("What it is"), cut(header.first(_SUMMARY))),
-            (say("Made by"), cut(header.first(_VENDOR))),
+            (say("For machines"), cut(header.at(_MACHINE))),
+            (say("What it is"), cut(header.at(_SUMMARY))),
+            (say("Made by"), cut(header.at(_VENDOR))),
             (say("Made at"), made and moment(int(made))),
             (say("Size when installed"), size and say("{count} bytes").put(count=size)),
-            (say("Digest of its files"), cut(header.first(_DIGEST))),
+            (say("Digest of its files"), cut(header.at(_DIGEST))),
         ),
     )
 
@@ -279,7 +277,7 @@ Node = Mapping[str, bytes]
 
 def firmware(head: bytes, size: int) -> PayloadPreview | None:
     """Return what an image says of itself by its first bytes; None for others."""
-    try:
+    with suppress(*_DAMAGED):
         if head.startswith(IMAGE):
             return _old(head, size)
         if head.startswith(TREE):
@@ -290,8 +288,6 @@ def firmware(head: bytes, size: int) -> PayloadPreview | None:
                     twice.append(path)  # the first is used
                 nodes.setdefault(path, node)
             return _tree(nodes, twice)
-    except (struct.error, ValueError, OverflowError, OSError):
-        pass
     return None
 
 

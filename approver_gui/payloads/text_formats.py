@@ -141,17 +141,10 @@ def _without_totals(rows: list[list[str]], width: int) -> tuple[list[list[str]],
     last = rows[-1] if len(rows) > 2 else []  # noqa: PLR2004  a heading and one line
     first = next((cell for cell in last if cell.strip()), "")
     others = [cell for cell in last if cell.strip() and cell is not first]
-    if (
-        len(last) > width
-        or not _TOTAL.fullmatch(first.strip())
-        or not all(map(_is_sum, others))
-    ):
+    numbers = (_NUMBER.fullmatch(_CURRENCY.sub("", cell)) for cell in others)
+    if len(last) > width or not _TOTAL.fullmatch(first.strip()) or not all(numbers):
         return rows, ()
     return rows[:-1], last + [""] * (width - len(last))
-
-
-def _is_sum(cell: str) -> bool:
-    return _NUMBER.fullmatch(_CURRENCY.sub("", cell)) is not None
 
 
 def _picture(found: RecordTable) -> PayloadPreview:

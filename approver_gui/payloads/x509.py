@@ -203,15 +203,13 @@ def _of_extension(value: x509.ExtensionType) -> Value:  # noqa: PLR0911, PLR0912
 
 def _covered(value: x509.IssuingDistributionPoint) -> Sentence:
     """Return which certificates a list of revoked ones is for."""
-    limits: list[Value] = []
-    for holds, words in (
+    kinds = (
         (value.only_contains_user_certs, say("none of CAs")),
         (value.only_contains_ca_certs, say("those of CAs alone")),
         (value.only_contains_attribute_certs, say("attribute certificates alone")),
         (value.indirect_crl, say("those of other issuers, too")),
-    ):
-        if holds:
-            limits.append(words)
+    )
+    limits = [words for holds, words in kinds if holds]
     if value.only_some_reasons:
         reasons = sorted(one.value for one in value.only_some_reasons)
         limits.append(say("revoked for {reasons} alone").put(reasons=tuple(reasons)))
