@@ -12,6 +12,7 @@ import io
 import json
 import re
 from binascii import a2b_base64
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
@@ -224,8 +225,8 @@ def json_tree(text: str) -> PayloadPreview | None:
     def once(pairs: list[tuple[str, object]]) -> dict[str, object]:
         fields = dict(pairs)
         if len(fields) < len(pairs):
-            names = [name for name, _ in pairs]
-            twice.extend({name for name in names if names.count(name) > 1})
+            counts = Counter(name for name, _ in pairs)
+            twice.extend(name for name, count in counts.items() if count > 1)
         return fields
 
     try:

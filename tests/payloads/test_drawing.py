@@ -230,3 +230,9 @@ def test_any_bytes_and_a_damaged_payload_give_a_picture(whole, at, put_in, text)
     damaged = whole[: at % len(whole)] + put_in + whole[at % len(whole) + 1 :]
     for data in (damaged, put_in, text):
         assert isinstance(draw(data), PayloadPreview)
+
+
+def test_fields_that_are_there_twice_among_very_many_are_named_in_their_order():
+    fields = ",".join(f'"k{at}":1' for at in (*range(50_000), *range(10)))
+    (doubt,) = draw(f"{{{fields}}}".encode()).doubts
+    assert str(doubt).endswith(": k0, k1, k2, k3, k4, k5, k6, k7, k8, k9.")
