@@ -85,7 +85,8 @@ def facts_of(found: Known) -> Iterator[tuple[str, str]]:
             continue  # it says what the key says
         words: Value = _of_extension(one.value)
         if isinstance(one.value, x509.BasicConstraints):
-            words = f"CA {one.value.path_length or ''}" if one.value.ca else "-"
+            levels = "" if one.value.path_length is None else one.value.path_length
+            words = f"CA {levels}" if one.value.ca else "-"
         name = _title(one.value)
         yield _COMPARED.get(name, f"extension:{name}"), cut(str(words)).strip()
 

@@ -103,7 +103,7 @@ def a_request(common: str = "Web server 7", *names: str) -> bytes:
 
 
 def to_be_signed(
-    common: str = "Web server 7", *names: str, is_ca: bool = False, days: int = 90
+    common: str = "Web server 7", *names: str, is_ca: bool = False, days: int = 90, below=None
 ) -> bytes:
     """Return the part of a certificate that its issuer signs, DER."""
     key = a_key("owner").public_key()
@@ -113,7 +113,7 @@ def to_be_signed(
         .serial_number(7)
         .not_valid_before(START)
         .not_valid_after(START + timedelta(days=days))
-        .add_extension(x509.BasicConstraints(ca=is_ca, path_length=None), critical=True)
+        .add_extension(x509.BasicConstraints(ca=is_ca, path_length=below), critical=True)
         .add_extension(key_usage(*uses), critical=True)
         .add_extension(_hosts(names), critical=False)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(key), critical=False)

@@ -71,6 +71,11 @@ DIGESTS = [hashlib.sha256(one).hexdigest()[:16] for one in (PDF + b" ", PDF)]
             " key encipherment",
             "Purposes: - / serverAuth, clientAuth",
         ),
+        "a CA that may have others below it now": (
+            to_be_signed(is_ca=True, below=0),
+            to_be_signed(is_ca=True),
+            "Kind of holder: CA / CA 0",
+        ),
         "json: one more in a list moves no other": (
             a_policy(audit="on"),
             a_policy(version="15", approvers=["zoe", "anna", "bela", "cem"]),
