@@ -50,9 +50,9 @@ class KeptSignature:
 
     def forms(self) -> SignatureEncodings | None:
         """Return the signature in every form, None where it does not verify."""
-        digest = sent_digest(self.mechanism, self.hash_function, self.digest)
-        signed = (self.mechanism, self.hash_function, digest, self.signature)
-        with suppress(KeyStoreError):
+        with suppress(KeyStoreError, KeyError, ValueError):  # no such hash, or not its digest
+            digest = sent_digest(self.mechanism, self.hash_function, self.digest)
+            signed = (self.mechanism, self.hash_function, digest, self.signature)
             if verifies(self.public_pem, *signed, is_digest=True, salt_bytes=self.salt_bytes):
                 return forms(self.signature, self.mechanism)
         return None

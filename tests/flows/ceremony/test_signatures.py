@@ -50,8 +50,14 @@ def test_a_changed_signature_is_not_offered_as_one(desk):
     desk.execute(desk.ready())
     (kept,) = desk.flow.made.waiting()
     path = desk.flow.made.place(kept.ceremony)
-    path.write_text(path.read_text().replace(kept.digest.hex(), "00" * 32))
-    assert desk.flow.made.waiting()[0].forms() is None
+    whole, digest = path.read_text(), kept.digest.hex()
+    for old, new in (
+        (digest, "00" * 32),
+        (digest, "00"),
+        ('"hash": "sha256"', '"hash": "md4"'),
+    ):
+        path.write_text(whole.replace(old, new))
+        assert desk.flow.made.waiting()[0].forms() is None, new
 
 
 def test_killed_between_the_answer_and_the_end_it_is_there_or_truly_unknown(tmp_path):
