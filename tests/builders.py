@@ -21,7 +21,7 @@ from approver_gui.signing.token_file import (
     ServiceToken,
 )
 from approver_gui.tokens import codec
-from approver_gui.tokens.model import Token
+from approver_gui.tokens.codec import Token
 
 NOW = datetime(2026, 3, 14, 12, 0, tzinfo=UTC)
 ISSUED_AT = NOW - timedelta(seconds=60)

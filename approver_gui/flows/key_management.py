@@ -13,12 +13,11 @@ from approver_gui.errors import JournalError, KeyStoreError, RefusedError
 from approver_gui.flows import files
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.journal import Act, Fact, Journal, Task, TaskOutcome, act_of, log_task
-from approver_gui.keys.key_folder import KEY_SUFFIX, taken
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
 from approver_gui.keys.pem import private_block
 from approver_gui.keys.sealed import MAX_NAME_CHARACTERS, check_name, read_backup
 from approver_gui.keys.smart_cards import Card, SmartCardKey
-from approver_gui.keys.store import KeyInfo, KeyList, KeyStore, Protection
+from approver_gui.keys.store import KEY_SUFFIX, KeyInfo, KeyList, KeyStore, Protection, taken
 from approver_gui.signing.messages import Secret
 from approver_gui.system import IS_WINDOWS
 from approver_gui.text import Sentence, say

@@ -44,8 +44,7 @@ from approver_gui.signing.key_file import Argon2Parameters
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import ServiceToken, with_signatures
 from approver_gui.text import say
-from approver_gui.tokens.codec import dump, parse
-from approver_gui.tokens.model import PolicyToken, digests
+from approver_gui.tokens.codec import PolicyToken, digests, dump, parse
 
 
 @dataclass(frozen=True, slots=True)

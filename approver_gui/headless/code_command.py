@@ -23,8 +23,7 @@ from approver_gui.flows.code_exchange import (
     signed_files,
 )
 from approver_gui.flows.files import read_file, write_file
-from approver_gui.headless.answers import fail
-from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.headless.exit_codes import ExitCode, fail
 from approver_gui.headless.terminal import Terminal
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken, parse
 from approver_gui.text import safe_text, say

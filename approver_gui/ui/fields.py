@@ -27,7 +27,7 @@ from approver_gui.text import safe_text
 from approver_gui.ui.dialogs import TaskDialog, ask_file
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, shortened
+from approver_gui.ui.widgets import ElidedLabel, Label, button, named, plain_tip, shortened
 
 # --- check boxes and radio buttons with words on several lines, which Qt's own cannot ---
 
@@ -241,6 +241,18 @@ class FilterField(QLineEdit):
         self.textChanged.connect(lambda _text: changed())
 
 
+class SideList(QListWidget):
+    """A list beside what it leads to; ``chosen`` gets the row that was clicked or entered."""
+
+    def __init__(self, name: str, chosen: Callable[[int], None]) -> None:
+        super().__init__()
+        self.setAccessibleName(name)
+        self.setTextElideMode(Qt.TextElideMode.ElideMiddle)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        for pressed in (self.itemActivated, self.itemClicked):
+            pressed.connect(lambda item: chosen(self.row(item)))
+
+
 # --- several names to tick ---
 
 MOST_ROWS = 6
@@ -256,8 +268,7 @@ class CheckList(QWidget):
         self._names: tuple[str, ...] = ()
         self.filter = FilterField(tr("Type a part of the name"), self._sift)
         self.filter.hide()
-        self.list = QListWidget()
-        self.list.setAccessibleName(caption)
+        self.list = named(QListWidget(), caption)
         self.list.setUniformItemSizes(True)
         self.list.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.list.itemChanged.connect(lambda _item: self.changed.emit())

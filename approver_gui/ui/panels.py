@@ -19,13 +19,22 @@ from approver_gui.ui.widgets import Icon, Label, button, set_accessible, set_pro
 class Panel(QFrame):
     """A framed surface that the Tab key reaches, so that a screen reader reads it."""
 
-    def __init__(self, kind: str) -> None:
+    def __init__(self, kind: str, name: str = "") -> None:
         super().__init__()
+        self.setAccessibleName(name)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.set_kind(kind)
 
     def set_kind(self, kind: str) -> None:
         set_property(self, "panel", kind)
+
+
+class Band(QFrame):
+    """A surface at an edge of a page: ``header``, ``footer`` or ``side`` of the style sheet."""
+
+    def __init__(self, edge: str) -> None:
+        super().__init__()
+        self.setObjectName(edge)
 
 
 def empty_panel(title: str, words: str) -> Panel:
@@ -155,8 +164,8 @@ class DropArea(Panel):
 
     dropped = Signal(list)  # of Path
 
-    def __init__(self) -> None:
-        super().__init__("drop")
+    def __init__(self, words: str = "") -> None:
+        super().__init__("drop", words)
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # nothing in it is for the keyboard
         self.setAcceptDrops(True)
 

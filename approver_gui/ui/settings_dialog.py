@@ -22,7 +22,7 @@ from approver_gui.ui.dialogs import PlainDialog, TaskDialog
 from approver_gui.ui.fields import ComboBox, NumberField
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.theme import help_page, tr
-from approver_gui.ui.widgets import Label, button
+from approver_gui.ui.widgets import Label, button, named
 from approver_gui.ui.window import WindowContext
 
 
@@ -100,9 +100,8 @@ class HelpWindow(PlainDialog):
     ) -> None:
         super().__init__(tr("Help"), parent, 760, 640)
         self._language = language
-        self.browser = QTextBrowser(openLinks=False)
+        self.browser = named(QTextBrowser(openLinks=False), tr("Help"))
         self.browser.anchorClicked.connect(self._on_link)
-        self.browser.setAccessibleName(tr("Help"))
         above = hbox(
             button(tr("Guide"), lambda: self.show_page(guide)),
             button(tr("Checks"), lambda: self.show_page("checks")),

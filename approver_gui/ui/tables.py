@@ -61,6 +61,7 @@ from approver_gui.ui.theme import (
     translate,
 )
 from approver_gui.ui.widgets import (
+    LEFT,
     MAX_LABEL_CHARACTERS,
     Label,
     button,
@@ -83,7 +84,6 @@ APART, ICON_PX = 24, 20
 """Pixels between the texts of two columns, and for a mark before one."""
 NARROWEST = 56
 """Pixels that a column keeps where a table has little room, for usual letters."""
-_ALIGNMENT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,7 +151,7 @@ class TableModel(QAbstractTableModel, Generic[R]):
             case Qt.ItemDataRole.FontRole:
                 return column.font
             case Qt.ItemDataRole.TextAlignmentRole:
-                return _ALIGNMENT
+                return LEFT
             case _:
                 return None
 
@@ -521,6 +521,15 @@ class TableToolBar(QWidget, Generic[R]):
     def report_to(self, said: SignalInstance, trouble: MessageBar) -> None:
         self.said.connect(said)
         self.failed.connect(trouble.show_trouble)
+
+    def keep_choice(self, ident_of: Callable[[R], str], chosen: str) -> str:
+        """Choose the row of an id, or the first where it is not seen; return whose it is."""
+        idents = [*map(ident_of, self._model.rows)]
+        if chosen not in idents:
+            chosen = idents[0] if idents else ""
+        if idents:
+            self._table.choose(idents.index(chosen))
+        return chosen
 
     def show_rows(self, rows: Sequence[R]) -> None:
         """Take other rows; filter and order stay as they are."""

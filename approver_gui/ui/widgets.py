@@ -71,6 +71,8 @@ SMALLEST_PILL, PILL_MARK, FEWEST_LETTERS = 120, 12, 8
 FOCUS_LINE = 2
 """Height in pixels of the line under a text that has the focus."""
 LONGEST_WORD = 30
+LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
+CENTRE, RIGHT = Qt.AlignmentFlag.AlignHCenter, Qt.AlignmentFlag.AlignRight
 
 
 class Label(QLabel):
@@ -88,8 +90,9 @@ class Label(QLabel):
         fixed: bool = False,
         wrap: bool = False,
         focus: bool = False,
+        align: Qt.AlignmentFlag = LEFT,
     ) -> None:
-        super().__init__()
+        super().__init__(alignment=align)
         self.is_quiet = self._is_broken = False  # quiet: no line shows the focus
         self.setTextFormat(Qt.TextFormat.PlainText)
         self.setWordWrap(wrap)
@@ -379,16 +382,18 @@ def button(
 
 def progress_bar(name: str, steps: int = 0) -> QProgressBar:
     """Return a bar that tells how far something is, or without steps that it goes on."""
-    bar = QProgressBar(maximum=steps, textVisible=False)
-    bar.setAccessibleName(name)
-    return bar
+    return named(QProgressBar(maximum=steps, textVisible=False), name)
 
 
 def text_view(name: str, text: str = "") -> QPlainTextEdit:
     """Return text that can be read and selected, and that the Tab key leaves."""
-    view = QPlainTextEdit(text, readOnly=True, tabChangesFocus=True)
-    view.setAccessibleName(name)
-    return view
+    return named(QPlainTextEdit(text, readOnly=True, tabChangesFocus=True), name)
+
+
+def named(widget: W, name: str) -> W:
+    """Return a widget with the name that a screen reader tells of it."""
+    widget.setAccessibleName(name)
+    return widget
 
 
 def set_accessible(widget: QWidget, name: str, words: str) -> None:
@@ -464,8 +469,7 @@ class FormRows(QFormLayout):
         self.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.ExpandingFieldsGrow)
 
     def add(self, caption: str, field: W, line: QLayout | None = None) -> W:
-        field.setAccessibleName(caption)
-        self.captioned(caption, field, line)
+        self.captioned(caption, named(field, caption), line)
         if isinstance(field, QLineEdit):
             field.textChanged.connect(lambda _text: self._changed())
             if self._entered:

@@ -20,15 +20,7 @@ from PySide6.QtGui import (
     QPaintEvent,
     QPen,
 )
-from PySide6.QtWidgets import (
-    QApplication,
-    QFrame,
-    QMainWindow,
-    QMenu,
-    QSizePolicy,
-    QTabBar,
-    QWidget,
-)
+from PySide6.QtWidgets import QApplication, QMainWindow, QMenu, QSizePolicy, QTabBar, QWidget
 
 from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.settings import AppFolders, Settings, save
@@ -36,7 +28,14 @@ from approver_gui.text import Sentence, safe_text, say
 from approver_gui.translations import resources
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.page_stack import PageStack, ScrollArea, follow_focus, opening_size
-from approver_gui.ui.panels import accept_files, local_paths, show_bug, show_error, take_copies
+from approver_gui.ui.panels import (
+    Band,
+    accept_files,
+    local_paths,
+    show_bug,
+    show_error,
+    take_copies,
+)
 from approver_gui.ui.theme import apply_style_sheet, colours, set_appearance
 from approver_gui.ui.widgets import FOCUS_LINE, Label, StatusButton
 from approver_gui.ui.worker import Worker, workers_of
@@ -191,8 +190,7 @@ class BaseWindow(QMainWindow):
         self.tabs = Tabs(title, tabs)
         self.tabs.asked.connect(self.page_asked)
         self.pages = PageStack(*(QWidget() for _ in tabs))
-        header = QFrame()
-        header.setObjectName("header")
+        header = Band("header")
         line = hbox(self.tabs, None, *self.pills, spacing=4, margin=(16, 0, 24, 0))
         line.insertSpacing(line.count() - 1, 8)
         for part in (self.tabs, *self.pills):

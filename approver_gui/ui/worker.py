@@ -29,6 +29,10 @@ NEWS_S, PAUSE_S = 0.1, 0.03
 _WORKERS: "WeakSet[Worker]" = WeakSet()
 
 
+def ignore(_answer: object) -> None:
+    """Do nothing with how a job ended."""
+
+
 class BackgroundSearch(Generic[N]):
     """A long job that tells on its way what it found; it rests while it may not go on."""
 

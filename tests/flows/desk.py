@@ -14,7 +14,7 @@ from approver_gui.signing import rsa_key
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import say
-from approver_gui.tokens.model import Token
+from approver_gui.tokens.codec import Token
 from tests.builders import a_file
 from tests.keys.stand_ins import QUICK, Clock, MemoryBox, a_key, another_key, secret
 

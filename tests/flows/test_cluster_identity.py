@@ -32,8 +32,7 @@ from approver_gui.flows.evidence.report import ReportContext, report_of
 from approver_gui.hsm.answers import HsmInfo, User
 from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey, GenerateToken, Sign
 from approver_gui.journal import Act, examine
-from approver_gui.keys.roster import Roster, RosterUser
-from approver_gui.keys.roster_file import dump
+from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_desk import CoordinatorDesk, a_roster, answering

@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.signing.token_file import MAX_HSMS
 from approver_gui.text import to_pgp_words
-from approver_gui.tokens.model import digests
+from approver_gui.tokens.codec import digests
 from tests.builders import (
     DATA,
     a_file,

@@ -9,7 +9,7 @@ import tomllib
 import pytest
 
 from approver_gui.errors import HsmUnreachableError, NotInstalledError
-from approver_gui.headless.answers import crash_report
+from approver_gui.headless.exit_codes import crash_report
 from approver_gui.headless.missing_packages import (
     _PACKAGES,
     QT_LIBRARIES,

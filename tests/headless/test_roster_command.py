@@ -12,9 +12,8 @@ from approver_gui.flows.cluster_identity import ClusterIdentity, ClusterRecognit
 from approver_gui.headless.roster_command import GivenRoster, read_roster
 from approver_gui.hsm.requests import Activate
 from approver_gui.keys.operation_approvals import signature_of, signature_over
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.roster_file import dump as dump_roster
-from approver_gui.keys.roster_file import parse
+from approver_gui.keys.roster import Roster, parse
+from approver_gui.keys.roster import dump as dump_roster
 from approver_gui.tokens.codec import dump as dump_token
 from approver_gui.tokens.policy import parse as parse_change
 from approver_gui.tokens.rejection import Rejection, body_of, signed_bytes

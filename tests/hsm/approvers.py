@@ -7,8 +7,7 @@ from functools import cache
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.signing import rsa_key
 from approver_gui.signing.token_file import Approval, ServiceToken, with_signatures
-from approver_gui.tokens.codec import dump, parse
-from approver_gui.tokens.model import digests
+from approver_gui.tokens.codec import digests, dump, parse
 from approver_gui.tokens.operation_file import dump as dump_sheet
 from approver_gui.tokens.sheet import SignedOperationRequest
 

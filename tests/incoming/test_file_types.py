@@ -11,8 +11,8 @@ import pytest
 from approver_gui.errors import KeyStoreError, OtherFileError, TokenFileError
 from approver_gui.flows.evidence.report import Report, report_html
 from approver_gui.incoming.file_types import FileKind, fitting, identify_file, nearest
-from approver_gui.keys.roster_file import RosterError
-from approver_gui.keys.roster_file import parse as parse_roster
+from approver_gui.keys.roster import RosterError
+from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.keys.sealed import read_backup
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say

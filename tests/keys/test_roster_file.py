@@ -10,11 +10,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from approver_gui.errors import KeyStoreError
-from approver_gui.keys.roster import KeyUsers, Roster, RosterUser
-from approver_gui.keys.roster_file import (
+from approver_gui.keys.roster import (
     MAX_FILE_BYTES,
     MAX_USERS,
+    KeyUsers,
+    Roster,
     RosterError,
+    RosterUser,
     dump,
     parse,
     plain_roster,

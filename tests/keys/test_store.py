@@ -14,10 +14,9 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import KeyStoreError, WrongPassphraseError
-from approver_gui.keys.key_folder import KeyFolder
 from approver_gui.keys.passphrase import MIN_CHARACTERS, SHORTEST_IN_USE
 from approver_gui.keys.sealed import new_code, new_key_id, parse_code
-from approver_gui.keys.store import KeyList, KeyStore, Protection
+from approver_gui.keys.store import KeyFolder, KeyList, KeyStore, Protection
 from approver_gui.signing import key_file
 from approver_gui.text import say
 from tests.flows.desk import pem_of

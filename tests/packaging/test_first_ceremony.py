@@ -17,8 +17,7 @@ from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.requests import ListKeys, LogIn
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.roster_file import parse
+from approver_gui.keys.roster import Roster, parse
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.settings import AppFolders, load

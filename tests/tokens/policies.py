@@ -4,7 +4,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from approver_gui.tokens.model import PolicyToken
+from approver_gui.tokens.codec import PolicyToken
 from approver_gui.tokens.policy import (
     NO_POLICY,
     PolicyApprover,

@@ -13,8 +13,8 @@ from approver_gui.errors import TokenFileError
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.tokens import codec, operation_file, policy
 from approver_gui.tokens.approval_count import count
+from approver_gui.tokens.codec import digests
 from approver_gui.tokens.file_matching import token_of
-from approver_gui.tokens.model import digests
 from approver_gui.tokens.policy import differences, loosened, question
 from approver_gui.tokens.statements import check, meaning
 from approver_gui.tokens.voters import Policy

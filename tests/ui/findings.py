@@ -8,7 +8,7 @@ from PySide6.QtCore import QAbstractItemModel
 from PySide6.QtWidgets import QComboBox, QWidget
 
 from approver_gui.flows.approving.flow import TokenOpened
-from approver_gui.tokens.model import Token
+from approver_gui.tokens.codec import Token
 from approver_gui.tokens.statements import check
 from approver_gui.ui.widgets import Label
 from tests.builders import NOW, a_service_token

@@ -15,8 +15,7 @@ from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import say
-from approver_gui.tokens.codec import parse
-from approver_gui.tokens.model import PolicyToken, digests
+from approver_gui.tokens.codec import PolicyToken, digests, parse
 
 MAX_FILES = 200
 

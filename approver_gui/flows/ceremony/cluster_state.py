@@ -48,6 +48,7 @@ _LISTS = {
     requests.ListTokens: say("tokens"),
 }
 REGISTERED = "token-sign"  # the strategy that ``user list`` names for a registered quorum key
+_NO_KEYS = KeyPage((), 0, None)
 MAX_PAGES = 1000
 _REFERENCE = re.compile(r"0x[0-9A-Fa-f]{1,16}")
 
@@ -193,7 +194,7 @@ def ask_cluster_state(
         users=told(requests.ListUsers(), ()),
         quorum_values=told(requests.ListQuorumValues(), ()),
         timeouts=timeouts if timeouts or has_token else timeouts_of(ask),
-        keys=_all_keys(told) if is_crypto_user else (),
+        keys=tuple(all_keys(lambda page: told(page, _NO_KEYS))) if is_crypto_user else (),
         tokens=told(requests.ListTokens(), ()) if who else (),
         unanswered=tuple(gaps),
     )
@@ -211,16 +212,16 @@ def timeouts_of(ask: CanAsk) -> Timeouts | None:
         return None
 
 
-def _all_keys(told: Callable[[requests.ListKeys, KeyPage], KeyPage]) -> tuple[Key, ...]:
-    keys: list[Key] = []
+def all_keys(
+    ask: Callable[[requests.ListKeys], KeyPage], wanted: KeyFilter | None = None
+) -> Iterator[Key]:
     start: str | None = None
     for _ in range(MAX_PAGES):
-        page = told(requests.ListKeys(start=start), KeyPage((), 0, None))
-        keys.extend(page.keys)
+        page = ask(requests.ListKeys(wanted, start))
+        yield from page.keys
         if page.next_token in (None, start):
             break
         start = page.next_token
-    return tuple(keys)
 
 
 def ask_again_about(survey: ClusterState, ask: CanAsk, key: KeyName | None) -> ClusterState:

@@ -21,11 +21,19 @@ from approver_gui.flows.people.policy import PolicyChanging, policy_warnings, wi
 from approver_gui.flows.people.roster_keeper import FileRosterKeeper, PolicyMemory, keys_at
 from approver_gui.hsm.types import KeyClass, Role, Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.roster import Changes, Roster, RosterUser, changes, few_in_reserve
-from approver_gui.keys.roster_file import MAX_FILE_BYTES, parse, plain_roster
+from approver_gui.keys.roster import (
+    MAX_FILE_BYTES,
+    Changes,
+    Roster,
+    RosterUser,
+    changes,
+    few_in_reserve,
+    parse,
+    plain_roster,
+)
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.model import PolicyToken
+from approver_gui.tokens.codec import PolicyToken
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
 

@@ -25,8 +25,17 @@ from approver_gui.flows.files import changing, read_file, write_and_record
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.policy import PolicyStep, fault_of
-from approver_gui.keys.roster import Changes, Roster, RosterUser, accept, changes
-from approver_gui.keys.roster_file import MAX_FILE_BYTES, RosterError, dump, parse
+from approver_gui.keys.roster import (
+    MAX_FILE_BYTES,
+    Changes,
+    Roster,
+    RosterError,
+    RosterUser,
+    accept,
+    changes,
+    dump,
+    parse,
+)
 from approver_gui.signing import rsa_key
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.policy import is_same_cluster, named

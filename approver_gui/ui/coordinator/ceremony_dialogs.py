@@ -38,7 +38,14 @@ from approver_gui.ui.page_stack import ScrollArea, room_for, scaled
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.tables import Column, Table
 from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import DigestLabel, Label, button, button_words, set_property
+from approver_gui.ui.widgets import (
+    RIGHT,
+    DigestLabel,
+    Label,
+    button,
+    button_words,
+    set_property,
+)
 from approver_gui.ui.worker import Timer
 
 SCALE = 2.0
@@ -79,7 +86,7 @@ class ReadAloudDialog(PlainDialog):
         for number, word in enumerate(words):
             line, place = divmod(number, WORDS_A_LINE)
             count = Label(str(number + 1), role="small")
-            count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+            count.setAlignment(RIGHT | Qt.AlignmentFlag.AlignVCenter)
             label = Label(word)
             label.setFont(_large(self.font(), SCALE))
             self._words.addWidget(count, line, 2 * place)

@@ -11,8 +11,8 @@ from datetime import datetime
 from itertools import count
 from pathlib import Path
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPushButton, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
 from approver_gui.errors import ApproverError, RefusedError
@@ -72,6 +72,7 @@ from approver_gui.ui.coordinator.ceremony_view import (
 from approver_gui.ui.coordinator.ceremony_words import headline, headline_of, row_of
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch, alert_user
 from approver_gui.ui.dialogs import ask_files, ask_folder, ask_new_file, ask_to_discard
+from approver_gui.ui.fields import SideList
 from approver_gui.ui.layouts import TurningSplitter, vbox, widget_of
 from approver_gui.ui.page_stack import PageStack
 from approver_gui.ui.panels import MessageBar
@@ -184,12 +185,7 @@ class CeremonyList(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._idents: tuple[str, ...] = ()
-        self.list = QListWidget()
-        self.list.setAccessibleName(tr("Ceremonies"))
-        self.list.setTextElideMode(Qt.TextElideMode.ElideMiddle)
-        self.list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.list.itemClicked.connect(self._on_chosen)
-        self.list.itemActivated.connect(self._on_chosen)
+        self.list = SideList(tr("Ceremonies"), lambda at: self.chosen.emit(self._idents[at]))
         title = Label(tr("Ceremonies"), role="question")
         vbox(self, title, self.list, margin=(12, 16, 4, 16), grows=1)
 
@@ -214,9 +210,6 @@ class CeremonyList(QWidget):
             item.setIcon(mark(verdict))
         if chosen in idents and self.list.currentRow() != idents.index(chosen):
             self.list.setCurrentRow(idents.index(chosen))
-
-    def _on_chosen(self, item: QListWidgetItem) -> None:
-        self.chosen.emit(self._idents[self.list.row(item)])
 
 
 def _rows(board: CeremonyPageState) -> dict[str, Deed | Batch]:
@@ -466,7 +459,7 @@ class CeremonyPage(Page):
 
     def _step(self, step: Callable[[CoordinateFlow], object]) -> None:
         self._lay(replace(self.board, trouble=None))
-        self._context.do(step, None, self._fail)
+        self._context.do(step, failed=self._fail)
 
     def _on_again(self) -> None:
         ceremony = self.board.ceremony

@@ -9,7 +9,6 @@ from pathlib import Path
 from PySide6.QtCore import QModelIndex, Qt, Signal
 from PySide6.QtGui import QMoveEvent, QResizeEvent
 from PySide6.QtWidgets import (
-    QFrame,
     QGridLayout,
     QLayout,
     QPushButton,
@@ -67,10 +66,12 @@ from approver_gui.ui.coordinator.operation_forms import OutputChoice
 from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import FlowLayout, clear, hbox, marked, vbox, widget_of
 from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import DropArea, MessagePanel, Panel
+from approver_gui.ui.panels import Band, DropArea, MessagePanel, Panel
 from approver_gui.ui.tables import Column, Table
 from approver_gui.ui.theme import fixed_font, mark, mark_colour, tr, translate
 from approver_gui.ui.widgets import (
+    CENTRE,
+    RIGHT,
     ElidedLabel,
     Heading,
     Icon,
@@ -105,10 +106,9 @@ class DropBox(DropArea):
     folder_asked = Signal()  # to choose one by dialog
 
     def __init__(self, *, is_low: bool = False) -> None:
-        super().__init__()
-        self._choices: tuple[Path | None, ...] = ()
         words = tr("Drop signed files here")
-        self.setAccessibleName(words)
+        super().__init__(words)
+        self._choices: tuple[Path | None, ...] = ()
         self.note = Label(role="small", wrap=True)
         self.add = button(tr("Add files..."))
         self.read_code = button(tr("Read a code..."))
@@ -124,7 +124,7 @@ class DropBox(DropArea):
             parts = FlowLayout(title, *ways, apart=3, spacing=12), self.note
         else:
             for label in (title, self.note):
-                label.setAlignment(Qt.AlignmentFlag.AlignHCenter)
+                label.setAlignment(CENTRE)
             parts = title, self.note, FlowLayout(*ways, spacing=12, is_centred=True)
         self._bar = progress_bar(tr("Adding files"))
         self._bar.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
@@ -189,8 +189,7 @@ class Countdown(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.face, self.hurry = Label(role="countdown"), Icon("doubt", size=20)
-        self.until = Label(role="small", wrap=True)
-        self.until.setAlignment(Qt.AlignmentFlag.AlignRight)
+        self.until = Label(role="small", wrap=True, align=RIGHT)
         vbox(self, hbox(None, self.hurry, self.face), self.until, None, spacing=4)
 
     def moveEvent(self, event: QMoveEvent) -> None:
@@ -216,12 +215,11 @@ class Countdown(QWidget):
         return left
 
 
-class Footer(QFrame):
+class Footer(Band):
     """The buttons that stay below a page, and a bar while the cluster is asked."""
 
     def __init__(self) -> None:
-        super().__init__()
-        self.setObjectName("footer")
+        super().__init__("footer")
         self.waiting = progress_bar(tr("Waiting for the cluster's answer"))
         self.waiting.hide()
         self.lines = vbox(self, self.waiting, margin=(MARGIN, 12, MARGIN, 12))
@@ -658,8 +656,7 @@ class OutcomeView(ScrolledView):
         )
 
     def _made_signature_panel(self) -> Panel:
-        self.signature_panel = Panel("signed")
-        self.signature_panel.setAccessibleName(tr("Signature"))
+        self.signature_panel = Panel("signed", tr("Signature"))
         self.form = OutputChoice(tr("Form of the signature"))
         self.form.currentIndexChanged.connect(lambda _at: self._draw_signature())
         self.signature = text_view(tr("Signature"))

@@ -51,6 +51,7 @@ from approver_gui.ui.panels import MessageBar
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import FormRows, Label, button, progress_bar
 from approver_gui.ui.window import Page
+from approver_gui.ui.worker import ignore
 
 # --- Who logs in ---
 
@@ -370,7 +371,7 @@ class ConnectPage(Page):
             self._faces = faces
             self._show_known()
 
-        self._context.worker.run(meeting.book.faces, show, lambda _error: None)
+        self._context.worker.run(meeting.book.faces, show, ignore)
 
     def _show_known(self) -> None:
         connection = self.way.connection()

@@ -28,7 +28,7 @@ from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders, Settings
 from approver_gui.ui.theme import tr
 from approver_gui.ui.window import WindowContext
-from approver_gui.ui.worker import Failed, Timer, Worker
+from approver_gui.ui.worker import Failed, Timer, Worker, ignore
 
 A = TypeVar("A")
 T = TypeVar("T")
@@ -78,7 +78,7 @@ class CoordinatorContext(WindowContext):
     def do(
         self,
         step: Callable[[CoordinateFlow], T],
-        done: Callable[[T], None] | None = None,
+        done: Callable[[T], None] = ignore,
         failed: Failed | None = None,
     ) -> None:
         """Let the flow take a step in the background, then show how things stand.
@@ -93,8 +93,7 @@ class CoordinatorContext(WindowContext):
         def finished(answer: tuple[T, CoordinateState]) -> None:
             value, state = answer
             self._take(state)
-            if done:
-                done(value)
+            done(value)
 
         def went_wrong(error: ApproverError) -> None:
             self._take(self.flow.state)

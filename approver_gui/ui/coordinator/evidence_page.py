@@ -101,16 +101,13 @@ class ReportView(QWidget):
     def _save(self, suffix: str) -> None:
         data = as_pdf(self.html, self._title) if suffix == "pdf" else self.html.encode()
         ident, name = self._ident, f"ceremony-{self._ident}.{suffix}"
-        path = ask_new_file(self, tr("Where the report goes"), name)
-        if path is None:
-            return
-
-        def saved(_none: None) -> None:
+        if path := ask_new_file(self, tr("Where the report goes"), name):
+            save = partial(save_report, data, path, ident, self._context.journal)
+            words = tr("Report written to {path}").format(path=path)
             self.trouble.show_trouble(None)
-            self.said.emit(tr("Report written to {path}").format(path=path))
-
-        save = partial(save_report, data, path, ident, self._context.journal)
-        self._worker.run(save, saved, self.trouble.show_trouble)
+            self._worker.run(
+                save, lambda _none: self.said.emit(words), self.trouble.show_trouble
+            )
 
     def _print(self) -> None:
         printer = QPrinter(QPrinter.PrinterMode.HighResolution)
@@ -394,14 +391,9 @@ class HistoryView(QWidget):
             self.bar.show_rows(self._chapters)
 
     def _select_chosen(self) -> None:
-        """Choose the same ceremony as before, or the first one where it is not seen now."""
-        idents = [one.id for one in self.rows.rows]
-        if self._wanted in idents:
+        if any(one.id == self._wanted for one in self.rows.rows):
             self._chosen, self._wanted = self._wanted, ""
-        elif self._chosen not in idents:
-            self._chosen = idents[0] if idents else ""
-        if idents:
-            self.table.choose(idents.index(self._chosen))
+        self._chosen = self.bar.keep_choice(lambda one: one.id, self._chosen)
         self._render_report()
 
     def _shown(self) -> PastOperation | None:

@@ -38,8 +38,8 @@ from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.panels import MessagePanel, Panel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import DigestLabel, Label, button, button_words
-from approver_gui.ui.worker import Failed
+from approver_gui.ui.widgets import DigestLabel, Label, button, button_words, named
+from approver_gui.ui.worker import Failed, ignore
 
 T = TypeVar("T")
 
@@ -192,7 +192,7 @@ class RegisterDialog(TaskDialog):
             self.succeed()
             self.registered.emit(registered)
 
-        self._run(lambda: asked.finish(*sort_out(files)), done, lambda _error: None)
+        self._run(lambda: asked.finish(*sort_out(files)), done, ignore)
 
     def done(self, result: int) -> None:
         """End the session of a token that nobody will use."""
@@ -200,7 +200,7 @@ class RegisterDialog(TaskDialog):
         self.token.show_registration(None)
         if asked is not None and not asked.is_over:
             failed = self._context.trouble.emit
-            self._context.worker.run(asked.cancel, lambda _none: None, failed)
+            self._context.worker.run(asked.cancel, ignore, failed)
         super().done(result)
 
 
@@ -276,7 +276,7 @@ class TrustedKeyPanel(Panel):
     def __init__(
         self, name: str, old: PublicKey | None, new: PublicKey, title: str = ""
     ) -> None:
-        super().__init__("doubt" if old else "read")
+        super().__init__("doubt" if old else "read", tr("New key"))
         self._name, self._is_typed = name, bool(old or not title)
         digests = hbox(spacing=24)
         for caption, key in ((tr("Current key"), old), (tr("New key"), new)):
@@ -289,12 +289,10 @@ class TrustedKeyPanel(Panel):
         self.ticked = QCheckBox(button_words(words))
         self.ticked.toggled.connect(lambda _on: self.changed.emit())
         words = safe_text(tr("Type {user} once the new words were compared").format(user=name))
-        self.typed = QLineEdit(placeholderText=words)
-        self.typed.setAccessibleName(words)
+        self.typed = named(QLineEdit(placeholderText=words), words)
         self.typed.textChanged.connect(lambda _text: self.changed.emit())
         above = [Label(title, role="strong", wrap=True)] if title else []
         vbox(self, *above, digests, self.typed if self._is_typed else self.ticked, margin=16)
-        self.setAccessibleName(tr("New key"))
 
     def is_trusted(self) -> bool:
         return self.typed.text() == self._name if self._is_typed else self.ticked.isChecked()

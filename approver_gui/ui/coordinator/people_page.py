@@ -264,7 +264,6 @@ class PeoplePage(Page):
         )
         self._empty = empty_panel(tr("Nobody is known yet"), words)
         self.policy_panel = PolicyPanel(self)
-        self.policy = self.policy_panel.change
         self.bar.report_to(self.said, self.trouble)
         above = FlowLayout(title, self.load, self.export, apart=2)
         layout = vbox(self, above, self.trouble, self.warnings, spacing=16, margin=24)
@@ -285,15 +284,12 @@ class PeoplePage(Page):
             self._do(lambda flow: self.people.review_file(flow.state, path), self._review)
 
     def export_roster(self) -> None:
-        path = ask_new_file(self, tr("Where the roster goes"), "roster.json")
-        if path is None:
-            return
-
-        def exported(_none: None) -> None:
+        if path := ask_new_file(self, tr("Where the roster goes"), "roster.json"):
+            words = tr("Roster written to {path}").format(path=path)
             self.trouble.show_trouble(None)
-            self.said.emit(tr("Roster written to {path}").format(path=path))
-
-        self._do(lambda _flow: self.people.export(path), exported)
+            self._do(
+                lambda _flow: self.people.export(path), lambda _none: self.said.emit(words)
+            )
 
     def _do_with_chosen(self, act: Callable[[RosterUser], None], *_clicked: object) -> None:
         if self.panel.member:
@@ -395,12 +391,7 @@ class PeoplePage(Page):
         self.table.fit_to(members)
 
     def _select_chosen(self) -> None:
-        """Choose the same user as before, or the first one where they are not seen now."""
-        idents = [one.ident for one in self.rows.rows]
-        if self._chosen not in idents:
-            self._chosen = idents[0] if idents else ""
-        if idents:
-            self.table.choose(idents.index(self._chosen))
+        self._chosen = self.bar.keep_choice(lambda one: one.ident, self._chosen)
         self._render_panel()
 
     def _choose(self) -> None:

@@ -30,8 +30,7 @@ from approver_gui.settings import LastUser
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.key_file import Secret
 from approver_gui.signing.token_file import MAX_FILE_BYTES, MAX_USERS, ServiceToken
-from approver_gui.tokens.codec import parse
-from approver_gui.tokens.model import Token, digests
+from approver_gui.tokens.codec import Token, digests, parse
 from approver_gui.tokens.rejection import parse_rejection
 from tests.builders import (
     NOW,

@@ -10,8 +10,7 @@ from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, polic
 from approver_gui.flows.people.roster_keeper import PolicyMemory
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import MOST_STEPS
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.roster_file import RosterError, dump, parse
+from approver_gui.keys.roster import Roster, RosterError, dump, parse
 from approver_gui.tokens.policy import change_of, new
 from approver_gui.tokens.policy import dump as dump_change
 from approver_gui.tokens.voters import Policy

@@ -9,8 +9,7 @@ import pytest
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.journal import examine
-from approver_gui.keys.roster import ChangeKind, Roster, RosterUser
-from approver_gui.keys.roster_file import MAX_FILE_BYTES, RosterError
+from approver_gui.keys.roster import MAX_FILE_BYTES, ChangeKind, Roster, RosterError, RosterUser
 from approver_gui.tokens.voters import Policy
 from tests.flows.people.office import Office
 from tests.keys.stand_ins import a_key, another_key

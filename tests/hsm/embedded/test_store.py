@@ -12,7 +12,6 @@ import pytest
 
 from approver_gui.errors import FileAccessError, HsmOutcomeUnknownError, HsmUnreachableError
 from approver_gui.hsm.embedded.audit import LogEvent, LogLine
-from approver_gui.hsm.embedded.row_mapping import ClusterSettings, check_sum, dump, load
 from approver_gui.hsm.embedded.state import (
     Account,
     ClusterData,
@@ -22,7 +21,14 @@ from approver_gui.hsm.embedded.state import (
     StoredKey,
     StoredToken,
 )
-from approver_gui.hsm.embedded.store import Store, create
+from approver_gui.hsm.embedded.store import (
+    ClusterSettings,
+    Store,
+    check_sum,
+    create,
+    dump,
+    load,
+)
 from approver_gui.hsm.types import Service
 
 EVENT = LogEvent("CN_LOGIN", 0xD)

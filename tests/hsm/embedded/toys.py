@@ -11,8 +11,7 @@ from dataclasses import replace
 from approver_gui.hsm.types import Mechanism
 from approver_gui.signing.key_file import Secret
 from approver_gui.signing.token_file import Approval, with_signatures
-from approver_gui.tokens.codec import dump, parse
-from approver_gui.tokens.model import digests
+from approver_gui.tokens.codec import digests, dump, parse
 
 
 def pen(name: str) -> bytes:

@@ -7,8 +7,7 @@ import pytest
 
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.hsm.requests import GenerateToken, Sign
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.roster_file import parse
+from approver_gui.keys.roster import Roster, parse
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.people_dialogs import PolicyApprovalsDialog, PolicyDialog
 from tests.flows.cluster_desk import a_roster
@@ -50,7 +49,7 @@ class Town(CoordinatorStage):
 
     def require_sheets(self) -> None:
         """Let sheets be required, which nobody need approve the first time."""
-        self.page.policy.click()
+        self.page.policy_panel.change.click()
         asked = self.dialog(PolicyDialog)
         assert asked.primary.text() == "Save rules"
         asked.sheet.setChecked(True)
@@ -59,7 +58,7 @@ class Town(CoordinatorStage):
 
     def ask_for_less(self, name: str = "loosen.json") -> Path:
         """Write the file by which sheets are not required any more."""
-        self.page.policy.click()
+        self.page.policy_panel.change.click()
         asked = self.dialog(PolicyDialog)
         assert "2 people must approve a change" in told(asked)
         asked.sheet.setChecked(False)

@@ -17,7 +17,7 @@ from approver_gui.keys.passphrase import REASON, misplaced
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
 from approver_gui.text import say, to_pgp_words
-from approver_gui.tokens.model import Token, digests
+from approver_gui.tokens.codec import Token, digests
 from approver_gui.ui.approver.approve_dialogs import (
     ApproveDialog,
     BytesDialog,

@@ -14,7 +14,7 @@ from approver_gui.flows.files import unreadable
 from approver_gui.hsm.answers import Signature
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster_file import dump
+from approver_gui.keys.roster import dump
 from approver_gui.ui.coordinator.ceremony_dialogs import HandOutDialog, ReadAloudDialog
 from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
 from tests.flows.cluster_desk import a_roster, answering, before, refused, word

@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.payload import PayloadSource
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.roster_file import dump
+from approver_gui.keys.roster import dump
 from approver_gui.keys.signatures import verifies
 from approver_gui.signing.key_file import Secret
 from tests.flows.cluster_desk import a_roster

@@ -7,8 +7,7 @@ import pytest
 from PySide6.QtCore import Qt
 
 from approver_gui.flows.people.roster import RosterReview
-from approver_gui.keys.roster import Roster, RosterUser, changes
-from approver_gui.keys.roster_file import dump, parse
+from approver_gui.keys.roster import Roster, RosterUser, changes, dump, parse
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.people_dialogs import (
@@ -216,7 +215,7 @@ def test_the_policy_asks_for_more(office, page):
     assert (filled.wish(), filled.is_complete()) == (policy, False)
     assert "An approval in each role: admin." in policy_words(policy)
     assert "No additional rules" in told(page.policy_panel)
-    page.policy.click()
+    page.policy_panel.change.click()
     asked = office.dialog(PolicyDialog)
     assert not asked.primary.isEnabled()
     asked.needed.setCurrentIndex(asked.needed.findData(3))

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The steps of the set-up with certificates, from the cluster's files to its initialisation."""
 
+from functools import partial
 from pathlib import Path
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QWidget
@@ -412,16 +413,11 @@ class SignOnOtherMachineDialog(SetupDialog):
 
     def _on_save(self) -> None:
         name = f"{self._acts.facts.cluster_id}_{FILE_NAMES[CertificateRole.CSR]}"
-        path = ask_new_file(self, tr("Where the request goes"), name)
-        if path is None:
-            return
-
-        def saved(_none: object) -> None:
+        if path := ask_new_file(self, tr("Where the request goes"), name):
+            words = tr("The request and its proofs are in {path}").format(path=path.parent)
+            save = partial(SetupFlow.save_request, path=path, with_papers=True)
             self.trouble.show_trouble(None)
-            words = tr("The request and its proofs are in {path}")
-            self._said.emit(words.format(path=path.parent))
-
-        self._acts.do(lambda flow: flow.save_request(path, with_papers=True), saved, self.fail)
+            self._acts.do(save, lambda _none: self._said.emit(words), self.fail)
 
 
 def add_elsewhere(panel: StepPanel) -> QPushButton:

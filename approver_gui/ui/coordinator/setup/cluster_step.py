@@ -8,7 +8,7 @@ from threading import Event
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QFrame, QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.cluster.port import MODES as MODES_BY_KIND
 from approver_gui.cluster.port import NO_LONGER_CREATED, Description, NewCluster
@@ -53,7 +53,7 @@ from approver_gui.ui.coordinator.setup.step_panel import (
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.fields import ComboBox, NumberField
 from approver_gui.ui.layouts import hbox, vbox, widget_of
-from approver_gui.ui.panels import MessagePanel
+from approver_gui.ui.panels import Band, MessagePanel
 from approver_gui.ui.theme import colours, tr, translate
 from approver_gui.ui.widgets import Icon, Label, button, plain_tip
 from approver_gui.ui.worker import Timer
@@ -187,15 +187,14 @@ TICK_MS = 60_000
 _SMALLEST = Decimal("0.0001")
 
 
-class CostLine(QFrame):
+class CostLine(Band):
     """One line of words and two buttons; hidden while no cluster is chosen."""
 
     reminded = Signal(str)  # words, empty where the reminder is not due
     tear_down_asked = Signal()
 
     def __init__(self, acts: SetupController) -> None:
-        super().__init__()
-        self.setObjectName("header")
+        super().__init__("header")
         self._acts = acts
         self.meter: cost.CostMeter | None = None
         self._seen_at: datetime | None = None

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QButtonGroup, QLineEdit, QWidget
 
 from approver_gui.flows.ceremony.operations import LEAST_M, MOST_M
@@ -39,8 +39,8 @@ from approver_gui.ui.fields import ComboBox, RadioButton
 from approver_gui.ui.layouts import clear, hbox, vbox
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import DigestLabel, Label, button, button_words
-from approver_gui.ui.worker import Timer
+from approver_gui.ui.widgets import RIGHT, DigestLabel, Label, button, button_words, named
+from approver_gui.ui.worker import Timer, ignore
 
 T = TypeVar("T")
 
@@ -82,15 +82,14 @@ class PendingToken(QWidget):
             self.watch.hide()
         self.watched = Label(role="muted", wrap=True)
         self.watched.hide()
-        self.countdown = Label(role="countdown")
-        self.note = Label(tr("left, by this machine's clock"), role="small", wrap=True)
+        self.countdown = Label(role="countdown", align=RIGHT)
+        clock = tr("left, by this machine's clock")
+        self.note = Label(clock, role="small", wrap=True, align=RIGHT)
         self.hand_out = button(tr("Copy the token to a folder..."), self._on_hand_out)
         self.handed = MessagePanel("good")
         self.choose = button(tr("Choose files..."), self._choose)
         self.drop = FilesDrop(drop_words, self.choose)
         self.drop.dropped.connect(self.take)
-        for label in (self.countdown, self.note):
-            label.setAlignment(Qt.AlignmentFlag.AlignRight)
         time = vbox(None, self.countdown, self.note, None, spacing=0)
         compare = Label(tr("Compare these words before signing:"), wrap=True)
         self._digests = vbox()
@@ -165,7 +164,7 @@ class PendingToken(QWidget):
             self._run(
                 lambda: token.hand_out(folder),
                 lambda handed: self.handed.tell(translate(handed.words())),
-                lambda _error: None,
+                ignore,
             )
 
     def _choose(self) -> None:
@@ -401,8 +400,7 @@ class QuorumPanel(StepPanel):
         self.ways = QButtonGroup(self)
         values = [str(value) for value in range(LEAST_M, MOST_M + 1)]
         self.value = ComboBox(tr("How many admins must approve"), values)
-        self.reason = QLineEdit(maxLength=500)
-        self.reason.setAccessibleName(tr("Why no admin needs approvals"))
+        self.reason = named(QLineEdit(maxLength=500), tr("Why no admin needs approvals"))
         self.reason.setPlaceholderText(tr("such as: one person looks after the users"))
         self._choice = QWidget()
         self._lay_out_choice()
