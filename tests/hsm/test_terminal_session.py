@@ -110,6 +110,17 @@ def test_what_is_not_understood_ends_the_talk(parts, error, words):
         exchange(ScriptedTerminal(PROMPT, *parts))
 
 
+def test_the_transcript_has_the_rest_of_what_is_not_understood_up_to_the_prompt():
+    nonsense, transcript = b'login\r\n{"error_code": nonsense}\r\n', Transcript()
+    terminal = ScriptedTerminal(PROMPT, nonsense, b"the rest\r\n" + PROMPT, b"something else")
+    talk = TerminalSession(terminal, TimeLimits(), transcript)
+    talk.wait_for_prompt(FAR_S)
+    with pytest.raises(UnexpectedAnswerError):
+        talk.exchange(LOGIN, str)
+    assert "the rest" in transcript.text()
+    assert "something else" not in transcript.text()
+
+
 def test_a_prompt_in_a_text_is_content_where_something_follows():
     _, answered = exchange(ScriptedTerminal(PROMPT, CUT, b'"}\r\n', PROMPT))
     assert answered.data == "aaws-cloudhsm > "
