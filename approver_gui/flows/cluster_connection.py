@@ -71,7 +71,7 @@ Connection = Embedded | Local | OverSsh
 
 _EMBEDDED, _LOCAL, _SSH = "embedded", "local", "ssh"
 _TOOL, _CLUSTER = "tool=", "cluster="
-PLAIN_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{0,63}")
+AWS_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{0,63}")
 """An id that can name a folder, and stand in a line for a shell."""
 _ONE_DESTINATION = say(
     "ssh takes one destination here, such as custodian@bastion or ssh://bastion:2222; its"
@@ -195,6 +195,6 @@ def _tool_path(text: str) -> str:
 
 
 def _cluster_id(text: str) -> str | None:
-    if text.strip() and not PLAIN_ID.fullmatch(text.strip()):
+    if text.strip() and not AWS_ID.fullmatch(text.strip()):
         raise ValueError("this is not a cluster id such as cluster-abc234")
     return text.strip() or None

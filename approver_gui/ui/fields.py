@@ -27,7 +27,14 @@ from approver_gui.text import safe_text
 from approver_gui.ui.dialogs import TaskDialog, ask_file
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import ElidedLabel, Label, button, named, plain_tip, shortened
+from approver_gui.ui.widgets import (
+    ElidedLabel,
+    Label,
+    button,
+    plain_tip,
+    shortened,
+    with_accessible_name,
+)
 
 # --- check boxes and radio buttons with words on several lines, which Qt's own cannot ---
 
@@ -160,7 +167,7 @@ class ComboBox(QComboBox):
     def offer_names(self, names: Iterable[str]) -> None:
         self.offer([(name, name) for name in names])
 
-    def keep_room(self, characters: int) -> None:
+    def set_width_in_characters(self, characters: int) -> None:
         """Be wide enough for so many characters, and measure none of the names."""
         self.setSizeAdjustPolicy(self.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
         self.setMinimumContentsLength(characters)
@@ -184,7 +191,7 @@ class SearchableComboBox(ComboBox):
 
     def __init__(self) -> None:
         super().__init__()
-        self.keep_room(ROOM)
+        self.set_width_in_characters(ROOM)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setMaxVisibleItems(AT_A_GLANCE)
         self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
@@ -268,7 +275,7 @@ class CheckList(QWidget):
         self._names: tuple[str, ...] = ()
         self.filter = FilterField(tr("Type a part of the name"), self._sift)
         self.filter.hide()
-        self.list = named(QListWidget(), caption)
+        self.list = with_accessible_name(QListWidget(), caption)
         self.list.setUniformItemSizes(True)
         self.list.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.list.itemChanged.connect(lambda _item: self.changed.emit())

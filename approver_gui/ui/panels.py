@@ -29,7 +29,7 @@ class Panel(QFrame):
         set_property(self, "panel", kind)
 
 
-class Band(QFrame):
+class EdgeFrame(QFrame):
     """A surface at an edge of a page: ``header``, ``footer`` or ``side`` of the style sheet."""
 
     def __init__(self, edge: str) -> None:

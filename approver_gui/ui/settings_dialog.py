@@ -22,7 +22,7 @@ from approver_gui.ui.dialogs import PlainDialog, TaskDialog
 from approver_gui.ui.fields import ComboBox, NumberField
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.theme import help_page, tr
-from approver_gui.ui.widgets import Label, button, named
+from approver_gui.ui.widgets import Label, button, with_accessible_name
 from approver_gui.ui.window import WindowContext
 
 
@@ -100,7 +100,7 @@ class HelpWindow(PlainDialog):
     ) -> None:
         super().__init__(tr("Help"), parent, 760, 640)
         self._language = language
-        self.browser = named(QTextBrowser(openLinks=False), tr("Help"))
+        self.browser = with_accessible_name(QTextBrowser(openLinks=False), tr("Help"))
         self.browser.anchorClicked.connect(self._on_link)
         above = hbox(
             button(tr("Guide"), lambda: self.show_page(guide)),

@@ -273,8 +273,7 @@ class Table(QTableView, Generic[R]):
         at = self.currentIndex().row()
         return self.rows.rows[at] if at >= 0 else None
 
-    def on_turn(self, act: Callable[[], None]) -> None:
-        """Have something done whenever another row is the current one."""
+    def on_row_changed(self, act: Callable[[], None]) -> None:
         self.selectionModel().currentRowChanged.connect(lambda *_rows: act())
 
     def choose(self, at: int) -> None:
@@ -442,7 +441,7 @@ class DetailedTable(QSplitter):
         self.setMinimumHeight(scaled(sizes[1]))
         # What the row would like to have is no reason to scroll the whole page.
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
-        table.on_turn(self._show)
+        table.on_row_changed(self._show)
         table.rows.modelReset.connect(self._hide)
 
     def _made(self) -> QPlainTextEdit:
@@ -522,7 +521,7 @@ class TableToolBar(QWidget, Generic[R]):
         self.said.connect(said)
         self.failed.connect(trouble.show_trouble)
 
-    def keep_choice(self, ident_of: Callable[[R], str], chosen: str) -> str:
+    def reselect(self, ident_of: Callable[[R], str], chosen: str) -> str:
         """Choose the row of an id, or the first where it is not seen; return whose it is."""
         idents = [*map(ident_of, self._model.rows)]
         if chosen not in idents:

@@ -382,16 +382,15 @@ def button(
 
 def progress_bar(name: str, steps: int = 0) -> QProgressBar:
     """Return a bar that tells how far something is, or without steps that it goes on."""
-    return named(QProgressBar(maximum=steps, textVisible=False), name)
+    return with_accessible_name(QProgressBar(maximum=steps, textVisible=False), name)
 
 
 def text_view(name: str, text: str = "") -> QPlainTextEdit:
     """Return text that can be read and selected, and that the Tab key leaves."""
-    return named(QPlainTextEdit(text, readOnly=True, tabChangesFocus=True), name)
+    return with_accessible_name(QPlainTextEdit(text, readOnly=True, tabChangesFocus=True), name)
 
 
-def named(widget: W, name: str) -> W:
-    """Return a widget with the name that a screen reader tells of it."""
+def with_accessible_name(widget: W, name: str) -> W:
     widget.setAccessibleName(name)
     return widget
 
@@ -469,7 +468,7 @@ class FormRows(QFormLayout):
         self.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.ExpandingFieldsGrow)
 
     def add(self, caption: str, field: W, line: QLayout | None = None) -> W:
-        self.captioned(caption, named(field, caption), line)
+        self.captioned(caption, with_accessible_name(field, caption), line)
         if isinstance(field, QLineEdit):
             field.textChanged.connect(lambda _text: self._changed())
             if self._entered:

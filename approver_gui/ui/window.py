@@ -29,7 +29,7 @@ from approver_gui.translations import resources
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.page_stack import PageStack, ScrollArea, follow_focus, opening_size
 from approver_gui.ui.panels import (
-    Band,
+    EdgeFrame,
     accept_files,
     local_paths,
     show_bug,
@@ -148,13 +148,21 @@ class Tabs(QTabBar):
 
 
 class Page(QWidget):
-    """What is behind a tab. One that accepts drops gets their files in :meth:`take_files`."""
+    """What is behind a tab."""
 
     said = Signal(str)  # for the status bar
 
     def __init__(self) -> None:
         super().__init__()
         self.setObjectName("page")
+
+
+class FileDropPage(Page):
+    """A page that takes the files that are dropped on it."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setAcceptDrops(True)
 
     def take_files(self, paths: Sequence[Path]) -> None:
         raise NotImplementedError
@@ -190,7 +198,7 @@ class BaseWindow(QMainWindow):
         self.tabs = Tabs(title, tabs)
         self.tabs.asked.connect(self.page_asked)
         self.pages = PageStack(*(QWidget() for _ in tabs))
-        header = Band("header")
+        header = EdgeFrame("header")
         line = hbox(self.tabs, None, *self.pills, spacing=4, margin=(16, 0, 24, 0))
         line.insertSpacing(line.count() - 1, 8)
         for part in (self.tabs, *self.pills):

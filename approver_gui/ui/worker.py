@@ -186,8 +186,10 @@ class Timer(QTimer):
 
     def turn(self, *, on: bool) -> None:
         """Start or stop; what runs already goes on undisturbed."""
-        if on != self.isActive():
-            self.start() if on else self.stop()
+        if not on:
+            self.stop()
+        elif not self.isActive():
+            self.start()
 
 
 class _Job(QRunnable):

@@ -18,7 +18,7 @@ from pathlib import Path
 from approver_gui.cluster.certificates import FILE_NAMES
 from approver_gui.cluster.port import BEFORE, CertificateRole, NewCluster
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster_connection import PLAIN_ID
+from approver_gui.flows.cluster_connection import AWS_ID
 from approver_gui.flows.setup.cluster_info import ISSUER, SIGNED
 from approver_gui.text import Sentence, say
 
@@ -220,7 +220,7 @@ def _quoted(value: str) -> str:
 
 
 def _id(value: str) -> str:
-    if not PLAIN_ID.fullmatch(value):
+    if not AWS_ID.fullmatch(value):
         raise _refused(say("{value} is not an id that AWS would give.").put(value=value))
     return value
 

@@ -78,7 +78,7 @@ from approver_gui.ui.page_stack import PageStack
 from approver_gui.ui.panels import MessageBar
 from approver_gui.ui.theme import mark, tr, translate
 from approver_gui.ui.widgets import Label, plain_tip
-from approver_gui.ui.window import Page
+from approver_gui.ui.window import FileDropPage
 from approver_gui.ui.worker import Timer
 
 
@@ -229,7 +229,7 @@ WIDTHS, HEIGHTS, BOTH_PX = (244, 556), (120, 400), 660
 """Of the list and of the ceremony beside it, and where both have room; in pixels."""
 
 
-class CeremonyPage(Page):
+class CeremonyPage(FileDropPage):
     """Draws the ceremonies of this run and starts their steps."""
 
     operation_asked = Signal()
@@ -243,7 +243,6 @@ class CeremonyPage(Page):
         self, context: CoordinatorContext, list_media: Callable[[], tuple[Path, ...]] = media
     ) -> None:
         super().__init__()
-        self.setAcceptDrops(True)
         self._context = context
         self.board = CeremonyPageState().after(context.state, context.clock())
         self._is_ticking = False

@@ -66,7 +66,7 @@ from approver_gui.ui.coordinator.operation_forms import OutputChoice
 from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import FlowLayout, clear, hbox, marked, vbox, widget_of
 from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import Band, DropArea, MessagePanel, Panel
+from approver_gui.ui.panels import DropArea, EdgeFrame, MessagePanel, Panel
 from approver_gui.ui.tables import Column, Table
 from approver_gui.ui.theme import fixed_font, mark, mark_colour, tr, translate
 from approver_gui.ui.widgets import (
@@ -215,7 +215,7 @@ class Countdown(QWidget):
         return left
 
 
-class Footer(Band):
+class Footer(EdgeFrame):
     """The buttons that stay below a page, and a bar while the cluster is asked."""
 
     def __init__(self) -> None:

@@ -69,7 +69,7 @@ class LoginForm(QWidget):
         self._users: Sequence[User] = ()
         self._form = form = FormRows(self, 0, self.changed.emit, self.entered.emit)
         self.user = form.add(tr("User"), ComboBox())
-        self.user.keep_room(ROOM)  # there may be a thousand names
+        self.user.set_width_in_characters(ROOM)  # there may be a thousand names
         self.username = form.add(tr("User name"), QLineEdit())
         self.role = form.add(tr("Role"), ComboBox(items=[role.value for role in ROLES]))
         self.password = form.add(tr("Password"), SecretField())

@@ -78,7 +78,7 @@ class ReportView(QWidget):
     def __init__(self, worker: Worker, context: CoordinatorContext) -> None:
         super().__init__()
         self._worker, self._context = worker, context
-        self._ident, self._title, self.html = "", "", ""
+        self._ident = self._title = ""
         self.paper, self.trouble = ReportBrowser(), MessageBar()
         self.save_html = button(tr("Save report as HTML..."), lambda: self._save("html"))
         self.save_pdf = button(tr("Save report as PDF..."), lambda: self._save("pdf"))
@@ -89,17 +89,14 @@ class ReportView(QWidget):
     def show_report(self, report: Report, ident: str) -> None:
         place = self.paper.verticalScrollBar().value() if ident == self._ident else 0
         if self.paper.show_report(report, self._context.settings.language):
-            self._ident, self._title, self.html = (
-                ident,
-                translate(report.title),
-                self.paper.page,
-            )
+            self._ident, self._title = ident, translate(report.title)
             self.trouble.show_trouble(None)
             self.paper.verticalScrollBar().setValue(place)
             self.paper.setAccessibleName(self._title)
 
     def _save(self, suffix: str) -> None:
-        data = as_pdf(self.html, self._title) if suffix == "pdf" else self.html.encode()
+        html = self.paper.source_html
+        data = as_pdf(html, self._title) if suffix == "pdf" else html.encode()
         ident, name = self._ident, f"ceremony-{self._ident}.{suffix}"
         if path := ask_new_file(self, tr("Where the report goes"), name):
             save = partial(save_report, data, path, ident, self._context.journal)
@@ -115,7 +112,7 @@ class ReportView(QWidget):
         printer.setDocName(self._title)
         dialog = QPrintDialog(printer, self)
         dialog.setWindowTitle(tr("Print report"))
-        html, title = self.html, self._title
+        html, title = self.paper.source_html, self._title
         dialog.accepted.connect(lambda: _paint(html, title, printer))
         dialog.finished.connect(dialog.deleteLater)
         dialog.setModal(True)
@@ -129,17 +126,17 @@ class ReportBrowser(QTextBrowser):
         super().__init__(openLinks=False)
         set_property(self, "paper", value=True)
         self.setTabChangesFocus(True)
-        self.page = ""  # as it was given, and as it is saved
+        self.source_html = ""  # as it was given, and as it is saved
 
     def show_report(self, report: Report, language: str) -> bool:
         """Show a report, and return whether it is another one than before."""
-        before, self.page = self.page, page_of(report, tr, language_of(language))
-        if self.page != before:
-            self.setHtml(self.page)
+        before, self.source_html = self.source_html, page_of(report, tr, language_of(language))
+        if self.source_html != before:
+            self.setHtml(self.source_html)
             self.setAccessibleDescription(
                 f"{translate(report.what)} {translate(report.outcome)}"
             )
-        return self.page != before
+        return self.source_html != before
 
     def loadResource(self, _kind: int, _name: QUrl | str) -> None:
         """Load nothing: a report is whole in itself."""
@@ -276,7 +273,7 @@ class RecordOutcomeDialog(TaskDialog):
             self.put_above(answer)
         self._answers.idToggled.connect(lambda _id, _on: self.refresh())
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
-        self.precious = (self.reason,)
+        self.unsaved_fields = (self.reason,)
         self.field(tr("What you looked at, and what you saw"), self.reason)
 
     def choose(self, answer: int) -> None:
@@ -321,7 +318,7 @@ class HistoryView(QWidget):
         self.trouble = MessageBar()
         self.table = _table()
         self.rows = self.table.rows
-        self.table.on_turn(self._choose)
+        self.table.on_row_changed(self._choose)
         self.bar = TableToolBar(self.table, "ceremonies")
         self.bar.arranged.connect(self._select_chosen)
         self.bar.report_to(self.said, self.trouble)
@@ -393,7 +390,7 @@ class HistoryView(QWidget):
     def _select_chosen(self) -> None:
         if any(one.id == self._wanted for one in self.rows.rows):
             self._chosen, self._wanted = self._wanted, ""
-        self._chosen = self.bar.keep_choice(lambda one: one.id, self._chosen)
+        self._chosen = self.bar.reselect(lambda one: one.id, self._chosen)
         self._render_report()
 
     def _shown(self) -> PastOperation | None:
@@ -456,7 +453,7 @@ class EvidencePage(Page):
         self.journal = JournalPage(context.journal, path)
         self.log = TimelinePage(context)
         self.done.settled.connect(self.read)
-        self.pages = PageStack(self.done, self.journal, self.log)
+        self.source_htmls = PageStack(self.done, self.journal, self.log)
         for page in (self.done, self.journal, self.log):
             page.said.connect(self.said)
         titles = (tr("Ceremonies"), tr("Journal"), tr("The HSM's log"))
@@ -464,7 +461,7 @@ class EvidencePage(Page):
         self.tabs.asked.connect(self.turn_to)
         self.receipt = button(tr("Check a receipt..."), self._on_receipt)
         above = vbox(None, FlowLayout(self.tabs, self.receipt, apart=1), margin=(16, 8, 24, 0))
-        vbox(self, above, self.pages, spacing=0, grows=1)
+        vbox(self, above, self.source_htmls, spacing=0, grows=1)
         context.state_changed.connect(self._look)
         self._look()
         self.read()
@@ -489,8 +486,8 @@ class EvidencePage(Page):
     def turn_to(self, page: int) -> None:
         """Show a page: 0 what was done, 1 the journal, 2 the HSM's log."""
         self.tabs.turn_to(page)
-        self.pages.setCurrentIndex(page)
-        if page == self.pages.indexOf(self.journal):
+        self.source_htmls.setCurrentIndex(page)
+        if page == self.source_htmls.indexOf(self.journal):
             self.journal.read()
 
     def read(self) -> None:
@@ -521,7 +518,7 @@ class EvidencePage(Page):
         super().showEvent(event)
         if self._is_stale:
             self.read()
-        if self.pages.currentWidget() is self.journal:
+        if self.source_htmls.currentWidget() is self.journal:
             self.journal.read()
 
     def _take(self, found: Sequence[PastOperation]) -> None:

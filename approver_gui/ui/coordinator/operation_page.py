@@ -42,7 +42,7 @@ from approver_gui.ui.page_stack import ScrollArea, scaled
 from approver_gui.ui.panels import MessageBar, MessagePanel, Panel, accept_files
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import Heading, Label, button, set_accessible
-from approver_gui.ui.window import Page
+from approver_gui.ui.window import FileDropPage
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +175,7 @@ WIDE = 960
 """Pixels for letters of the usual size: room for a form and a list beside it."""
 
 
-class OperationPage(Page):
+class OperationPage(FileDropPage):
     """Asks what is to be done, and asks the cluster for the token."""
 
     begun = Signal(str)  # the id of a ceremony or run
@@ -184,7 +184,6 @@ class OperationPage(Page):
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
-        self.setAcceptDrops(True)
         self._context = context
         self._is_asking = False
         self._prospect: OperationPreview | None = None

@@ -38,7 +38,13 @@ from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.panels import MessagePanel, Panel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import DigestLabel, Label, button, button_words, named
+from approver_gui.ui.widgets import (
+    DigestLabel,
+    Label,
+    button,
+    button_words,
+    with_accessible_name,
+)
 from approver_gui.ui.worker import Failed, ignore
 
 T = TypeVar("T")
@@ -289,7 +295,7 @@ class TrustedKeyPanel(Panel):
         self.ticked = QCheckBox(button_words(words))
         self.ticked.toggled.connect(lambda _on: self.changed.emit())
         words = safe_text(tr("Type {user} once the new words were compared").format(user=name))
-        self.typed = named(QLineEdit(placeholderText=words), words)
+        self.typed = with_accessible_name(QLineEdit(placeholderText=words), words)
         self.typed.textChanged.connect(lambda _text: self.changed.emit())
         above = [Label(title, role="strong", wrap=True)] if title else []
         vbox(self, *above, digests, self.typed if self._is_typed else self.ticked, margin=16)

@@ -247,7 +247,7 @@ class PeoplePage(Page):
         self.table = Table(_columns(), tr("Users"), one_line=True)
         self.table.spare = SPARE
         self.rows = self.table.rows
-        self.table.on_turn(self._choose)
+        self.table.on_row_changed(self._choose)
         self.bar = TableToolBar(self.table, "people")
         self.bar.arranged.connect(self._select_chosen)
         found = widget_of(vbox(None, self.bar, self.table, spacing=4, grows=1))
@@ -391,7 +391,7 @@ class PeoplePage(Page):
         self.table.fit_to(members)
 
     def _select_chosen(self) -> None:
-        self._chosen = self.bar.keep_choice(lambda one: one.ident, self._chosen)
+        self._chosen = self.bar.reselect(lambda one: one.ident, self._chosen)
         self._render_panel()
 
     def _choose(self) -> None:

@@ -203,8 +203,8 @@ def test_it_is_saved_whole_and_noted_and_nothing_is_overwritten(view, office):
         with office.bot.waitSignal(view.said) as said:
             button.click()
         assert said.args == [f"Report written to {target}"]
-    assert page.read_text("utf-8") == view.html
-    assert "<html" in view.html
+    assert page.read_text("utf-8") == view.paper.source_html
+    assert "<html" in view.paper.source_html
     assert pdf.read_bytes().startswith(b"%PDF-")
     assert pdf.read_bytes().rstrip().endswith(b"%%EOF")
     assert pages(pdf.read_bytes()) == 1

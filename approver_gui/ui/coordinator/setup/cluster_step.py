@@ -53,7 +53,7 @@ from approver_gui.ui.coordinator.setup.step_panel import (
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.fields import ComboBox, NumberField
 from approver_gui.ui.layouts import hbox, vbox, widget_of
-from approver_gui.ui.panels import Band, MessagePanel
+from approver_gui.ui.panels import EdgeFrame, MessagePanel
 from approver_gui.ui.theme import colours, tr, translate
 from approver_gui.ui.widgets import Icon, Label, button, plain_tip
 from approver_gui.ui.worker import Timer
@@ -187,7 +187,7 @@ TICK_MS = 60_000
 _SMALLEST = Decimal("0.0001")
 
 
-class CostLine(Band):
+class CostLine(EdgeFrame):
     """One line of words and two buttons; hidden while no cluster is chosen."""
 
     reminded = Signal(str)  # words, empty where the reminder is not due

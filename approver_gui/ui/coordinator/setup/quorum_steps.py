@@ -39,7 +39,14 @@ from approver_gui.ui.fields import ComboBox, RadioButton
 from approver_gui.ui.layouts import clear, hbox, vbox
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import RIGHT, DigestLabel, Label, button, button_words, named
+from approver_gui.ui.widgets import (
+    RIGHT,
+    DigestLabel,
+    Label,
+    button,
+    button_words,
+    with_accessible_name,
+)
 from approver_gui.ui.worker import Timer, ignore
 
 T = TypeVar("T")
@@ -254,7 +261,7 @@ class RegisterPanel(StepPanel):
             tr("registered"),
             tr("no key registered yet"),
         )
-        self.list.view.on_turn(self._turn)
+        self.list.view.on_row_changed(self._turn)
         self.key = KeyForm(acts, self.enable)
         self.who = Label(role="question", wrap=True)
         self.login = Fields(self.enable, self._press)
@@ -400,7 +407,9 @@ class QuorumPanel(StepPanel):
         self.ways = QButtonGroup(self)
         values = [str(value) for value in range(LEAST_M, MOST_M + 1)]
         self.value = ComboBox(tr("How many admins must approve"), values)
-        self.reason = named(QLineEdit(maxLength=500), tr("Why no admin needs approvals"))
+        self.reason = with_accessible_name(
+            QLineEdit(maxLength=500), tr("Why no admin needs approvals")
+        )
         self.reason.setPlaceholderText(tr("such as: one person looks after the users"))
         self._choice = QWidget()
         self._lay_out_choice()

@@ -198,7 +198,7 @@ class UsersPanel(StepPanel):
         self.name.textChanged.connect(lambda _text: self.enable())
         self.add_user = button(tr("Add to the list"), self._on_add)
         self.remove = button(tr("Remove from the list"), self._on_remove)
-        self.list.view.on_turn(self.enable)
+        self.list.view.on_row_changed(self.enable)
         self.admin = LoginFields(Role.ADMIN, tr("Admin who creates them"), self.enable)
         line = FlowLayout(self.name, self.role, self.add_user, self.remove, apart=1)
         self.fill(self.list, line, self.admin, roles_table())
@@ -298,7 +298,7 @@ class NewUserDialog(SetupDialog):
         self.password = NewHsmPasswordField(self.refresh)
         caption = tr("Password of {user}").format(user=name)
         self.captioned(caption, self.password, self.password.first)
-        self.precious = (self.password.first,)
+        self.unsaved_fields = (self.password.first,)
 
     def lacks(self) -> str:
         return self.password.lacks()

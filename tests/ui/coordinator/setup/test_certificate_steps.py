@@ -194,6 +194,8 @@ def test_an_authority_is_imported(proven):
     dialog.key.take(paths[0])
     proven.choose(paths[1])
     dialog.certificate.choose.click()
+    assert "Still missing" in dialog._missing.text()
+    assert "key file" not in dialog._missing.text()  # its passphrase may be empty
     type_twice(dialog.passphrase)
     proven.confirm(dialog)
     assert proven.facts.issuer.name == "ours"
