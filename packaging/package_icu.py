@@ -7,12 +7,13 @@ properties of characters and the names of time zones. Everything else goes.
 Source: ICU User Guide, "ICU Data"; icupkg(8).
 """
 
+import os
 import re
 import subprocess
 from fnmatch import fnmatch
 from pathlib import Path
 
-from machine import SetUpError
+from machine import DAEMON_FOLDERS, SetUpError
 
 PROGRAMS = {"icupkg": "icu-devtools", "as": "binutils", "ld": "binutils", "nm": "binutils"}
 _KEPT = (
@@ -77,7 +78,10 @@ def is_kept(item: str) -> bool:
 
 
 def _said(*words: str) -> str:
-    done = subprocess.run(words, capture_output=True, text=True, check=False)
+    # Debian installs icupkg in /usr/sbin, which is only on root's PATH.
+    path = os.pathsep.join((os.environ.get("PATH", os.defpath), *DAEMON_FOLDERS))
+    environment = {**os.environ, "PATH": path}
+    done = subprocess.run(words, env=environment, capture_output=True, text=True, check=False)
     if done.returncode:
         raise SetUpError(f"{words[0]} failed:\n{done.stderr[-1000:]}", "Look at package_icu.")
     return done.stdout
