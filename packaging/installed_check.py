@@ -20,6 +20,7 @@ PERSON, HOME = "ann", Path("/home/ann")
 TREE = Path("/usr/lib/approver-gui/approver_gui")
 SAMPLE = TREE / "_resources/samples/user-service.unsigned.json"
 APPROVER = "/usr/libexec/approver-gui/approver"
+PAGE_CHECK = "/opt/page_check.py"
 PASSPHRASE = secrets.token_urlsafe(16)
 PATIENCE_S = 240
 _SESSION = (
@@ -56,6 +57,8 @@ def main() -> int:
         profile,
         file_types,
         rehearse,
+        approver_pages,
+        coordinator_pages,
         purge,
     )
     for step in steps:
@@ -203,8 +206,36 @@ def file_types() -> str:
 
 def rehearse() -> str:
     """A whole ceremony from the bare cluster on."""
-    said = _as_person("approver-gui", "rehearse", "--out", str(HOME / "rehearsal"))
+    said = _as_person("approver-gui", "rehearse", "--keep", "--out", str(HOME / "rehearsal"))
     return said.strip().splitlines()[-1]
+
+
+def approver_pages() -> str:
+    """Open every page of the approver's window, without and with a token."""
+    rehearsal = _rehearsal_folder()
+    files = (rehearsal / "STICK1").glob("key-usage-*.json")
+    (token,) = (path for path in files if path.suffixes == [".json"])  # not signed, not a sheet
+    empty = _open_pages("approver")
+    reviewing = _open_pages(
+        "approver", "--home", str(rehearsal / "user2"), "--token", str(token)
+    )
+    return f"{empty} pages without a token, {reviewing} with one"
+
+
+def coordinator_pages() -> str:
+    """Open every page of the coordinator's window, disconnected and logged in."""
+    rehearsal = _rehearsal_folder()
+    passwords = _read(rehearsal / "passwords.txt")
+    counts = [f"{_open_pages('coordinator')} pages when disconnected"]
+    for user in ("user1", "admin"):  # each role has its own operations
+        (password,) = re.findall(rf"^{user} at the cluster: (.+)$", passwords, re.M)
+        count = _open_pages(
+            *("coordinator", "--home", str(rehearsal / "coordinator"), "--user", user),
+            *("--connect", f"embedded:{rehearsal / 'rehearsal.cluster'}"),
+            password=password,
+        )
+        counts.append(f"{count} as {user}")
+    return ", ".join(counts)
 
 
 def purge() -> str:
@@ -219,6 +250,22 @@ def purge() -> str:
 
 _FILES: set[str] = set()
 """What was on the disk before."""
+
+
+def _rehearsal_folder() -> Path:
+    """Return the folder with the cluster and the homes that ``rehearse --keep`` left."""
+    (folder,) = Path("/tmp").glob("approver-rehearsal-*")  # noqa: S108
+    return folder
+
+
+def _open_pages(*arguments: str, password: str = "") -> int:
+    """Run ``page_check.py`` with the system's Python and return the number of pages opened."""
+    launcher = (
+        f"import runpy, sys; sys.path.insert(0, {str(TREE.parent)!r});"
+        f" runpy.run_path({PAGE_CHECK!r}, run_name='__main__')"
+    )
+    python = ("env", "QT_QPA_PLATFORM=offscreen", "/usr/bin/python3", "-ISBc", launcher)
+    return len(_as_person(*python, *arguments, given=f"{password}\n").splitlines())
 
 
 def _window(

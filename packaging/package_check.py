@@ -68,6 +68,8 @@ def _holds(release: str, name: str, dist: Path) -> bool:
         _lay(release, system)
         shutil.copytree(dist, system / "root/handed")
         shutil.copy(ROOT / "packaging/installed_check.py", system / "root")
+        # An unprivileged user runs this one.
+        Path(shutil.copy(ROOT / "packaging/page_check.py", system / "opt")).chmod(0o644)
         _fetch(system)
         tell(f"trying the package on {name}, without a network")
         apart = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child")

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The script with which ``package --check`` opens every page of both windows."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.settings import AppFolders
+
+ROOT = Path(__file__).parents[2]
+
+
+def check_pages(home, *arguments):
+    return subprocess.run(
+        [sys.executable, ROOT / "packaging/page_check.py", "--home", home, *arguments],
+        env={**os.environ, "PYTHONPATH": str(ROOT), "QT_QPA_PLATFORM": "offscreen"},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+
+def test_every_approver_page_is_opened(tmp_path):
+    result = check_pages(tmp_path, "approver")
+    assert result.returncode == 0, result.stderr
+    assert result.stdout.split() == ["Approve", "Keys", "Journal", "Guide", "Settings", "About"]
+
+
+def test_coordinator_check_includes_nested_tabs_and_setup_steps(tmp_path):
+    result = check_pages(tmp_path, "coordinator")
+    assert result.returncode == 0, result.stderr
+    tabs = {"Ceremony", "Cluster", "People", "Evidence / Journal", "Evidence / The HSM's log"}
+    steps = {f"Set-up / {step.value}" for step in SetupStep}
+    assert tabs | steps <= set(result.stdout.splitlines())
+
+
+def test_error_banner_fails_the_check(tmp_path):
+    missing = tmp_path / "missing.cluster"
+    result = check_pages(tmp_path, "coordinator", "--connect", f"embedded:{missing}")
+    assert result.returncode == 1
+    assert "Error banner: " in result.stderr
+
+
+def test_error_dialog_fails_the_check(tmp_path):
+    settings_file = AppFolders.under(tmp_path).settings_file
+    settings_file.parent.mkdir()
+    settings_file.write_text("not JSON", "utf-8")
+    result = check_pages(tmp_path, "approver")
+    assert result.returncode == 1
+    assert "Error dialog: " in result.stderr
