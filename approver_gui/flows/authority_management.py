@@ -4,6 +4,7 @@
 The methods are those of ``cluster.authority.CaStore``, with files instead of bytes.
 """
 
+from dataclasses import replace
 from pathlib import Path
 
 from approver_gui.cluster import chains, issuing, reading
@@ -249,10 +250,14 @@ class AuthorityManager:
         return is_from_here(self._journal, request.fingerprint)
 
     def proven_before(self, request: issuing.CaRequest) -> Entry | None:
-        """Return the entry of when this very request's key was proven here, or None."""
+        """Return the journal entry that proves the origin of this request's key.
+
+        The entry always has a ``key_proven_by`` fact, even if an earlier version omitted it.
+        Returns None if the key was never proven on this machine.
+        """
         acts, mark = (Act.SIGNATURE_ASKED, Act.CSR_SIGNED), request.fingerprint.hex()
         proofs = {chains.Proof.PAPERS.value, chains.Proof.COMPARED.value}
-        found = self._journal.find(*acts, request=mark)
+        found = map(_with_implied_proof, self._journal.find(*acts, request=mark))
         return next((one for one in found if one.facts.get("key_proven_by") in proofs), None)
 
     def sign_csr(
@@ -348,6 +353,17 @@ class AuthorityManager:
             protection=card.protection.value,
         )
         return card
+
+
+def _with_implied_proof(entry: Entry) -> Entry:
+    """Add ``key_proven_by`` to a ``csr_signed`` entry from the first release's set-up.
+
+    That set-up signed a request only after verifying its certificates. Only its entries name a
+    cluster: those of ``cluster sign-csr``, which verified nothing, do not.
+    """
+    if entry.act != Act.CSR_SIGNED or not entry.text("cluster"):
+        return entry
+    return replace(entry, facts={"key_proven_by": chains.Proof.PAPERS.value, **entry.facts})
 
 
 def certificate_beside(backup: Path) -> Path:
