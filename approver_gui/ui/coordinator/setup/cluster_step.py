@@ -473,6 +473,16 @@ class ClusterPanel(StepPanel):
         if self.acts.flow is None and self.acts.remembered() and self.acts.context.office:
             self._open()
 
+    def use_connection(self, connection: Connection) -> None:
+        """Open the set-up of an embedded cluster, or fill in how cloudhsm-cli is reached."""
+        if isinstance(connection, Embedded):
+            self.target.show_target(SetupTarget(EmbeddedChoice(), connection))
+            self._open()
+        else:
+            self.target.tool.show_connection(connection)
+            self.target.far_tool.show_connection(connection)
+            self.target.cluster.setText(connection.cluster_id or "")
+
     def draw(self, facts: Facts) -> None:
         target = self.acts.target
         self._is_choosing = self._is_choosing or target is None
