@@ -8,6 +8,7 @@ key that two of three must approve. Beside it lie a second, bare cluster to do t
 hand, and a folder that stands for a stick, with a file to sign. Every password is made anew.
 """
 
+import shlex
 import sys
 import textwrap
 from datetime import UTC, datetime
@@ -35,8 +36,11 @@ Everything is in {home}. What was done with the cluster, from the bare file on:
 
 {done}
 
-Two of three must approve. Two windows open: the coordinator's, and one in which you are the
-approvers {second} and {third}.
+Two of three must approve. Two windows open: the coordinator's, and that of the approver
+{second}. Approvers work on separate machines, so {third} has a separate window and journal.
+Open it now, from another terminal in this checkout:
+
+    {third_window}
 
     {first}'s password at the cluster      {password}
     passphrase of the approvers' keys    {passphrase}
@@ -50,17 +54,19 @@ A first ceremony:
 2. Sign a file: {payload} with the key {label}. Ask for the token.
 3. Hand out token..., Choose a folder...: {stick}
 4. Approver: open the token from there. Read the question, choose the key {second}, approve.
-5. Open the token again and approve with the key {third}.
+5. In {third}'s window: open the same token and approve.
 6. Coordinator: both are found and counted. Press the last button; the signature is verified.
 
 The set-up by yourself: a second cluster, which is nobody's yet, is {bare}.
-Coordinator: the tab Set-up, embedded cluster, this file. Every step says what it proves. The
-issuing CA is there already, with the passphrase above; so are the approvers' keys. Passwords
-are yours to choose.
+Coordinator: on the Set-up tab, open the first step, press Another cluster... and choose this
+file. Every step says what it proves. The issuing CA (with the passphrase above) and the
+approvers' keys already exist. Choose your own passwords.
 
-Close both windows to end it. The coordinator's guide (F1) tells the rest.
+Close the windows to end it. The coordinator's guide (F1) tells the rest.
 """
 BARE = "bare.cluster"
+# Two approvals of one token from the same home cause the warning T13 ("signed here before").
+FIRST_HOME, SECOND_HOME = "approver", "second-approver"
 
 
 def prepare(home: Path, cost: Argon2Parameters = STANDARD_COST) -> str:
@@ -75,18 +81,21 @@ def prepare(home: Path, cost: Argon2Parameters = STANDARD_COST) -> str:
     (stick / PAYLOAD_NAME).write_bytes(PAYLOAD)
     Cluster.create(home / BARE)
     ground, passphrase = RehearsalCluster(home, home / "coordinator", cost=cost), easy_secret()
+    first, second, third = rehearsal_cluster.USERS
     try:
-        keys = _keys(AppFolders.under(home / "approver"), passphrase, cost)
+        keys = _keys(home / FIRST_HOME, (first, second), passphrase, cost)
+        keys |= _keys(home / SECOND_HOME, (third,), passphrase, cost)
         done = _set_up(ground, keys)
         ground.write_passwords(dict.fromkeys(keys, passphrase))
     finally:
         ground.close()
-    first, second, third = rehearsal_cluster.USERS
+    third_window = [sys.executable, "-m", "approver_gui", "--home", str(home / SECOND_HOME)]
     return GUIDE.format(
         home=home,
         first=first,
         second=second,
         third=third,
+        third_window=shlex.join(third_window),
         password=_spelt(ground.passwords[first]),
         passphrase=_spelt(passphrase),
         authority=_spelt(ground.authority),
@@ -100,13 +109,14 @@ def prepare(home: Path, cost: Argon2Parameters = STANDARD_COST) -> str:
 
 
 def _keys(
-    places: AppFolders, passphrase: Secret, cost: Argon2Parameters
+    home: Path, usernames: tuple[str, ...], passphrase: Secret, cost: Argon2Parameters
 ) -> dict[str, UnlockedKey]:
     """Make the approvers' keys, and let their window remember who they are."""
+    places = AppFolders.under(home)
     store = KeyStore(places.keys_folder, no_keyring, _now, cost)
     keys: dict[str, UnlockedKey] = {}
     settings = Settings()
-    for name in rehearsal_cluster.USERS:
+    for name in usernames:
         card = store.create(name, passphrase, Protection.PASSPHRASE_ONLY)
         keys[name] = store.unlock(name, passphrase)
         settings = settings.with_user(card.fingerprint.hex(), name, ROLE)

@@ -2,12 +2,15 @@
 """Everything is there for a first ceremony, and the guide leads through it."""
 
 import re
+import shlex
+from contextlib import ExitStack
 from pathlib import Path
 
 import first_ceremony
 import pytest
 
 from approver_gui.flows import rehearsal_cluster
+from approver_gui.flows.ceremony.ceremony import Executed
 from approver_gui.flows.cluster_connection import Embedded, tool
 from approver_gui.flows.rehearsal_cluster import FILE
 from approver_gui.flows.setup.flow import SetupPorts, open_setup
@@ -21,8 +24,14 @@ from approver_gui.keys.roster import Roster, parse
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.settings import AppFolders, load
+from approver_gui.signing.checks import Verdict
 from approver_gui.signing.key_file import Secret
+from approver_gui.ui.rehearsal.drivers import ApproverDriver, CoordinatorDriver, RehearsalFiles
+from approver_gui.ui.rehearsal.window_driver import WindowDriver
 from tests.keys.stand_ins import QUICK
+from tests.ui.conftest import _dressed
+
+__all__ = ["_dressed"]
 
 SECRET = re.compile(r"\b(?:[a-z2-9]{4}-){3}[a-z2-9]{4}\b")
 
@@ -90,4 +99,37 @@ def test_the_passphrase_opens_every_approvers_key_and_the_roster_has_it(prepared
     assert list(registered) == list(rehearsal_cluster.USERS)
     assert registered["user2"] == key.card.public
     remembered = load(places.settings_file).settings.remembered
-    assert {one.username for one in remembered} == set(rehearsal_cluster.USERS)
+    assert {one.username for one in remembered} == {"user1", "user2"}
+
+
+def test_walkthrough_ends_with_a_signature_and_no_approval_has_a_warning(qapp, tmp_path):
+    guide = first_ceremony.prepare(tmp_path, QUICK)
+    password, passphrase, _authority = map(Secret, SECRET.findall(guide))
+    (command,) = (line for line in guide.splitlines() if "--home" in line)
+    homes = {"user2": tmp_path / "approver", "user3": Path(shlex.split(command)[-1])}
+    now, driver, drive = first_ceremony._now, WindowDriver(qapp), tmp_path / "stick"
+    files = RehearsalFiles(lambda folder: KeyStore(folder, no_keyring, now, QUICK), now)
+    with ExitStack() as windows:
+        coordinator = CoordinatorDriver(
+            driver,
+            tmp_path / "coordinator",
+            open_hsm=lambda connection: CloudhsmCli(tool(connection)),
+            clock=now,
+        )
+        windows.callback(coordinator.close)
+        coordinator.connect(Embedded(tmp_path / FILE))
+        coordinator.log_in("user1", password)
+        coordinator.fill_in(drive / first_ceremony.PAYLOAD_NAME, rehearsal_cluster.LABEL)
+        ceremony = coordinator.ask()
+        token_file = coordinator.hand_out(drive)
+        for username, home in homes.items():
+            approver = ApproverDriver(driver, username, home, files, passphrase)
+            windows.callback(approver.close)
+            driver.settle(approver.controller.context)
+            findings = approver.open(token_file).findings
+            assert [f for f in findings if f.verdict is not Verdict.GOOD] == []
+            approver.approve(key_name=username)
+        coordinator.see(ceremony.id, len(homes))
+        stage = coordinator.execute(ceremony.id).stage
+    assert isinstance(stage, Executed)
+    assert stage.receipt.forms is not None
