@@ -10,10 +10,13 @@ Microsoft's Win32 API reference for what ``ctypes`` calls.
 
 import errno
 import os
+import re
+import shlex
+import shutil
 import signal
 import stat
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from string import ascii_uppercase
 
@@ -147,6 +150,58 @@ else:
         for kind, most in ((resource.RLIMIT_CPU, cpu_s), (resource.RLIMIT_FSIZE, file_bytes)):
             if most is not None:
                 resource.setrlimit(kind, (most, most))
+
+
+_PACKAGE_MANAGERS = {
+    "apt-get": ("sudo apt-get install --no-install-recommends", ("debian", "ubuntu")),
+    "dnf": ("sudo dnf install", ("fedora", "rhel")),
+    "pacman": ("sudo pacman -S --needed", ("arch",)),
+    "zypper": ("sudo zypper install", ("suse",)),
+    "brew": ("brew install", ()),
+}
+"""Each package manager's install command, and the os-release IDs of systems that use it."""
+OS_RELEASE = Path("/etc/os-release")
+
+
+def package_manager(release: Path = OS_RELEASE) -> str:
+    """Return the name of this system's package manager, or "" if it is unknown."""
+    if sys.platform == "darwin":
+        return "brew"
+    try:
+        text = release.read_text("utf-8", "replace")
+    except OSError:
+        return next((name for name in _PACKAGE_MANAGERS if shutil.which(name)), "")
+    ids = " ".join(re.findall(r"^ID(?:_LIKE)?=[\"']?([^\"'\n]*)", text, re.MULTILINE)).split()
+    return next(
+        (name for name, (_, systems) in _PACKAGE_MANAGERS.items() if {*ids} & {*systems}), ""
+    )
+
+
+def install_command(manager: str, packages: Iterable[str]) -> str:
+    """Return the shell command that installs system packages with a package manager."""
+    return f"{_PACKAGE_MANAGERS[manager][0]} {shlex.join(packages)}"
+
+
+def pip_command(requirement: str, prefix: str = sys.prefix) -> str:
+    """Return the command that adds a Python package to the environment at ``prefix``.
+
+    Environments created by pipx or uv contain no pip, so they get their own tool's command.
+    """
+    environment = Path(prefix)
+    try:
+        config = (environment / "pyvenv.cfg").read_text("utf-8", "replace")
+    except OSError:
+        config = ""
+    is_pipx = environment.parts[-3:-1] == ("pipx", "venvs")
+    if is_pipx or (environment / "pipx_metadata.json").exists():
+        words = ["pipx", "inject", environment.name, requirement]
+    elif re.search(r"^uv *=", config, re.MULTILINE):
+        words = ["uv", "pip", "install", "--python", prefix, requirement]
+    else:
+        words = [sys.executable, "-m", "pip", "install", requirement]
+    if IS_WINDOWS:
+        return " ".join(f'"{word}"' if {*word} & {*" <>!,"} else word for word in words)
+    return shlex.join(words)
 
 
 def user_folders(environ: Mapping[str, str]) -> tuple[Path, Path, Path]:

@@ -19,7 +19,8 @@ from pathlib import Path
 from threading import Timer
 
 from approver_gui.errors import FileAccessError, NotInstalledError
-from approver_gui.text import say
+from approver_gui.system import pip_command
+from approver_gui.text import Sentence, say
 
 MARGIN = 4  # light squares around a code, without which readers do not find it
 MAX_PICTURE_BYTES = 32 * 1024 * 1024
@@ -39,7 +40,7 @@ def require_reader() -> None:
         raise NotInstalledError(
             say("Codes need one more package"),
             say("It is called zxing-cpp, and is not installed here."),
-            say("Install the program with the extra codes, or take a stick."),
+            say("Install it: {command}").put(command=Sentence(pip_command("zxing-cpp"))),
         )
 
 

@@ -5,11 +5,11 @@ The set-up of a checkout reads the tables of libraries, too, with Python's own m
 """
 
 import re
-import shlex
 import sys
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
+from approver_gui import system
 from approver_gui.errors import ApproverError, HsmUnreachableError, NotInstalledError
 from approver_gui.headless.terminal import Terminal
 from approver_gui.text import Sentence, say
@@ -26,7 +26,7 @@ def _packaged(libraries: str) -> Mapping[str, str]:
     return {name: named[name] for name in libraries.split()}
 
 
-# What PySide6 6.11's own libraries ask the loader for and do not bring (readelf -d).
+# What PySide6's own libraries ask the loader for and do not bring (readelf -d).
 QT_LIBRARIES = _packaged(
     "libEGL.so.1 libGL.so.1 libX11.so.6 libdbus-1.so.3 libfontconfig.so.1 libfreetype.so.6"
     " libglib-2.0.so.0 libstdc++.so.6 libxkbcommon.so.0 libz.so.1 libzstd.so.1"
@@ -42,9 +42,30 @@ WAYLAND_LIBRARIES = _packaged(
     "libwayland-client.so.0 libwayland-cursor.so.0 libwayland-egl.so.1"
 )
 LOADERS_LIST = Path("/etc/ld.so.cache")
-RELEASE = Path("/etc/os-release")
+RELEASE = system.OS_RELEASE
 _NOT_FOUND = re.compile(r"(lib[\w.+-]+\.so(?:\.\d+)*): cannot open shared object file")
-_BY_LIBRARY = {"fedora": "dnf install", "rhel": "dnf install", "suse": "zypper install"}
+_ARCH_PACKAGES = {
+    "libglvnd": ("libEGL", "libGL"),
+    "libx11": ("libX11", "libX11-xcb"),
+    "dbus": ("libdbus-1",),
+    "fontconfig": ("libfontconfig",),
+    "freetype2": ("libfreetype",),
+    "glib2": ("libglib-2.0",),
+    "gcc-libs": ("libstdc++",),
+    "libxkbcommon": ("libxkbcommon",),
+    "libxkbcommon-x11": ("libxkbcommon-x11",),
+    "zlib": ("libz",),
+    "zstd": ("libzstd",),
+    "wayland": ("libwayland-client", "libwayland-cursor", "libwayland-egl"),
+    "xcb-util": ("libxcb-util",),
+    "xcb-util-cursor": ("libxcb-cursor",),
+    "xcb-util-wm": ("libxcb-icccm",),
+    "xcb-util-image": ("libxcb-image",),
+    "xcb-util-keysyms": ("libxcb-keysyms",),
+    "xcb-util-renderutil": ("libxcb-render-util",),
+}
+"""The Arch Linux packages of the libraries above. All other libraries are in libxcb."""
+ALL_LIBRARIES = {**QT_LIBRARIES, **X11_LIBRARIES, **WAYLAND_LIBRARIES}
 
 
 def named_missing(loader_words: str) -> str:
@@ -65,30 +86,30 @@ def all_missing(named: str, loaders_list: Path = LOADERS_LIST) -> tuple[str, ...
     return tuple(dict.fromkeys((named, *others)))
 
 
-def install_line(libraries: Iterable[str], release: Path = RELEASE) -> str:
-    """Return the line that installs these libraries on this system, "" where none is known."""
-    try:
-        said = release.read_text("utf-8", "replace")
-    except OSError:
+def library_package(library: str, manager: str) -> str:
+    """Return the name under which a package manager installs a library, or "" if unknown."""
+    if manager in ("dnf", "zypper"):
+        return f"{library}()(64bit)"
+    if library not in ALL_LIBRARIES:
         return ""
-    kinds = " ".join(re.findall(r'^ID(?:_LIKE)?="?([^"\n]*)', said, re.MULTILINE)).split()
-    if {"debian", "ubuntu"} & set(kinds):
-        packages = {**QT_LIBRARIES, **X11_LIBRARIES, **WAYLAND_LIBRARIES}
-        wanted = sorted({packages[name] for name in libraries if name in packages})
-        return (
-            f"sudo apt-get install --no-install-recommends {' '.join(wanted)}" if wanted else ""
-        )
-    tools = (_BY_LIBRARY[kind] for kind in kinds if kind in _BY_LIBRARY)
-    if tool := next(tools, ""):
-        return " ".join(("sudo", tool, *(f"'{name}()(64bit)'" for name in libraries)))
-    return ""
+    if manager == "pacman":
+        stem = library.partition(".so")[0]
+        return next((name for name, stems in _ARCH_PACKAGES.items() if stem in stems), "libxcb")
+    return ALL_LIBRARIES[library] if manager == "apt-get" else ""
+
+
+def install_line(libraries: Iterable[str], release: Path = RELEASE) -> str:
+    """Return the command that installs these libraries on this system, or "" if unknown."""
+    manager = system.package_manager(release)
+    packages = sorted({library_package(name, manager) for name in libraries} - {""})
+    return system.install_command(manager, packages) if packages else ""
 
 
 # --- a screen, and Python packages ---
 
 _PACKAGES: Mapping[str, str] = {
-    "PySide6": "PySide6-Essentials<6.12",
-    "shiboken6": "PySide6-Essentials<6.12",
+    "PySide6": "PySide6-Essentials!=6.12.0",
+    "shiboken6": "PySide6-Essentials!=6.12.0",
     "cryptography": "cryptography",
     "keyring": "keyring",
     "pexpect": "pexpect",
@@ -163,7 +184,4 @@ def library_missing(library: str) -> NotInstalledError:
 
 
 def pip_line(module: str, prefix: str = sys.prefix) -> Sentence:
-    wanted, place = _PACKAGES[module], Path(prefix)
-    if place.parts[-3:-1] == ("pipx", "venvs"):
-        return Sentence(shlex.join(("pipx", "inject", place.name, wanted)))
-    return Sentence(shlex.join((sys.executable, "-m", "pip", "install", wanted)))
+    return Sentence(system.pip_command(_PACKAGES[module], prefix))

@@ -21,7 +21,7 @@ from approver_gui.errors import KeyStoreError, WrongPassphraseError
 from approver_gui.keys.smart_cards import Card, CardKey, no_making
 from approver_gui.signing import rsa_key
 from approver_gui.signing.messages import Secret
-from approver_gui.system import IS_WINDOWS
+from approver_gui.system import IS_WINDOWS, install_command, package_manager
 from approver_gui.text import Sentence, say
 
 START_S, ANSWER_S, TOUCH_S = 20.0, 30.0, 90.0
@@ -274,12 +274,21 @@ _KNOWN: Mapping[str, Callable[[], KeyStoreError]] = {
 """What the process answers with a word of ours."""
 
 
+def _how_to_install_pcscd() -> Sentence:
+    manager = package_manager()
+    packages = {"apt-get": "pcscd", "dnf": "pcsc-lite", "zypper": "pcsc-lite", "pacman": "ccid"}
+    if manager not in packages:
+        return say("Install pcscd with your system's package manager.")
+    command = install_command(manager, [packages[manager]])
+    return say("Install it: {command}").put(command=Sentence(command))
+
+
 def _no_reader(pcscd: Path | None) -> KeyStoreError:
     if pcscd and not pcscd.exists():
         return KeyStoreError(
             say("The service for card readers is missing"),
             say("No reader can be asked: pcscd is not installed, or does not run."),
-            say("Install it: sudo apt-get install pcscd. Then look again."),
+            _how_to_install_pcscd(),
         )
     return KeyStoreError(
         say("There is no card reader"),

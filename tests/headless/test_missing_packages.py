@@ -73,20 +73,39 @@ def test_the_line_is_this_systems(tmp_path):
             "sudo apt-get install --no-install-recommends libegl1 libxcb-cursor0"
         ),
         'ID="rocky"\nID_LIKE="rhel centos fedora"\n': (
-            "sudo dnf install 'libxcb-cursor.so.0()(64bit)' 'libEGL.so.1()(64bit)'"
+            "sudo dnf install 'libEGL.so.1()(64bit)' 'libxcb-cursor.so.0()(64bit)'"
         ),
+        "ID=manjaro\nID_LIKE=arch\n": "sudo pacman -S --needed libglvnd xcb-util-cursor",
         "ID=other\n": "",
     }.items():
         (tmp_path / "os-release").write_text(release)
         assert install_line(LACKING, tmp_path / "os-release") == line
 
 
+@pytest.mark.linux_only("Windows quotes commands differently")
+@pytest.mark.parametrize(
+    ("marker", "text", "command"),
+    [
+        ("pipx_metadata.json", "{}", "pipx inject approver-gui pexpect"),
+        ("pyvenv.cfg", "home = /usr/bin\nuv = 0.9.0\n", "uv pip install --python '{}' pexpect"),
+    ],
+)
+def test_install_hint_uses_the_tool_that_created_the_environment(
+    tmp_path, marker, text, command
+):
+    environment = tmp_path / "my tools" / "approver-gui"
+    environment.mkdir(parents=True)
+    (environment / marker).write_text(text)
+    assert str(pip_line("pexpect", str(environment))) == command.format(environment)
+
+
+@pytest.mark.linux_only("Windows quotes commands differently")
 def test_packages_go_into_the_environment_that_lacks_them():
     pipx = "/home/ann/.local/share/pipx/venvs/approver-gui"
     assert str(pip_line("pexpect", pipx)) == "pipx inject approver-gui pexpect"
     assert str(pip_line("cryptography", "/venv")).endswith("-m pip install cryptography")
-    assert "'PySide6-Essentials<6.12'" in str(pip_line("PySide6", "/venv"))
+    assert "'PySide6-Essentials!=6.12.0'" in str(pip_line("PySide6", "/venv"))
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     extras = [one for group in project["optional-dependencies"].values() for one in group]
-    asked = {re.split(r"[<>=]", one)[0] for one in (*project["dependencies"], *extras)}
-    assert {re.split(r"[<>=]", one)[0] for one in _PACKAGES.values()} <= asked
+    asked = {re.split(r"[<>=!]", one)[0] for one in (*project["dependencies"], *extras)}
+    assert {re.split(r"[<>=!]", one)[0] for one in _PACKAGES.values()} <= asked
