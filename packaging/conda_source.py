@@ -9,6 +9,7 @@ package for pip, in ``requirements-conda.lock``. Run as a script, this renews th
 import hashlib
 import os
 import re
+import shutil
 import subprocess
 import sys
 from collections.abc import Mapping, Sequence
@@ -58,6 +59,16 @@ _UNPACK = """
 import sys
 from rattler import package_streaming
 package_streaming.extract(*sys.argv[1:])
+"""
+_INSTALL = """
+import asyncio, os, sys
+from rattler import VirtualPackage, install, solve
+async def create(prefix, cache, version):
+    system = VirtualPackage.detect()
+    found = await solve([channel], [f"python={version}"], virtual_packages=system)
+    await install(found, prefix, cache_dir=cache, show_progress=False)
+asyncio.run(create(*sys.argv[1:]))
+os._exit(0)
 """
 _SOLVE = """
 import asyncio, os, sys
@@ -132,6 +143,24 @@ def fetch(pip: Pip, wanted: Sequence[CondaPackage], kept: Path, folder: Path) ->
         _said(client, _UNPACK, str(kept / one.file), str(folder / one.name))
 
 
+def install_python(pip: Pip, version: str) -> str:
+    """Install a Python version for this machine under ``build`` and return its interpreter.
+
+    Raises:
+        SetUpError: conda-forge cannot be reached or does not have the version.
+    """
+    prefix = ROOT / "build/pythons" / version
+    complete = prefix / "complete"
+    if not complete.exists():
+        tell(f"downloading Python {version} from conda-forge")
+        shutil.rmtree(prefix, ignore_errors=True)
+        with TemporaryDirectory(dir=ROOT / "build") as scratch:
+            client = _client(pip, Path(scratch, "client"))
+            _said(client, _CHANNEL + _INSTALL, str(prefix), f"{scratch}/cache", version)
+        complete.touch()
+    return str(prefix / "bin/python3")
+
+
 def _is_whole(path: Path, wanted: CondaPackage) -> bool:
     return path.exists() and hashlib.sha256(path.read_bytes()).hexdigest() == wanted.sha256
 
@@ -155,9 +184,9 @@ def _said(client: Path, script: str, *words: str) -> str:
     if done.returncode:
         told = "\n".join(done.stderr.splitlines()[-4:])
         raise SetUpError(
-            f"Windows' Python cannot be had from conda-forge:\n{told}",
-            "Connect to the network, point CONDA_CHANNEL_ALIAS at a mirror, or put the files "
-            "that packaging/windows/python.lock names into build/conda.",
+            f"Cannot download Python from conda-forge:\n{told}",
+            "Connect to the network or set CONDA_CHANNEL_ALIAS to a mirror. For Windows, you "
+            "can also copy the files listed in packaging/windows/python.lock into build/conda.",
         )
     return done.stdout
 

@@ -27,7 +27,11 @@ from pathlib import Path
 from machine import SetUpError, tell
 from pip_source import Pip, obtain
 
-LOCKS: Mapping[str, str] = {"run": "requirements.lock", "dev": "requirements-dev.lock"}
+LOCKS: Mapping[str, str] = {
+    "run": "requirements.lock",  # everything that the Debian package contains
+    "aws": "requirements-aws.lock",
+    "dev": "requirements-dev.lock",
+}
 _LOCKED_ONLY = ("--require-hashes", "--no-deps", "--only-binary", ":all:", "--no-input")
 _PROBE = "import PySide6.QtSvg, PySide6.QtWidgets, cryptography, keyring, pexpect"
 _LIST = """
@@ -139,7 +143,7 @@ class Environment:
             self._stamp_file().unlink()
             raise SetUpError(
                 f"The new environment does not work:\n{trouble}",
-                "If it names a library, `apt-file search NAME` tells its Debian package.",
+                "If a library is missing, install it with your system's package manager.",
             )
 
     def _make(self, want: Stamp, have: Stamp | None, parts: tuple[str, ...]) -> None:
@@ -152,17 +156,17 @@ class Environment:
         (wheels / "tmp").mkdir(parents=True)
         try:
             tell("fetching the locked packages (about 120 MB when none is cached)")
-            _run_pip(
+            run_pip(
                 pip, self.base, ["download", *_LOCKED_ONLY, "-d", str(wheels), *locks], wheels
             )
             self._stamp_file().unlink(missing_ok=True)
             if have is None:
-                _lay_empty(self.base, self.place)
+                create_empty(self.base, self.place)
             tell(f"installing them into {self.place}")
             # Each module is compiled when it is first loaded, and most never are.
             later = ["--no-compile", "--no-warn-script-location"]
             local = ["--no-index", "--find-links", str(wheels), *later]
-            _run_pip(pip, self.python, ["install", *_LOCKED_ONLY, *local, *locks], wheels)
+            run_pip(pip, self.python, ["install", *_LOCKED_ONLY, *local, *locks], wheels)
         finally:
             shutil.rmtree(wheels, ignore_errors=True)
         known = have.locks if have else {}
@@ -220,28 +224,38 @@ def newest(root: Path, base: Path) -> Path:
     place, wheels = build / "newest", build / "wheels"
     pip, python = obtain(base, build), place / "bin" / "python"
     if not python.exists():
-        _lay_empty(base, place)
+        create_empty(base, place)
     (wheels / "tmp").mkdir(parents=True, exist_ok=True)
     upgrade = ("--upgrade", "--upgrade-strategy", "eager", "--only-binary", ":all:")
     quiet = ("--no-input", "--no-compile", "--no-warn-script-location")
     asked = allowed((root / "pyproject.toml").read_text("utf-8"))
     tell(f"bringing {place} to the newest releases")
     try:
-        _run_pip(pip, python, ["install", *upgrade, *quiet, *asked], wheels)
+        run_pip(pip, python, ["install", *upgrade, *quiet, *asked], wheels)
     finally:
         shutil.rmtree(wheels, ignore_errors=True)
-    locks = "".join((root / "packaging" / one).read_text("utf-8") for one in LOCKS.values())
+    locks = locks_text(root)
     tell(f"newer than the locked ones: {', '.join(newer(_versions(python), locks)) or 'none'}")
     return python
 
 
+def locks_text(root: Path) -> str:
+    """Return the text of all locks of a checkout."""
+    return "".join((root / "packaging" / name).read_text("utf-8") for name in LOCKS.values())
+
+
+def pins(locks: str) -> dict[str, str]:
+    """Return the locked version of each package."""
+    return dict(re.findall(r"^([a-z0-9-]+)==([^ ;\\]+)", locks, re.M))
+
+
 def newer(versions: Mapping[str, str], locks: str) -> list[str]:
     """Return which packages have another version than the locks pin, with both."""
-    pins = dict(re.findall(r"^([a-z0-9-]+)==([^ ;\\]+)", locks, re.M))
+    locked = pins(locks)
     return [
-        f"{name} {version} ({pins[name]})"
+        f"{name} {version} ({locked[name]})"
         for name, version in sorted(versions.items())
-        if pins.get(name, version) != version
+        if locked.get(name, version) != version
     ]
 
 
@@ -252,7 +266,7 @@ def _versions(python: Path) -> dict[str, str]:
     return {re.sub(r"[-_.]+", "-", name).lower(): version for name, version in found.items()}
 
 
-def _lay_empty(base: Path, place: Path) -> None:
+def create_empty(base: Path, place: Path) -> None:
     """Make an environment without pip: Debian's python3 alone can do no other."""
     if place.is_symlink() or place.is_file():
         place.unlink()
@@ -266,7 +280,7 @@ def _lay_empty(base: Path, place: Path) -> None:
     if done.returncode:
         raise SetUpError(
             f"{base} cannot make a virtual environment:\n{done.stderr or done.stdout}",
-            "Use a python3 with the module venv; Debian's own has it.",
+            "Use a Python that includes the venv module.",
         )
 
 
@@ -275,7 +289,8 @@ def base_interpreter() -> Path:
     return Path(os.path.realpath(sys.executable))
 
 
-def _run_pip(pip: Pip, python: Path, arguments: list[str], wheels: Path) -> None:
+def run_pip(pip: Pip, python: Path, arguments: list[str], wheels: Path) -> None:
+    """Run pip with ``wheels/tmp`` as its temporary folder, or raise SetUpError."""
     quiet = [] if sys.stdout.isatty() else ["--quiet"]
     done = subprocess.run(
         [*pip.command(python), *arguments, *quiet],
@@ -308,7 +323,7 @@ def explained(pip_words: str) -> SetUpError:
     if "No matching distribution found" in pip_words:
         return SetUpError(
             f"The package index lacks a locked package for this Python. pip said:\n{end}",
-            f"Use Python 3.11, 3.12 or 3.13, or {_MIRROR}",
+            f"Use Python 3.11 to 3.15, or {_MIRROR}",
         )
     return SetUpError(
         f"pip failed. It said:\n{end}",

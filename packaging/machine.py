@@ -10,33 +10,54 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
+from approver_gui import system
 from approver_gui.headless.missing_packages import (
+    ALL_LIBRARIES,
     QT_LIBRARIES,
     WAYLAND_LIBRARIES,
     X11_LIBRARIES,
+    library_package,
 )
 
-# Tests that need one of these skip without it and say so.
+# Tests that need one of these are skipped without it. None of the packages starts a service.
 TEST_PROGRAMS: Mapping[str, str] = {
     "cpio": "cpio",
     "dbus-run-session": "dbus-daemon",
-    "gnome-keyring-daemon": "gnome-keyring",
     "openssl": "openssl",
     "pkcs11-tool": "opensc",
     "softhsm2-util": "softhsm2",
     "ssh": "openssh-client",
-    "sshd": "openssh-server",
     "strace": "strace",
 }
 WINDOW_LIBRARIES: Mapping[str, str] = {**X11_LIBRARIES, **WAYLAND_LIBRARIES}
 # Where Debian keeps daemons; the path of somebody who is not root may lack them.
 DAEMON_FOLDERS = ("/usr/sbin", "/usr/local/sbin", "/sbin")
 FONT_PACKAGE = "fonts-dejavu-core"
+_OTHER_NAMES: Mapping[str, Mapping[str, str]] = {
+    FONT_PACKAGE: {
+        "dnf": "dejavu-sans-fonts",
+        "pacman": "ttf-dejavu",
+        "zypper": "dejavu-fonts",
+    },
+    "cpio": dict.fromkeys(("brew", "dnf", "pacman", "zypper"), "cpio"),
+    "dbus-daemon": {"brew": "dbus", "dnf": "dbus-daemon", "pacman": "dbus", "zypper": "dbus-1"},
+    "opensc": dict.fromkeys(("brew", "dnf", "pacman", "zypper"), "opensc"),
+    "openssh-client": {
+        "dnf": "openssh-clients",
+        "pacman": "openssh",
+        "zypper": "openssh-clients",
+    },
+    "openssl": dict.fromkeys(("brew", "dnf", "pacman", "zypper"), "openssl"),
+    "python3-pip-whl": {"dnf": "python3-pip", "pacman": "python-pip", "zypper": "python3-pip"},
+    "softhsm2": dict.fromkeys(("brew", "dnf", "pacman", "zypper"), "softhsm"),
+    "strace": dict.fromkeys(("dnf", "pacman", "zypper"), "strace"),
+}
+"""The names of Debian packages in other package managers. See also ``library_package``."""
 # Without the option apt-get calls it a success when it reached no list at all.
 APT_UPDATE = ("-o", "APT::Update::Error-Mode=any", "update")
 _FONT_FOLDERS = (
@@ -44,6 +65,7 @@ _FONT_FOLDERS = (
     "/usr/local/share/fonts",
     "~/.local/share/fonts",
     "~/.fonts",
+    "/System/Library/Fonts",
 )
 _OFFLINE_SIGNS = (
     "Temporary failure resolving",
@@ -79,15 +101,22 @@ def loads(soname: str) -> bool:
 
 def packages_of_missing(libraries: Mapping[str, str]) -> tuple[str, ...]:
     """Return the Debian packages of those libraries (soname to package) that do not load."""
+    if not system.IS_LINUX:  # Qt for macOS uses only the system's frameworks.
+        return ()
     return tuple(sorted({debian for name, debian in libraries.items() if not loads(name)}))
 
 
+def find_program(name: str, folders: Iterable[str] = DAEMON_FOLDERS) -> str | None:
+    """Return the path of a program on the search path or in one of the folders."""
+    path = os.pathsep.join((os.environ.get("PATH", os.defpath), *folders))
+    return shutil.which(name, path=path)
+
+
 def packages_of_missing_programs(
-    programs: Mapping[str, str], folders: Iterable[str] = DAEMON_FOLDERS
+    programs: Mapping[str, str], folders: Sequence[str] = DAEMON_FOLDERS
 ) -> tuple[str, ...]:
     """Return the Debian packages of those programs (name to package) that are not found."""
-    path = os.pathsep.join((os.environ.get("PATH", os.defpath), *folders))
-    missing = {debian for name, debian in programs.items() if not shutil.which(name, path=path)}
+    missing = {debian for name, debian in programs.items() if not find_program(name, folders)}
     return tuple(sorted(missing))
 
 
@@ -115,9 +144,45 @@ def missing_for_qt(*, window: bool, environ: Mapping[str, str]) -> tuple[str, ..
     return tuple(sorted({*packages_of_missing(libraries), *fonts}))
 
 
-def apt_line(packages: Iterable[str]) -> str:
-    """Return the line that root types to install these packages."""
-    return "apt-get install --no-install-recommends " + " ".join(packages)
+def package_manager() -> str:
+    """Return the name of this system's package manager, or "" if there is none to use."""
+    manager = system.package_manager()
+    return "" if manager == "apt-get" and not shutil.which(manager) else manager
+
+
+def local_name(package: str, manager: str) -> str:
+    """Return a package manager's name for a Debian package, or "" if it has none."""
+    if manager == "apt-get":
+        return package
+    for library, debian in ALL_LIBRARIES.items():
+        if debian == package:
+            return library_package(library, manager)
+    return _OTHER_NAMES.get(package, {}).get(manager, "")
+
+
+def install_advice(packages: Iterable[str], manager: str) -> str:
+    """Explain how to install the equivalents of Debian packages with a package manager."""
+    names = {package: local_name(package, manager) for package in packages}
+    lines = []
+    if known := [*dict.fromkeys(filter(None, names.values()))]:
+        update = "sudo apt-get update && " if manager == "apt-get" else ""
+        command = system.install_command(manager, known)
+        lines.append(f"Install the missing packages:\n\n    {update}{command}\n")
+    if unknown := [package for package, name in names.items() if not name]:
+        lines.append(
+            f"Install your system's equivalents of these Debian packages: {' '.join(unknown)}\n"
+        )
+    return "\n".join(lines)
+
+
+def require_debian(command: str) -> None:
+    """Raise SetUpError unless this system has Debian's packaging tools."""
+    if package_manager() != "apt-get":
+        raise SetUpError(
+            f"`dev.py {command}` needs Debian or Ubuntu.",
+            "Run it in a Debian container or virtual machine. To install the program on this "
+            "system instead, run: pipx install '.[coordinator,codes,card]'",
+        )
 
 
 def require(packages: tuple[str, ...], why: str, also: tuple[str, ...] = ()) -> None:
@@ -135,7 +200,7 @@ def require(packages: tuple[str, ...], why: str, also: tuple[str, ...] = ()) -> 
         return
     remedy = as_root((*packages, *also))
     if not is_root_with_apt():
-        raise SetUpError(f"{why} Missing from this machine: {' '.join(packages)}.", remedy)
+        raise SetUpError(f"{why} Some system packages are missing.", remedy)
     trouble = _install(packages)
     if trouble:
         reason = "There is no network for apt-get" if is_offline(trouble) else "apt-get failed"
@@ -148,12 +213,12 @@ def welcome(packages: tuple[str, ...], why: str) -> None:
         return
     trouble = _install(packages) if is_root_with_apt() else ""
     if trouble or not is_root_with_apt():
-        tell(f"{why} To have it, as root: {apt_line(packages)}")
+        tell(f"{why} {install_advice(packages, package_manager())}")
 
 
 def as_root(packages: Iterable[str]) -> str:
     """Return what to do about missing packages."""
-    return f"As root:\n\n    apt-get update && {apt_line(packages)}\n\nThen the same again."
+    return f"{install_advice(packages, package_manager())}\nThen run the command again."
 
 
 def is_offline(apt_words: str) -> bool:
@@ -163,7 +228,7 @@ def is_offline(apt_words: str) -> bool:
 
 def is_root_with_apt() -> bool:
     """Return whether this process may install Debian packages."""
-    return os.geteuid() == 0 and shutil.which("apt-get") is not None
+    return os.geteuid() == 0 and package_manager() == "apt-get"
 
 
 def tell(line: str) -> None:

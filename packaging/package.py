@@ -31,9 +31,6 @@ from approver_gui.headless.missing_packages import X11_LIBRARIES
 DIST = ROOT / "dist"
 MAINTAINER = "Approver GUI <approver-gui@localhost>"
 _LOCK, _BUILD_LOCK = "requirements.lock", "requirements-package.lock"
-_EXTRAS_LOCK = "requirements-dev.lock"
-_EXTRAS = ("asn1crypto", "python-pkcs11", "zxing-cpp")
-"""The extras for cards and codes, pinned where the checks need them."""
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -84,8 +81,7 @@ def build(dist: Path) -> tuple[Path, ...]:
         tell("building wheel and source archive")
         wheel, source = pack_python(pip, work, dist, made_at)
         tell("fetching the locked packages")
-        extras = (one for one in pinned(_read(_EXTRAS_LOCK)) if one.name in _EXTRAS)
-        wheels = fetch(pip, (*pinned(_read(_LOCK)), *extras), work / "wheels")
+        wheels = fetch(pip, pinned(_read(_LOCK)), work / "wheels")
         tell("building the Debian package")
         about = About(version, _architecture(), _maintainer(os.environ), made_at)
         deb, bom = pack_debian((*wheels, wheel), about, work, dist)

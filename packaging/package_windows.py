@@ -18,7 +18,6 @@ from argparse import ArgumentParser
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from fnmatch import fnmatch
 from pathlib import Path
 
 import conda_source
@@ -45,11 +44,6 @@ _PROGRAMS = {
     "rsvg-convert": "librsvg2-bin",
     "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32",
 }
-_LOCKS: Mapping[str, Sequence[str]] = {
-    "requirements.lock": ("*",),
-    "requirements-dev.lock": ("asn1crypto", "python-pkcs11", "zxing-cpp"),
-}
-"""Which of a lock's packages are taken: the program's, and the extras for cards and codes."""
 _LEFT_OUT = ("jeepney", "pexpect", "ptyprocess", "pycparser", "pycryptodome", "secretstorage")
 """What serves other systems, or the coordinator alone."""
 _QT = ("Core", "Gui", "PrintSupport", "Svg", "Widgets")
@@ -164,12 +158,7 @@ def build(dist: Path) -> tuple[Path, ...]:
         (work / "python").mkdir()
         wheel, _source = pack_python(pip, work, work / "python", about.made_at)
         tell("fetching the locked packages for Windows")
-        wanted = [
-            one
-            for lock, names in _LOCKS.items()
-            for one in pinned((ROOT / "packaging" / lock).read_text("utf-8"), _LEFT_OUT)
-            if any(fnmatch(one.name, name) for name in names)
-        ]
+        wanted = pinned((ROOT / "packaging/requirements.lock").read_text("utf-8"), _LEFT_OUT)
         wheels = fetch(pip, wanted, work / "wheels", (PYTHON,), ("win_amd64",))
         parts = conda_source.locked(conda_source.LOCK.read_text("utf-8"))
         conda_source.fetch(pip, parts, ROOT / "build/conda", work / "conda")

@@ -7,24 +7,15 @@ fetched and unpacked below build/ by anybody else. Wheels are run as they are.
 """
 
 import shutil
-import subprocess
 import sys
 import sysconfig
-import tempfile
 from collections.abc import Mapping
 from dataclasses import dataclass
 from importlib import util
 from pathlib import Path
 
-from machine import (
-    APT_UPDATE,
-    SetUpError,
-    apt_get,
-    as_root,
-    is_offline,
-    is_root_with_apt,
-    require,
-)
+from machine import SetUpError, as_root, is_root_with_apt, require
+from unpacked_programs import can_unpack, unpack
 
 PIP_PACKAGE = "python3-pip-whl"
 SYSTEM_CERTIFICATES = Path("/etc/ssl/certs/ca-certificates.crt")
@@ -136,36 +127,19 @@ def _ensurepip_folders() -> tuple[Path, ...]:
 
 def _fetch(fetched: Path) -> None:
     """Fetch and unpack Debian's pip, and certificates if there are none, without root."""
-    if not (shutil.which("apt-get") and shutil.which("dpkg-deb")):
-        raise _no_pip("It can only be fetched on a Debian system, and this is not one.")
+    if not can_unpack():
+        raise _no_pip("")
     wanted = [PIP_PACKAGE]
     if not SYSTEM_CERTIFICATES.is_file():
         wanted.append("ca-certificates")
-    fetched.parent.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=fetched.parent) as scratch:
-        unpacked = Path(scratch, "unpacked")
-        _download(wanted, Path(scratch))
-        for package in sorted(Path(scratch).glob("*.deb")):
-            subprocess.run(["dpkg-deb", "-x", package, unpacked], check=True)
-        _bundle_certificates(unpacked)
-        shutil.rmtree(fetched, ignore_errors=True)
-        unpacked.rename(fetched)
-
-
-def _download(packages: list[str], scratch: Path) -> None:
-    """Put Debian packages into a folder; with lists of our own if the machine's do not do."""
-    trouble = apt_get("download", *packages, folder=scratch)
-    if trouble and not is_offline(trouble):
-        lists, cache = scratch / "lists", scratch / "cache"
-        for folder in (lists, cache / "archives"):
-            (folder / "partial").mkdir(parents=True)
-        own = ("-o", f"Dir::State::Lists={lists}", "-o", f"Dir::Cache={cache}")
-        stale = apt_get(*own, *APT_UPDATE, folder=scratch)
-        trouble = apt_get(*own, "download", *packages, folder=scratch)
-        trouble = trouble and (stale or trouble)
-    if trouble:
-        reason = "There is no network to fetch one" if is_offline(trouble) else "apt-get failed"
-        raise _no_pip(f"{reason}:\n{trouble}")
+    draft = fetched.with_name(f"{fetched.name}.new")
+    try:
+        unpack(wanted, draft)
+    except SetUpError as error:
+        raise _no_pip(error.happened) from error
+    _bundle_certificates(draft)
+    shutil.rmtree(fetched, ignore_errors=True)
+    draft.rename(fetched)
 
 
 def _bundle_certificates(unpacked: Path) -> None:

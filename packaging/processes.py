@@ -11,6 +11,8 @@ from pathlib import Path
 from types import MappingProxyType
 
 ROOT = Path(__file__).resolve().parent.parent
+LAUNCHERS = ROOT / "build/programs/bin"
+"""Starts programs that are unpacked instead of installed; see ``unpacked_programs``."""
 PATIENCE_S = 10
 _NOT_FOR_TESTS = ("DISPLAY", "WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS", "LANGUAGE")
 
@@ -48,6 +50,7 @@ def empty_home(environ: Mapping[str, str]) -> Iterator[dict[str, str]]:
     """Yield variables as :func:`offscreen_environment` does, with a home that is there."""
     with tempfile.TemporaryDirectory(prefix="approver-home-") as home:
         variables = offscreen_environment(environ, Path(home))
+        variables["PATH"] = f"{environ.get('PATH', os.defpath)}{os.pathsep}{LAUNCHERS}"
         for name in sorted(name for name in variables if name.startswith("XDG_")):
             Path(variables[name]).mkdir(mode=0o700)
         yield variables

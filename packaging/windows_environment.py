@@ -33,7 +33,7 @@ PROGRAMS: Mapping[str, str] = {
 PYTHON = "3.11"  # 3.12 and newer ask Windows for its name in a way that ends Wine 8
 _NOT_FOR_WINDOWS = ("jeepney", "pexpect", "ptyprocess", "secretstorage")
 _FOR_TESTS = (
-    *("asn1crypto", "colorama", "dilithium-py", "execnet", "hypothesis", "iniconfig"),
+    *("colorama", "dilithium-py", "execnet", "hypothesis", "iniconfig"),
     *(
         "packaging",
         "pluggy",
@@ -41,10 +41,9 @@ _FOR_TESTS = (
         "pytest",
         "pytest-qt",
         "pytest-xdist",
-        "python-pkcs11",
         "sortedcontainers",
     ),
-    *("typing-extensions", "zxing-cpp"),
+    "typing-extensions",
 )
 _LOCKS = tuple(
     ROOT / "packaging" / name for name in ("requirements.lock", "requirements-dev.lock")

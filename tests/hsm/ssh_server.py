@@ -3,11 +3,12 @@
 
 import getpass
 import os
+import shlex
 import shutil
 import subprocess
 from pathlib import Path
 
-SSHD = "/usr/sbin/sshd"
+SSHD = shutil.which("sshd") or "/usr/sbin/sshd"
 SEPARATION = Path("/run/sshd")
 """The folder that sshd, started by root, confines its unprivileged half to."""
 
@@ -15,7 +16,7 @@ SEPARATION = Path("/run/sshd")
 def why_no_ssh() -> str | None:
     """Return why no server can be started here, or None."""
     if not Path(SSHD).exists():
-        return f"{SSHD} is missing: install openssh-server to run these tests"
+        return "sshd is missing: `dev.py test` unpacks it on Debian and Ubuntu"
     if not shutil.which("ssh") or not shutil.which("ssh-keygen"):
         return "ssh or ssh-keygen is missing: install openssh-client to run these tests"
     return None
@@ -54,7 +55,8 @@ class SshServer:
         hosts.write_text(
             f"127.0.0.1 {(self.folder / f'{known}.pub').read_text()}" if known else ""
         )
-        server = f"{SSHD} -i -f {self.folder}/sshd_config -E {self.folder}/server.log"
+        files = ("-f", f"{self.folder}/sshd_config", "-E", f"{self.folder}/server.log")
+        server = shlex.join((SSHD, "-i", *files))
         options = (
             f"ProxyCommand={server}",
             f"UserKnownHostsFile={hosts}",

@@ -7,13 +7,15 @@ from pathlib import Path
 
 import pytest
 from environment import LOCKS
+from packaging.requirements import Requirement
 
 ROOT = Path(__file__).parents[2]
 PACKAGING = ROOT / "packaging"
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
+EXTRAS = PROJECT["project"]["optional-dependencies"]
 RUN_TIME = [
     *PROJECT["project"]["dependencies"],
-    *PROJECT["project"]["optional-dependencies"]["coordinator"],
+    *(line for extra in ("card", "codes", "coordinator") for line in EXTRAS[extra]),
 ]
 PIN = re.compile(r"([a-z0-9-]+)==([0-9][0-9a-z.]*)(?: ; ([^\\]+?))? *(?:\\|$)")
 HASH = re.compile(r"--hash=sha256:[0-9a-f]{64}")
@@ -43,11 +45,6 @@ def names(requirements: list[str]) -> set[str]:
     return {re.split(r"[<>=!~ ;\[]", line)[0].lower() for line in requirements}
 
 
-def asked_for(file: str) -> list[str]:
-    lines = (PACKAGING / file).read_text("utf-8").splitlines()
-    return [line for line in lines if line and not line.startswith(("#", "-c"))]
-
-
 @pytest.mark.parametrize("part", LOCKS)
 def test_every_package_is_pinned_with_hashes_and_no_host_or_option_named(part: str):
     for name, (version, marker, hashes) in pins(part).items():
@@ -60,18 +57,32 @@ def test_every_package_is_pinned_with_hashes_and_no_host_or_option_named(part: s
 
 
 @pytest.mark.parametrize(
-    ("file", "part", "wanted"),
+    ("part", "requirements"),
     [
-        ("requirements.in", "run", RUN_TIME),
-        ("requirements-dev.in", "dev", PROJECT["dependency-groups"]["dev"]),
+        ("run", RUN_TIME),
+        ("aws", EXTRAS["aws"]),
+        ("dev", PROJECT["dependency-groups"]["dev"]),
     ],
 )
-def test_what_the_project_asks_for_is_what_is_locked(file: str, part: str, wanted: list[str]):
-    assert sorted(asked_for(file)) == sorted(wanted)
-    assert names(wanted) <= set(pins(part))
+def test_locked_versions_satisfy_the_project_requirements(part, requirements):
+    locked = pins(part)
+    for requirement in map(Requirement, requirements):
+        assert locked[requirement.name.lower()][0] in requirement.specifier, requirement
 
 
-def test_both_locks_go_together_and_the_run_time_lock_holds_nothing_for_checks():
-    run, dev = pins("run"), pins("dev")
-    assert all(run[name][0] == dev[name][0] for name in run.keys() & dev.keys())
-    assert not names(PROJECT["dependency-groups"]["dev"]) & set(run)
+def test_run_environment_contains_every_extra():
+    requirements = [line for extra in EXTRAS.values() for line in extra]
+    assert names(requirements) <= {*pins("run"), *pins("aws")}
+
+
+def test_package_group_repeats_the_build_requirements():
+    assert PROJECT["dependency-groups"]["package"] == PROJECT["build-system"]["requires"]
+
+
+def test_locks_agree_on_shared_packages():
+    versions = {(name, pin[0]) for part in LOCKS for name, pin in pins(part).items()}
+    assert len(versions) == len(dict(versions))
+
+
+def test_shipped_lock_contains_no_development_or_aws_packages():
+    assert not names([*PROJECT["dependency-groups"]["dev"], *EXTRAS["aws"]]) & set(pins("run"))
