@@ -8,7 +8,6 @@ key that two of three must approve. Beside it lie a second, bare cluster to do t
 hand, and a folder that stands for a stick, with a file to sign. Every password is made anew.
 """
 
-import shlex
 import sys
 import textwrap
 from datetime import UTC, datetime
@@ -36,11 +35,8 @@ Everything is in {home}. What was done with the cluster, from the bare file on:
 
 {done}
 
-Two of three must approve. Two windows open: the coordinator's, and that of the approver
-{second}. Approvers work on separate machines, so {third} has a separate window and journal.
-Open it now, from another terminal in this checkout:
-
-    {third_window}
+Two of three must approve. Three windows open: the coordinator's on the left, and those of the
+approvers {second} and {third} on the right, one behind the other.
 
     {first}'s password at the cluster      {password}
     passphrase of the approvers' keys    {passphrase}
@@ -53,8 +49,8 @@ A first ceremony:
 1. Coordinator: log in as {first}.
 2. Sign a file: {payload} with the key {label}. Ask for the token.
 3. Hand out token..., Choose a folder...: {stick}
-4. Approver: open the token from there. Read the question, choose the key {second}, approve.
-5. In {third}'s window: open the same token and approve.
+4. In one approver's window: open the token from there, read the question and approve.
+5. Do the same in the other approver's window.
 6. Coordinator: both are found and counted. Press the last button; the signature is verified.
 
 The set-up by yourself: a second cluster, which is nobody's yet, is {bare}.
@@ -66,7 +62,7 @@ Close the windows to end it. The coordinator's guide (F1) tells the rest.
 """
 BARE = "bare.cluster"
 # Two approvals of one token from the same home cause the warning T13 ("signed here before").
-FIRST_HOME, SECOND_HOME = "approver", "second-approver"
+HOMES = ("requester", "approver", "second-approver")
 
 
 def prepare(home: Path, cost: Argon2Parameters = STANDARD_COST) -> str:
@@ -83,19 +79,19 @@ def prepare(home: Path, cost: Argon2Parameters = STANDARD_COST) -> str:
     ground, passphrase = RehearsalCluster(home, home / "coordinator", cost=cost), easy_secret()
     first, second, third = rehearsal_cluster.USERS
     try:
-        keys = _keys(home / FIRST_HOME, (first, second), passphrase, cost)
-        keys |= _keys(home / SECOND_HOME, (third,), passphrase, cost)
+        keys = {
+            name: _key(home / folder, name, passphrase, cost)
+            for name, folder in zip(rehearsal_cluster.USERS, HOMES, strict=True)
+        }
         done = _set_up(ground, keys)
         ground.write_passwords(dict.fromkeys(keys, passphrase))
     finally:
         ground.close()
-    third_window = [sys.executable, "-m", "approver_gui", "--home", str(home / SECOND_HOME)]
     return GUIDE.format(
         home=home,
         first=first,
         second=second,
         third=third,
-        third_window=shlex.join(third_window),
         password=_spelt(ground.passwords[first]),
         passphrase=_spelt(passphrase),
         authority=_spelt(ground.authority),
@@ -108,20 +104,13 @@ def prepare(home: Path, cost: Argon2Parameters = STANDARD_COST) -> str:
     )
 
 
-def _keys(
-    home: Path, usernames: tuple[str, ...], passphrase: Secret, cost: Argon2Parameters
-) -> dict[str, UnlockedKey]:
-    """Make the approvers' keys, and let their window remember who they are."""
+def _key(home: Path, username: str, passphrase: Secret, cost: Argon2Parameters) -> UnlockedKey:
+    """Create an approver's key in a new home, and store the user name in its settings."""
     places = AppFolders.under(home)
     store = KeyStore(places.keys_folder, no_keyring, _now, cost)
-    keys: dict[str, UnlockedKey] = {}
-    settings = Settings()
-    for name in usernames:
-        card = store.create(name, passphrase, Protection.PASSPHRASE_ONLY)
-        keys[name] = store.unlock(name, passphrase)
-        settings = settings.with_user(card.fingerprint.hex(), name, ROLE)
-    save(places.settings_file, settings)
-    return keys
+    key_info = store.create(username, passphrase, Protection.PASSPHRASE_ONLY)
+    save(places.settings_file, Settings().with_user(key_info.fingerprint.hex(), username, ROLE))
+    return store.unlock(username, passphrase)
 
 
 def _set_up(ground: RehearsalCluster, keys: dict[str, UnlockedKey]) -> str:

@@ -2,10 +2,10 @@
 """Everything is there for a first ceremony, and the guide leads through it."""
 
 import re
-import shlex
 from contextlib import ExitStack
 from pathlib import Path
 
+import dev
 import first_ceremony
 import pytest
 
@@ -99,14 +99,15 @@ def test_the_passphrase_opens_every_approvers_key_and_the_roster_has_it(prepared
     assert list(registered) == list(rehearsal_cluster.USERS)
     assert registered["user2"] == key.card.public
     remembered = load(places.settings_file).settings.remembered
-    assert {one.username for one in remembered} == {"user1", "user2"}
+    assert {one.username for one in remembered} == {"user2"}
 
 
 def test_walkthrough_ends_with_a_signature_and_no_approval_has_a_warning(qapp, tmp_path):
     guide = first_ceremony.prepare(tmp_path, QUICK)
     password, passphrase, _authority = map(Secret, SECRET.findall(guide))
-    (command,) = (line for line in guide.splitlines() if "--home" in line)
-    homes = {"user2": tmp_path / "approver", "user3": Path(shlex.split(command)[-1])}
+    commands = dev.windows("python", tmp_path)[1:]
+    folders = [Path(command[command.index("--home") + 1]) for command in commands]
+    homes = dict(zip(("user2", "user3"), folders, strict=True))
     now, driver, drive = first_ceremony._now, WindowDriver(qapp), tmp_path / "stick"
     files = RehearsalFiles(lambda folder: KeyStore(folder, no_keyring, now, QUICK), now)
     with ExitStack() as windows:
@@ -128,7 +129,7 @@ def test_walkthrough_ends_with_a_signature_and_no_approval_has_a_warning(qapp, t
             driver.settle(approver.controller.context)
             findings = approver.open(token_file).findings
             assert [f for f in findings if f.verdict is not Verdict.GOOD] == []
-            approver.approve(key_name=username)
+            approver.approve()
         coordinator.see(ceremony.id, len(homes))
         stage = coordinator.execute(ceremony.id).stage
     assert isinstance(stage, Executed)

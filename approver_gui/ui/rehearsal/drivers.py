@@ -128,13 +128,10 @@ class ApproverDriver:
             raise StepFailedError(f"{stop.check_id}: {stop.words}")
         return opened
 
-    def approve(self, key_name: str = "") -> TokenSaved:
-        """Approve the open token with the named key, or with the preselected one."""
+    def approve(self) -> TokenSaved:
         page = self.controller.approve
         page.review.approve.click()
         asked = self._hand.dialog(self.window, ApproveDialog)
-        if key_name:
-            asked.key.setCurrentText(key_name)
         asked.username.setText(self.name)
         asked.role.setCurrentText(Role.CRYPTO_USER.value)
         asked.reason.setText("Rehearsal")
