@@ -227,11 +227,13 @@ def coordinator_pages() -> str:
     rehearsal = _rehearsal_folder()
     passwords = _read(rehearsal / "passwords.txt")
     counts = [f"{_open_pages('coordinator')} pages when disconnected"]
-    for user in ("user1", "admin"):  # each role has its own operations
+    # Each role has its own operations. With only one admin, the quorum form must refuse.
+    lockout = ("--expect", "users who could approve: 0")
+    for user, options in (("user1", ()), ("admin", lockout)):
         (password,) = re.findall(rf"^{user} at the cluster: (.+)$", passwords, re.M)
         count = _open_pages(
             *("coordinator", "--home", str(rehearsal / "coordinator"), "--user", user),
-            *("--connect", f"embedded:{rehearsal / 'rehearsal.cluster'}"),
+            *("--connect", f"embedded:{rehearsal / 'rehearsal.cluster'}", *options),
             password=password,
         )
         counts.append(f"{count} as {user}")

@@ -50,6 +50,7 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("--token", type=Path, help="token file for the approver to open")
     parser.add_argument("--connect", help="cluster for the coordinator to connect to")
     parser.add_argument("--user", help="log in as this user; the password is read from stdin")
+    parser.add_argument("--expect", metavar="TEXT", help="allow errors that contain this text")
     options = parser.parse_args(arguments)
     login = (options.user, input()) if options.user else None
     folders = AppFolders.from_environment(os.environ)
@@ -60,7 +61,8 @@ def main(arguments: Sequence[str]) -> int:
     sys.unraisablehook = lambda ignored: logged_errors.append(repr(ignored.exc_value))
 
     def schedule(window: BaseWindow) -> None:
-        QTimer.singleShot(0, lambda: QApplication.exit(_check(window, login, logged_errors)))
+        inspect = partial(_inspect, window, logged_errors, options.expect)
+        QTimer.singleShot(0, lambda: QApplication.exit(_check(window, login, inspect)))
 
     ports = dependencies.real_ports()
     if options.window == "coordinator":
@@ -77,14 +79,16 @@ def _record_warning(
         warnings.append(f"Qt warning: {message}")
 
 
-def _check(window: BaseWindow, login: tuple[str, str] | None, logged_errors: list[str]) -> int:
+def _check(
+    window: BaseWindow, login: tuple[str, str] | None, inspect: Callable[[], None]
+) -> int:
     """Open every page, close the window, and return the exit status."""
     name = "Start"
     try:
-        _inspect(window, logged_errors)
+        inspect()
         for name, open_page in _pages(window, login):
             open_page()
-            _inspect(window, logged_errors)
+            inspect()
             print(name, flush=True)
     except PageError as error:
         print(f"{name}: {error}", file=sys.stderr)
@@ -142,14 +146,15 @@ def _log_in(controller: CoordinatorController, username: str, password: str) -> 
     controller.connecting.log_in.click()
 
 
-def _inspect(window: BaseWindow, logged_errors: list[str]) -> None:
+def _inspect(window: BaseWindow, logged_errors: list[str], expected: str | None) -> None:
     """Wait for the current page to load, paint it, and raise PageError if it has errors."""
     _wait_until_idle(window)
     for widget in QApplication.topLevelWidgets():
         if widget.isVisible():
             widget.grab()
-    if errors := [*_visible_errors(), *logged_errors]:
-        raise PageError("\n".join(errors))
+    errors = (*_visible_errors(), *logged_errors)
+    if unexpected := [error for error in errors if not (expected and expected in error)]:
+        raise PageError("\n".join(unexpected))
 
 
 def _wait_until_idle(window: BaseWindow) -> None:

@@ -36,9 +36,11 @@ def test_coordinator_check_includes_nested_tabs_and_setup_steps(tmp_path):
     assert tabs | steps <= set(result.stdout.splitlines())
 
 
-def test_error_banner_fails_the_check(tmp_path):
+def test_unexpected_error_banner_fails_the_check(tmp_path):
     missing = tmp_path / "missing.cluster"
-    result = check_pages(tmp_path, "coordinator", "--connect", f"embedded:{missing}")
+    result = check_pages(
+        tmp_path, "coordinator", "--connect", f"embedded:{missing}", "--expect", "other"
+    )
     assert result.returncode == 1
     assert "Error banner: " in result.stderr
 
