@@ -197,8 +197,12 @@ class Cluster:
         self._safe = safe
         self._store = Store(self.path)
         self._living = SessionRegistry(self.path.with_name(self.path.name + _SESSIONS))
-        with self._turn():
-            self._living.sweep()
+        try:
+            with self._turn():
+                self._living.sweep()
+        except BaseException:
+            self.close()
+            raise
 
     @classmethod
     def open(

@@ -174,6 +174,7 @@ class SetupDesk:
         self.troubles: dict[type, Trouble] = {}  # instead of an answer, by type of request
         self.asked: list[Request[object]] = []  # every request that was sent to the tool
         self.dies_at: tuple[str, ...] = ()  # the program ends before these are written down
+        self._opened_clusters: list[Cluster] = []
         if hsms is not None:
             Cluster.create(self.state_file, hsms, clock=self.clock, foundry=quick_foundry)
         self.plane = TroubledPlane(self.state_file, self.clock)
@@ -217,7 +218,13 @@ class SetupDesk:
 
     def connect(self) -> TroubledHsm:
         cluster = Cluster.open(self.state_file, clock=self.clock, safe=ClusterKeys(QUICK))
+        self._opened_clusters.append(cluster)
         return TroubledHsm(ToolSession(cluster), self)
+
+    def close(self) -> None:
+        """Close the cluster file of every session that a test left open."""
+        while self._opened_clusters:
+            self._opened_clusters.pop().close()
 
     # --- what people do; each way leads there from the bare cluster --------------------
 

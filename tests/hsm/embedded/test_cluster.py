@@ -7,6 +7,7 @@ import re
 import stat
 import tracemalloc
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from datetime import timedelta
 
 import pytest
@@ -73,9 +74,10 @@ def test_a_cluster_has_no_more_hsms_than_may_be_and_opening_makes_none(path):
     assert not path.exists()
 
 
-def test_a_cluster_of_one_hsm_may_do_without_the_second(path):
+def test_a_cluster_of_one_hsm_may_do_without_the_second(path, request):
     owned_cluster(path, 1, needs_two_units=False)
     place = FileCluster(path)
+    request.addfinalizer(place.close)
     activated(place)
     with_user(place, "user1")
     hsm = place.session().log_in("user1")
@@ -105,10 +107,10 @@ def test_the_status_tells_what_there_is_also_when_it_is_opened_again(crew, path)
         crew.cluster.status(),
     )
     crew.close()
-    again = FileCluster(path)
-    assert (again.cluster.status(), events_of(again)) == (after, log)
-    assert again.session().ask(r.ListUsers()) == users
-    assert again.session().log_in("user1").ask(r.ListKeys()).total == 2
+    with closing(FileCluster(path)) as again:
+        assert (again.cluster.status(), events_of(again)) == (after, log)
+        assert again.session().ask(r.ListUsers()) == users
+        assert again.session().log_in("user1").ask(r.ListKeys()).total == 2
 
 
 def test_two_consoles_work_on_one_cluster_and_each_sees_what_the_other_did(place, console):
@@ -209,8 +211,11 @@ def test_nobody_changes_the_password_of_somebody_who_is_logged_in(crew):
 
 
 @pytest.mark.parametrize("end", ["logout", "close", "file"])
-def test_a_token_dies_with_its_session_however_it_ends_and_with_no_other(crew, path, end):
+def test_a_token_dies_with_its_session_however_it_ends_and_with_no_other(
+    crew, path, end, request
+):
     other = FileCluster(path)
+    request.addfinalizer(other.close)
     mine, hsm = (place.session() for place in (crew, other if end == "file" else crew))
     live = approved(mine.log_in("user2").ask(USAGE), "user1", "user2")
     late = an_ecdsa("quorum", approved(hsm.log_in("user1").ask(USAGE), "user1", "user2"))
