@@ -17,6 +17,7 @@ from importlib.util import find_spec
 from math import isqrt
 from pathlib import Path
 from threading import Timer
+from typing import cast
 
 from approver_gui.errors import FileAccessError, NotInstalledError
 from approver_gui.system import pip_command
@@ -68,7 +69,7 @@ def squares(text: str, version: int) -> CodeSquares:
     else:
         raise ValueError("no room in this version")
     image = made.to_image(scale=1, add_quiet_zones=False)
-    data = memoryview(image).tobytes()  # type: ignore[arg-type]  # its type does not say so
+    data = memoryview(cast("bytes", image)).tobytes()  # the stubs omit its buffer protocol
     dark = bytes(one < _MIDDLE for one in data)
     width, edge = isqrt(len(data)), bytes(MARGIN)
     inner = (edge + dark[at : at + width] + edge for at in range(0, len(dark), width))

@@ -74,4 +74,4 @@ def _with_key(key, *arguments: str) -> bytes:
 
 
 def text_of(pem: bytes) -> str:
-    return openssl("x509", "-noout", "-text", data=pem).decode()
+    return openssl("x509", "-noout", "-text", "-nameopt", "oneline", data=pem).decode()

@@ -299,7 +299,7 @@ def test_the_whole_way_ends_with_a_certificate_that_clusters_and_openssl_accept(
     root, below, tmp_path
 ):
     request = asked(below)
-    shown = openssl("req", "-noout", "-text", "-verify", data=request).decode()
+    shown = openssl("req", "-text", "-nameopt", "oneline", "-verify", data=request).decode()
     assert "Subject: O = Example, CN = Issuing CA" in shown
     assert "CA:TRUE, pathlen:0" in shown
     chain = certified(root, request, years=5)

@@ -52,7 +52,7 @@ class FoundingDesk(CoordinatorDesk):
         cluster, way = self.cluster, (tuple(users), tuple(registered))
         files = self.journal.path, self.keeper.path
         if way in _PEOPLED:
-            cluster.state, cluster.log, cluster._numbers, texts = map(copy, _PEOPLED[way])
+            cluster.state, cluster.log, cluster._draws, texts = map(copy, _PEOPLED[way])
             for path, text in zip(files, texts, strict=True):
                 if text:
                     path.write_bytes(text)
@@ -60,7 +60,7 @@ class FoundingDesk(CoordinatorDesk):
             return self
         self.activated(*users).registered(*registered)
         texts = tuple(path.read_bytes() if path.exists() else b"" for path in files)
-        _PEOPLED[way] = tuple(map(copy, (cluster.state, cluster.log, cluster._numbers, texts)))
+        _PEOPLED[way] = tuple(map(copy, (cluster.state, cluster.log, cluster._draws, texts)))
         return self
 
     def activated(self, *names: str) -> "FoundingDesk":

@@ -2,7 +2,6 @@
 """A cluster in memory: the rules, a clock that moves when told to, nothing kept."""
 
 import hashlib
-import itertools
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
@@ -67,7 +66,7 @@ class MemoryCluster:
         self.log = []
         self._safe = safe
         self._now = START
-        self._numbers = itertools.count(1)
+        self._draws = 0
 
     def session(self) -> MemoryHsm:
         return MemoryHsm(self)
@@ -85,4 +84,5 @@ class MemoryCluster:
         return Environment(self._now, self._random, self._safe)
 
     def _random(self, count: int) -> bytes:
-        return hashlib.shake_256(b"%d" % next(self._numbers)).digest(count)
+        self._draws += 1
+        return hashlib.shake_256(b"%d" % self._draws).digest(count)
