@@ -6,6 +6,7 @@ every refusal, go to a little server of the tests that keeps the bytes.
 """
 
 import json
+import shlex
 import ssl
 import subprocess
 import sys
@@ -401,12 +402,24 @@ def test_no_error_shows_credentials_or_what_a_program_for_them_says(
     fail(AwsControlPlane(REGION, environ={}, endpoint=aws.url))
     assert "PartialCredentialsError" in shown[-1]
     monkeypatch.delenv("AWS_ACCESS_KEY_ID")
-    teller = f"{sys.executable} -c \"import sys; sys.exit('{KEY}')\""
+    teller = shlex.join((sys.executable, "-c", f"import sys; sys.exit('{KEY}')"))
     (tmp_path / "config").write_text(f"[profile p]\ncredential_process = {teller}\n")
     monkeypatch.setenv("AWS_CONFIG_FILE", str(tmp_path / "config"))
     fail(AwsControlPlane(REGION, "p", environ={}, endpoint=aws.url))
     assert "CredentialRetrievalError" in shown[-1]
     assert not any(secret in "".join(shown) for secret in (KEY, KEY_ID))
+
+
+def test_missing_credential_process_is_reported_as_missing_credentials(
+    aws, monkeypatch, tmp_path
+):
+    config = tmp_path / "config"
+    config.write_text(f"[profile p]\ncredential_process = {tmp_path / 'missing'}\n")
+    monkeypatch.setenv("AWS_CONFIG_FILE", str(config))
+    for action in ("DescribeClusters", "DeleteHsm"):
+        with pytest.raises(ApproverError) as caught:
+            ACTS[action](AwsControlPlane(REGION, "p", environ={}, endpoint=aws.url))
+        assert "FileNotFoundError" in str(caught.value)
 
 
 # TLS
