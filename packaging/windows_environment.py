@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Windows' Python with the locked packages, below ``build/windows``, run by Wine.
 
-Seen with the Wine 8 of Debian 12. It lacks two libraries of Windows, which Qt and cryptography
-ask for: small ones take their place and pass every call on.
+Tested with Debian 12's Wine 8. It lacks some Windows functions that Qt and cryptography call,
+so small libraries forward those calls to other functions.
 """
 
 import hashlib
@@ -50,6 +50,10 @@ _LOCKS = tuple(
 )
 _OPENSSL = "[req]\ndistinguished_name = name\n[name]\n"  # without it, it makes no requests
 _PROBE = "import PySide6.QtWidgets, cryptography.hazmat.primitives.asymmetric.rsa, pytest"
+_COLOUR_FUNCTIONS = (
+    *("OpenColorProfileW", "CloseColorProfile"),
+    *("GetColorProfileFromHandle", "WcsCreateIccProfile"),
+)
 _PATIENCE_S = 240
 _SCREEN = "1280x900x24"
 
@@ -142,6 +146,13 @@ class Windows:
         self._pass_on(
             system / "icuuc.dll", {name: f"{icu.stem}.{name}_{number}" for name in names}
         )
+        # Qt converts the screen's colour profile with a function that aborts Wine 8. Qt handles
+        # a result of NULL, which IsDebuggerPresent returns whatever its arguments are.
+        failing = dict.fromkeys(_COLOUR_FUNCTIONS, "kernel32.IsDebuggerPresent")
+        self._pass_on(system / "mscms.dll", failing)
+        overrides = r"HKCU\Software\Wine\DllOverrides"
+        self._quietly("wine", "reg", "add", overrides, "/v", "mscms", "/d", "native")
+        self._quietly("wineserver", "-w")
 
     def _pass_on(self, library: Path, calls: Mapping[str, str]) -> None:
         """Make a library whose functions are those of others."""
