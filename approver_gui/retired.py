@@ -7,7 +7,7 @@ What belonged to windows is in ``ui/retired.py``, the parts of a command line in
 
 import gc
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Annotated, Any, NoReturn, ParamSpec, TypeVar, cast
 
 from approver_gui.errors import BadSignatureError, TokenFileError
@@ -15,6 +15,9 @@ from approver_gui.incoming import records
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.journal.acts import Act
 from approver_gui.keys.store import KeyInfo
+from approver_gui.payloads import iso20022
+from approver_gui.payloads.picture import PayloadPreview
+from approver_gui.payloads.tree import Record
 from approver_gui.settings import Settings
 from approver_gui.signing import checks, token_file
 from approver_gui.signing.approval import Decision, signed_file
@@ -182,3 +185,37 @@ def cluster_fields(cluster: sheet.SheetCluster) -> records.Fields:
 def cluster_of(item: object) -> sheet.SheetCluster:
     found: sheet.SheetCluster = _value_of(sheet.SheetCluster, item, "cluster")
     return found
+
+
+# of payloads.payments
+
+PAYMENT_ELEMENT = "CdtTrfTxInf"
+_ORDER_PATH = "Document/CstmrCdtTrfInitn"
+PAYMENT_BLOCK_PATH = f"{_ORDER_PATH}/PmtInf"
+PAYMENT_PATH = f"{PAYMENT_BLOCK_PATH}/{PAYMENT_ELEMENT}"
+PaymentRows = Sequence[tuple[str, str]]
+PaymentFields = Mapping[str, str]
+
+
+def payments_from_rows(
+    rows: PaymentRows, ends: Sequence[int], blocks: Sequence[int] = ()
+) -> PayloadPreview | None:
+    """Preview a pain.001 order from the path and text of each element.
+
+    ``ends`` and ``blocks`` give the number of rows before the end of each payment and block.
+    """
+    root, order = Record(), Record(_ORDER_PATH)
+    block, payment = Record("PmtInf"), Record(PAYMENT_ELEMENT)
+    root.children.append(order)
+    payment_ends, block_ends = set(ends), set(blocks or (len(rows),))
+    for number, (path, text) in enumerate(rows, 1):
+        owners = ((PAYMENT_PATH, payment), (PAYMENT_BLOCK_PATH, block), (_ORDER_PATH, order))
+        prefix, owner = next((pair for pair in owners if path.startswith(pair[0])), ("", root))
+        owner.add(path.removeprefix(f"{prefix}/"), text)
+        if number in payment_ends:
+            block.children.append(payment)
+            payment = Record(PAYMENT_ELEMENT)
+        if number in block_ends:
+            order.children.append(block)
+            block = Record("PmtInf")
+    return iso20022.read_order(root, ())

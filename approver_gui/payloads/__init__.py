@@ -1,7 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What is to be signed, drawn so that a person can judge it.
+"""Previews of payloads, the data that the HSM's key is asked to sign.
 
-Everything shown is read from the payload's own bytes, none of them trusted. What cannot be
-drawn is said so; no format is guessed at, and none is read by a parser that could do more than
-read: no entities, no scripts, no pictures.
+Three rules apply to every format:
+
+1. Everything is shown. Readers claim fields from a complete tree (``tree``), and shared code
+   lists the rest.
+2. Every check reports whether it passed, failed or could not run (``picture.PayloadCheck``).
+3. A payload that can be read in two ways is a warning.
+
+Payloads are untrusted. No parser expands entities, runs scripts or decodes images.
 """

@@ -1,36 +1,40 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Finds out what a payload is, and has it drawn."""
+"""Chooses the reader for a payload and runs the checks that apply to every format.
 
-import re
+``_READERS`` is the only registry. The first reader that returns a preview wins.
+"""
+
 from collections.abc import Callable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from functools import cached_property
 
 from approver_gui.incoming.file_types import SEQUENCE
-from approver_gui.incoming.text import ParseError, decode_text, plain_bytes
-from approver_gui.payloads import payments, text_formats
+from approver_gui.incoming.text import plain_bytes
+from approver_gui.payloads import payments, plain_text, text_formats
 from approver_gui.payloads.picture import (
+    HEAD_BYTES,
     MAX_DRAWN_BYTES,
-    MAX_LINES,
     NOT_SHOWN,
+    CheckOutcome,
     ComparableFacts,
-    Item,
+    Coverage,
+    PayloadCheck,
     PayloadPreview,
     PreviewSection,
-    compared,
+    UnreadablePayloadError,
+    capped,
+    check_results,
+    not_checked,
+    untrusted_texts,
 )
 from approver_gui.payloads.signed_data import attributes, signed_keys, zone_keys
 from approver_gui.payloads.software import HEADER, IMAGE, PACKAGE, TREE, firmware, package
-from approver_gui.payloads.text_formats import web_token
+from approver_gui.payloads.xml_documents import read_xml
 from approver_gui.text import Sentence, grouped_hex, misleading, say
 
 _SHOWN_BYTES = 64
-_PEM = b"-----BEGIN "
-_MOST_CHARACTERS = 1_000_000
-_CONTROLS = re.compile(b"[\\0-\\x08\\x0b\\x0e-\\x1f\\x7f\\x81\\x8d\\x8f\\x90\\x9d]")
-"""Bytes that no text of Windows in Western Europe has."""
-_DECLARED = re.compile(
-    rb"""<\?xml[^>]{1,50}encoding=["'](?:iso-8859-1|windows-1252)["']""", re.I
-)
+_PEM = "-----BEGIN "
+_MIB = 1024 * 1024
 
 _MAGIC: tuple[tuple[bytes, Sentence], ...] = (
     (b"%PDF-", say("PDF document")),
@@ -48,160 +52,231 @@ _MAGIC: tuple[tuple[bytes, Sentence], ...] = (
     (TREE, say("device tree or FIT image of firmware")),
     (IMAGE, say("U-Boot image of firmware")),
 )
+"""Names for content that no reader can show, by its first bytes."""
+
+
+@dataclass
+class _Source:
+    """A payload, or the first ``HEAD_BYTES`` of one that is too large to read."""
+
+    data: bytes
+    size: int
+
+    @property
+    def is_whole(self) -> bool:
+        return len(self.data) == self.size
+
+    @cached_property
+    def magic(self) -> tuple[bytes, Sentence | None]:
+        for start, kind in _MAGIC:
+            # Text can begin with "MZ" too, but a program's header contains zero bytes.
+            if self.data.startswith(start) and (start != b"MZ" or b"\0" in self.data[:64]):
+                return start, kind
+        return b"", None
+
+    @cached_property
+    def decoded(self) -> plain_text.DecodedText | None:
+        return None if self.magic[0] else plain_text.decode(self.data, is_whole=self.is_whole)
+
+    @cached_property
+    def text(self) -> str:
+        """The text with CRLF replaced by LF, or "" if the payload is not text."""
+        return self.decoded.text.replace("\r\n", "\n") if self.decoded else ""
+
+
+_Reader = Callable[[_Source], PayloadPreview | None]
 
 
 def draw(untrusted: bytes) -> PayloadPreview:
-    """Return what a payload says; any bytes give a picture."""
+    """Preview a payload. Any bytes produce a preview."""
     if not untrusted:
-        return PayloadPreview(say("nothing"), None, (), is_understood=False)
-    is_read = not _kind(untrusted)[0] and len(untrusted) <= MAX_DRAWN_BYTES
-    found = (read(untrusted) for read in _READERS if is_read)
-    picture = next(filter(None, found), None)
-    return _judged(picture) if picture else draw_large(untrusted, len(untrusted))
+        return PayloadPreview(
+            say("nothing"), None, (), is_understood=False, coverage=Coverage.COMPLETE
+        )
+    is_large = len(untrusted) > MAX_DRAWN_BYTES
+    return draw_large(untrusted[:HEAD_BYTES] if is_large else untrusted, len(untrusted))
 
 
 def draw_large(head: bytes, size: int) -> PayloadPreview:
-    """Return what the first ``HEAD_BYTES`` of a payload say, where it is too large."""
-    return _judged(package(head) or firmware(head, size) or _bytes(head, size))
+    """Preview a payload of ``size`` bytes from its first bytes."""
+    source = _Source(head, size)
+    unreadable: UnreadablePayloadError | None = None
+    for read in _READERS:
+        try:
+            preview = read(source)
+        except UnreadablePayloadError as error:
+            unreadable = unreadable or error
+            continue
+        if preview:
+            return _checked(preview, source, unreadable)
+    return _checked(_opaque(source), source, unreadable)
 
 
-def _judged(picture: PayloadPreview) -> PayloadPreview:
-    """Return a picture with doubts about letters that deceive, wherever they came from.
-
-    Texts are judged as they stand, too, before they are read: that is done already.
-    """
-    told = {one.template for one in picture.doubts}
-    names = {one.name for one in picture.traits.payees}
-    shown = tuple((one.text, one.rows, one.lines, one.columns) for one in picture.parts)
-    found = (
-        *misleading("\n".join(_own(shown))),
-        *(d for one in names for d in misleading(one)),
-    )
-    more = {one.template: one for one in reversed(found) if one.template not in told}
-    return replace(picture, doubts=(*picture.doubts, *more.values()))
+# --- Readers ---
 
 
-def _own(value: object) -> Iterator[str]:
-    """Yield the texts in it that came from the payload, not from us."""
-    if isinstance(value, str):
-        yield value
-    if isinstance(value, Sentence):
-        value = tuple(inside for _name, inside in value.values)
-    if isinstance(value, tuple):
-        for one in value:
-            yield from _own(one)
+def _binary(read: Callable[[bytes], PayloadPreview | None]) -> _Reader:
+    """Adapt a reader that needs all the bytes."""
+    return lambda source: read(source.data) if source.is_whole else None
 
 
-def _kind(head: bytes) -> tuple[bytes, Sentence | None]:
-    return next((one for one in _MAGIC if head.startswith(one[0])), (b"", None))
+def _text(read: Callable[[str], PayloadPreview | None]) -> _Reader:
+    """Adapt a reader that needs all the text."""
+    return lambda source: read(source.text) if source.is_whole and source.text else None
 
 
 def _certificate(untrusted: bytes) -> PayloadPreview | None:
-    if untrusted[0] != SEQUENCE and _PEM not in plain_bytes(untrusted[:_MOST_CHARACTERS]):
+    if untrusted[0] != SEQUENCE and _PEM.encode() not in plain_bytes(untrusted):
         return None
-    # Few payloads are certificates, and nobody waits for what reads them without need.
+    # Few payloads are certificates, and importing their reader is slow.
     from approver_gui.payloads.x509 import certificate  # noqa: PLC0415
 
     return certificate(untrusted)
 
 
-def _with_certificates(picture: PayloadPreview, text: str) -> PayloadPreview:
-    """Return the picture of a text with the certificates that stand among its lines."""
-    if _PEM.decode() not in text[:_MOST_CHARACTERS]:
-        return picture
+def _plain_text(text: str) -> PayloadPreview:
+    """Preview text, and also the certificates that appear between its lines."""
+    preview = plain_text.read_plain_text(text)
+    if _PEM not in text:
+        return preview
     from approver_gui.payloads.x509 import certificates_in  # noqa: PLC0415
 
-    found = certificates_in(text[:_MOST_CHARACTERS])
-    if not found:
-        return picture
+    try:
+        inner = certificates_in(text)
+    except UnreadablePayloadError as error:
+        return replace(preview, checks=_format_not_checked(error))
+    if not inner:
+        return preview
+    certificates = tuple(facts for block in inner for facts in block.traits.certificates)
     return replace(
-        picture,
-        summary=say("text with {what} in it").put(what=found[0].summary),
-        parts=(*picture.parts, *(part for one in found for part in one.parts)),
+        preview,
+        summary=say("text with {what} in it").put(what=inner[0].summary),
+        parts=(*preview.parts, *(part for block in inner for part in block.parts)),
         notes=(
-            *picture.notes,
             say("What the lines around it say was not compared with it."),
-            *(note for one in found for note in one.notes),
+            *(note for block in inner for note in block.notes),
         ),
+        doubts=tuple(doubt for block in inner for doubt in block.doubts),
+        checks=tuple(check for block in inner for check in block.checks),
+        traits=replace(preview.traits, certificates=certificates),
     )
 
 
-def _text(untrusted: bytes) -> PayloadPreview | None:
-    notes: tuple[Sentence, ...] = ()
-    try:
-        text = decode_text(untrusted)
-    except ParseError:
-        text = _western(untrusted)
-        if not _DECLARED.match(untrusted):
-            notes = (say("Its letters were read as those of Windows in Western Europe."),)
-    if not text or "\0" in text:
-        return None
-    picture = next(filter(None, (read(text) for read in _TEXT_READERS)))
-    return replace(
-        picture,
-        notes=(*picture.notes, *notes),
-        doubts=(*picture.doubts, *_unread(picture, text), *misleading(text)),
-    )
-
-
-def _western(untrusted: bytes) -> str:
-    """Return text as spreadsheets and older programs save it; empty where it is other data."""
-    if _CONTROLS.search(untrusted):
-        return ""
-    try:
-        untrusted.decode()
-    except UnicodeDecodeError:
-        return untrusted.decode("cp1252", "ignore").replace("\r\n", "\n")
-    return ""  # it is refused for another reason
-
-
-def _plain_text(text: str) -> PayloadPreview:
-    lines = text.splitlines()
-    left_out = max(0, len(lines) - MAX_LINES)
-    shown = PreviewSection(say("Text"), text="\n".join(lines[:MAX_LINES]), left_out=left_out)
-    first = next((line.strip() for line in lines if line.strip()), "")
-    summary = say("text that begins: {words}").put(words=first[:80]) if first else None
-    place = say("line {number}")
-    items = (Item("", line, place.put(number=at)) for at, line in enumerate(lines, 1) if line)
-    traits = ComparableFacts("text", (("lines", str(len(lines))),), compared(items))
-    picture = PayloadPreview(say("text"), summary, (shown,), traits=traits)
-    return _with_certificates(picture, text)
-
-
-def _unread(picture: PayloadPreview, text: str) -> Iterator[Sentence]:
-    """Yield that payments stand in a text that could not be read as such."""
-    if not picture.traits.payees and payments.MARK.search(text):
-        yield say("It seems to hold payments, but cannot be read as such: judge its text.")
-
-
-def _bytes(head: bytes, size: int) -> PayloadPreview:
-    start, kind = _kind(head)
+def _opaque(source: _Source) -> PayloadPreview:
+    start, kind = source.magic
     first = PreviewSection(
         say("The first bytes"),
-        text=grouped_hex(head[:_SHOWN_BYTES], 8),
-        left_out=max(0, size - _SHOWN_BYTES),
+        text=grouped_hex(source.data[:_SHOWN_BYTES], 8),
+        left_out=max(0, source.size - _SHOWN_BYTES),
     )
     return PayloadPreview(
-        kind or say("data of an unknown kind"),
+        kind or (say("text") if source.text else say("data of an unknown kind")),
         None,
         (first,),
         is_understood=False,
         notes=(NOT_SHOWN,),
         traits=ComparableFacts(f"magic {start.hex()}"),
+        coverage=Coverage.NONE,
     )
 
 
-_TEXT_READERS: tuple[Callable[[str], PayloadPreview | None], ...] = (
-    text_formats.json_tree,
-    text_formats.xml_tree,
-    zone_keys,
-    web_token,
-    text_formats.table,
-    _plain_text,  # reads any
+_READERS: tuple[_Reader, ...] = (
+    lambda source: package(source.data),
+    lambda source: firmware(source.data, source.size),
+    _binary(_certificate),
+    _binary(attributes),
+    _binary(signed_keys),
+    _text(text_formats.json_tree),
+    _text(read_xml),
+    _text(zone_keys),
+    _text(text_formats.web_token),
+    _text(text_formats.table),
+    _text(_plain_text),
 )
-_READERS: tuple[Callable[[bytes], PayloadPreview | None], ...] = (
-    _certificate,
-    attributes,
-    signed_keys,
-    _text,
-)
+
+
+# --- Checks for every format ---
+
+
+def _checked(
+    preview: PayloadPreview, source: _Source, unreadable: UnreadablePayloadError | None
+) -> PayloadPreview:
+    """Add the common checks and the raw content, and turn failed checks into warnings."""
+    checks = [*preview.checks]
+    if unreadable:
+        checks += _format_not_checked(unreadable)
+    if not source.is_whole:
+        words = say(
+            "The file is too large to be shown or checked in full (limit: {limit} MiB)."
+        )
+        checks += not_checked("size", words.put(limit=MAX_DRAWN_BYTES // _MIB))
+    looks_like_payments = preview.looks_like_payments or bool(preview.traits.payees)
+    if preview.traits.payments:
+        checks += payments.check_duplicates(preview.traits.payments)
+    elif not looks_like_payments:
+        text = source.text or plain_bytes(source.data[:HEAD_BYTES]).decode("latin-1")
+        # Programs and archives can contain any markup, such as a schema for payments.
+        is_document = not source.magic[0] and (source.text or b"\0" not in source.data[:1024])
+        looks_like_payments = bool(is_document) and payments.resembles_payments(text)
+        if looks_like_payments or (source.text and payments.has_account_numbers(text)):
+            words = say(
+                "Payees and totals were not checked: the file contains account numbers or"
+                " payments, but is not a payment list that can be read."
+            )
+            checks += not_checked("payments", words)
+    doubts, notes = preview.doubts, preview.notes
+    if preview.is_understood:
+        checks += _check_text(preview)
+        if source.decoded:
+            doubts += (*source.decoded.doubts, *_line_endings(preview, source.decoded.text))
+            notes += source.decoded.notes
+    calm = {CheckOutcome.PASSED, *([] if looks_like_payments else [CheckOutcome.NOT_CHECKED])}
+    failed = (check.words for check in checks if check.outcome not in calm)
+    return replace(
+        preview,
+        doubts=capped(dict.fromkeys((*doubts, *failed))),
+        notes=notes,
+        checks=tuple(dict.fromkeys(checks)),
+        looks_like_payments=looks_like_payments,
+        size=source.size,
+        raw=source.data,
+        raw_text=source.decoded.text if source.text and source.decoded else None,
+    )
+
+
+def _format_not_checked(error: UnreadablePayloadError) -> tuple[PayloadCheck, ...]:
+    words = say("The content was not checked as {format}: {reason}.")
+    return not_checked("format", words.put(format=error.format_name, reason=error.reason))
+
+
+def _line_endings(preview: PayloadPreview, text: str) -> tuple[Sentence, ...]:
+    kind = preview.traits.kind
+    # XML and JSON define what a carriage return means. A table may end every line with one.
+    is_defined = kind in ("xml", "json", "pain.001", "pain.008")
+    if is_defined or (kind == "csv" and "\n" not in text.rstrip("\r\n")):
+        return ()
+    return plain_text.lone_carriage_return(text)
+
+
+def _check_text(preview: PayloadPreview) -> tuple[PayloadCheck, ...]:
+    """Check all displayed text, after decoding, for characters and layout that can deceive."""
+    parts = preview.parts
+    cells = tuple((part.rows, part.columns, part.lines, part.other_fields) for part in parts)
+    fields = [*dict.fromkeys(untrusted_texts(cells))]
+    texts = [part.text for part in parts if part.text]
+
+    def failures() -> Iterator[Sentence]:
+        findings = [*misleading("\n".join((*texts, *fields)))]
+        # A name is also judged on its own, because the other names may be in its alphabet.
+        for name in {payee.name: None for payee in preview.traits.payees}:
+            if not name.isascii():
+                findings += misleading(name)
+        yield from {words.template: words for words in reversed(findings)}.values()
+        yield from plain_text.hidden_by_whitespace(
+            "\0".join(fields), plain_text.MOST_BLANKS_IN_FIELD
+        )
+        for text in texts:
+            yield from plain_text.hidden_by_whitespace(text, plain_text.MOST_BLANKS_IN_TEXT)
+
+    passed = say("The text has no invisible characters, look-alike letters or hidden content.")
+    return check_results("text", failures(), passed)

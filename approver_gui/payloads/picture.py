@@ -1,121 +1,281 @@
 # SPDX-License-Identifier: Apache-2.0
-"""How a payload is shown: a sentence for the headline, and parts with rows, a table or text."""
+"""The preview of a payload: its sections, the checks that ran, and the facts for the history.
 
-from collections.abc import Iterable, Sequence
+Text in a preview is untrusted and complete. The window and the command line escape it, and only
+they may shorten it, if they also offer a way to see the rest.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from decimal import Decimal
+from enum import Enum, StrEnum, auto
 from itertools import islice
 
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, safe_text, say, utc
 
 MAX_DRAWN_BYTES = 16 * 1024 * 1024
-"""Larger payloads are shown as type and first bytes."""
+"""The largest payload whose content is read and checked."""
 HEAD_BYTES = 2 * 1024 * 1024
-"""So much of a large payload is looked at: the header of a package names all its files."""
+"""How much of a larger payload is examined. A package's header lists all its files."""
 MAX_LINES = 2_000
-"""How many rows, lines of a table or lines of text one part shows."""
+"""How many rows or lines of a section a view that cannot scroll may show."""
 MAX_CELL_CHARACTERS = 500
-_MOST_NAMED = 10
+MOST_NAMED = 5
+"""How many findings of one kind are listed before the rest is only counted."""
+_MOST_FIELD_NAMES = 10
 MOST_COMPARED = 20_000
-"""Of payloads with more fields or lines only facts are compared."""
+"""The most fields or lines that are compared one by one with an earlier payload."""
 NOT_SHOWN = say("What is in it cannot be shown here: compare its SHA-256 with whoever made it.")
 
 Value = Sentence | str
-"""What stands in a cell; text is untrusted and made safe when it is shown."""
+"""The content of a cell. A ``str`` is untrusted and must be escaped before it is shown."""
+Field = tuple[str, str]
+"""The path and the value of a field in a payload."""
+
+
+class Coverage(StrEnum):
+    """How much of a payload its preview shows."""
+
+    COMPLETE = "complete"
+    PARTIAL = "partial"
+    NONE = "none"
+
+
+class CheckOutcome(Enum):
+    """Whether a payload check passed, failed or could not run."""
+
+    PASSED = auto()
+    FAILED = auto()
+    NOT_CHECKED = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class PayloadCheck:
+    """The result of one check of a payload."""
+
+    name: str  # such as "totals". The history stores it, so it must never change.
+    outcome: CheckOutcome
+    words: Sentence  # the whole result, such as "Totals were not checked: row 7 ..."
 
 
 @dataclass(frozen=True, slots=True)
 class PreviewSection:
-    """One part of a payload."""
+    """One part of a preview: labelled values, a table, or text."""
 
     title: Sentence
     rows: tuple[tuple[Value, Value], ...] = ()
-    columns: tuple[Value, ...] = ()  # of a table; every line has as many cells
-    lines: tuple[tuple[Value, ...], ...] = ()
+    columns: tuple[Value, ...] = ()  # the table's headings
+    lines: tuple[tuple[Value, ...], ...] = ()  # the table's rows, with a cell for each column
     text: str = field(default="", repr=False)
-    left_out: int = 0  # how many more rows or lines there are
-    whole_columns: int = 0  # so many of the first columns decide, and are shown whole
+    left_out: int = 0  # how many more rows, lines or bytes exist that this section lacks
+    whole_columns: int = 0  # how many leading columns must never be shortened
+    # For each of ``lines``, the fields that no column shows. Empty if no line has any.
+    other_fields: tuple[tuple[Field, ...], ...] = field(default=(), repr=False)
 
 
 def listed(
     title: Sentence, columns: tuple[Value, ...], lines: Sequence[tuple[Value, ...]]
 ) -> tuple[PreviewSection, ...]:
-    """Return a table of as many lines as are shown; no part at all where there are none."""
-    shown, left_out = tuple(lines[:MAX_LINES]), max(0, len(lines) - MAX_LINES)
-    table = PreviewSection(title, columns=columns, lines=shown, left_out=left_out)
-    return (table,) if lines else ()
+    """Return a table as a single section, or no section if it has no lines."""
+    return (PreviewSection(title, columns=columns, lines=tuple(lines)),) if lines else ()
 
 
 def filled(*rows: tuple[Value, Value]) -> tuple[tuple[Value, Value], ...]:
-    """Return the rows in which something stands."""
+    """Return the rows that have a value."""
     return tuple(row for row in rows if row[1])
 
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """One field, line or receiver, to be looked for in another payload."""
+    """A field, line or payee to look for in another payload."""
 
-    name: str  # the same in both payloads; empty where only the value counts
+    name: str  # the same in both payloads; empty if only the value matters
     value: str
-    place: Value  # where it is in this payload, for a person
+    place: Value  # its position in this payload, for display
 
 
 @dataclass(frozen=True, slots=True)
 class Payee:
-    """Whom a payload pays, and where."""
+    """The other party of a payment: the recipient of a transfer or the debtor of a debit."""
 
     name: str
     account: str
-    route: str = ""  # a bank or an alias, where it decides beside the account
+    route: str = ""  # the bank, routing number or alias, if the account alone is not enough
 
     @property
     def whole(self) -> str:
-        """All that decides where the money goes."""
+        """The account together with its route."""
         return f"{self.account} {self.route}".strip()
 
 
 @dataclass(frozen=True, slots=True)
-class ComparableFacts:
-    """What a payload can be compared by with another one of its kind."""
+class Payment:
+    """One transfer or direct debit, in any file format."""
 
-    kind: str  # names the kind. It is stored on people's machines, so it is never changed
-    facts: tuple[tuple[str, str], ...] = ()  # few: names of ``comparing.FACTS``, and values
-    # fields or lines; None for too many
+    number: int  # its position among the payload's payments, from 1
+    payee: Payee
+    amount: Decimal | None  # None if the amount is missing or cannot be read
+    currency: str = ""  # empty if the file does not say
+    reference: str = ""  # the invoice number or remittance text that the payee sees
+    own_account: str = ""  # the account that pays a transfer or collects a debit
+    # Other fields that affect where the money goes, such as the BIC given with an IBAN,
+    # an intermediary bank, the ultimate creditor or a cheque's delivery address.
+    routing: tuple[Field, ...] = ()
+    is_debit: bool = False
+    due: str = ""  # the execution date as the file states it, if it does
+
+
+@dataclass(frozen=True, slots=True)
+class CertificateFacts:
+    """What a certificate grants, or a CSR asks for."""
+
+    subject: str  # RFC 4514
+    is_ca: bool
+    names: tuple[str, ...] = ()  # Subject Alternative Names, without their types
+    usages: tuple[str, ...] = ()  # key usages and extended key usages
+    path_length: int | None = None  # None if there is no limit, or it is not a CA
+    days: int | None = None  # the validity period; None for a CSR
+
+
+@dataclass(frozen=True, slots=True)
+class ComparableFacts:
+    """The facts that are compared with the payloads approved earlier."""
+
+    kind: str  # The history stores it, so it must never change.
+    facts: tuple[tuple[str, str], ...] = ()  # a few values, named as in ``comparing.FACTS``
+    # fields or lines; None if there are more than ``MOST_COMPARED``
     items: tuple[Item, ...] | None = field(default=(), repr=False)
-    has_field_names: bool = False  # that names of items belong to a format, not to the content
-    payees: tuple[Payee, ...] = field(default=(), repr=False)  # whom it pays, each once
+    has_field_names: bool = False  # whether the items' names belong to the format
+    payees: tuple[Payee, ...] = field(default=(), repr=False)  # each distinct payee once
+    payments: tuple[Payment, ...] = field(default=(), repr=False)
+    certificates: tuple[CertificateFacts, ...] = field(default=(), repr=False)
 
 
 @dataclass(frozen=True, slots=True)
 class PayloadPreview:
-    """A payload as a person can judge it."""
+    """Everything that an approver is shown about a payload."""
 
     kind: Sentence  # such as "certificate request"
-    summary: Sentence | None  # for the headline, beside name and size
-    parts: tuple[PreviewSection, ...]  # the rest, the most telling first
-    is_understood: bool = True  # else only type, size and first bytes are shown
-    notes: tuple[Sentence, ...] = ()  # what a person should know before deciding
+    summary: Sentence | None  # for the headline, next to the name and size
+    parts: tuple[PreviewSection, ...]  # the most important first
+    is_understood: bool = True  # if not, only the type, size and first bytes are shown
+    notes: tuple[Sentence, ...] = ()  # things to know before deciding
     traits: ComparableFacts = ComparableFacts("data")
-    doubts: tuple[Sentence, ...] = ()  # what speaks against it, found in it alone
+    # Warnings. A reader reports ambiguities here; ``draw`` adds the failed checks.
+    doubts: tuple[Sentence, ...] = ()
+    checks: tuple[PayloadCheck, ...] = ()
+    # Readers do not set COMPLETE themselves; ``tree.complete`` does.
+    coverage: Coverage = Coverage.PARTIAL
+    # If True, ``draw`` also adds the checks that could not run to the warnings.
+    looks_like_payments: bool = False
+    # Set by ``draw``: the payload's size, its bytes (only the first ``HEAD_BYTES`` of a large
+    # one) and, if it is text, its characters with their original line endings.
+    size: int = 0
+    raw: bytes = field(default=b"", repr=False)
+    raw_text: str | None = field(default=None, repr=False)
+
+    @property
+    def unchecked(self) -> tuple[PayloadCheck, ...]:
+        """The checks that could not run and are not already among the warnings."""
+        skipped = (check for check in self.checks if check.outcome is CheckOutcome.NOT_CHECKED)
+        return () if self.looks_like_payments else tuple(skipped)
+
+
+class UnreadablePayloadError(ValueError):
+    """A payload has a reader's format, but is damaged or exceeds a limit.
+
+    ``draw`` then shows it as text or bytes, and reports the reason as a check that did not run.
+    """
+
+    def __init__(self, format_name: str, reason: Sentence) -> None:
+        super().__init__(f"{format_name}: {reason}")
+        self.format_name = format_name
+        self.reason = reason  # a clause, such as "it has more than 1,000,000 elements"
+
+
+def capped(findings: Iterable[Sentence]) -> tuple[Sentence, ...]:
+    """Return the first few findings of each kind, and one sentence that counts the rest."""
+    kinds: dict[str, list[Sentence]] = {}
+    for finding in findings:
+        kinds.setdefault(finding.template, []).append(finding)
+    shown = [finding for kind in kinds.values() for finding in kind[:MOST_NAMED]]
+    if hidden := sum(map(len, kinds.values())) - len(shown):
+        shown.append(say("More warnings like these: {count}.").put(count=hidden))
+    return tuple(shown)
+
+
+def check_results(
+    name: str, failures: Iterable[Sentence], passed: Sentence
+) -> tuple[PayloadCheck, ...]:
+    """Return the results of a check that ran: one for each failure, or one that it passed."""
+    failed = tuple(PayloadCheck(name, CheckOutcome.FAILED, words) for words in failures)
+    return failed or (PayloadCheck(name, CheckOutcome.PASSED, passed),)
+
+
+def not_checked(name: str, words: Sentence) -> tuple[PayloadCheck, ...]:
+    """Return the result of a check that could not run; ``words`` must give the reason."""
+    return (PayloadCheck(name, CheckOutcome.NOT_CHECKED, words),)
+
+
+def full_text(
+    value: Value,
+    translate: Callable[[str], str] = str,
+    when: Callable[[datetime], str] = utc,
+) -> str:
+    """Return a cell's escaped text. Unlike ``Sentence.render``, this never shortens a value."""
+
+    def render(part: object) -> str:
+        match part:
+            case Sentence():
+                values = {name: render(inner) for name, inner in part.values}
+                return translate(part.template).format_map(values)
+            case datetime():
+                return when(part)
+            case tuple():
+                return ", ".join(map(render, part))
+            case _:
+                return safe_text(str(part), len(str(part)))
+
+    return render(value)
+
+
+def untrusted_texts(value: object) -> Iterator[str]:
+    """Yield the payload's own strings from a cell or from nested tuples of cells."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, Sentence):
+        for _name, inner in value.values:
+            yield from untrusted_texts(inner)
+    elif isinstance(value, tuple):
+        for inner in value:
+            if isinstance(inner, str):
+                yield inner
+            else:
+                yield from untrusted_texts(inner)
 
 
 def fields_twice(names: Iterable[str]) -> tuple[Sentence, ...]:
-    """Return the doubt that a format has fields which stand there once, and are there twice."""
+    """Return a warning about fields that appear twice although the format allows only one."""
     words = say("Fields that are there twice, and can be read in two ways: {names}.")
-    found = tuple(dict.fromkeys(names))
-    return (words.put(names=tuple(map(cut, found[:_MOST_NAMED]))),) if found else ()
+    distinct = tuple(dict.fromkeys(names))
+    shown: tuple[Value, ...] = distinct[:_MOST_FIELD_NAMES]
+    if hidden := len(distinct) - len(shown):
+        shown = (*shown, say("and {count} more").put(count=hidden))
+    return (words.put(names=shown),) if distinct else ()
 
 
 def compared(items: Iterable[Item]) -> tuple[Item, ...] | None:
-    """Return fields or lines that can be compared one by one, None where they are too many."""
-    found = tuple(islice(items, MOST_COMPARED + 1))
-    return found if len(found) <= MOST_COMPARED else None
+    """Return the items, or None if there are too many to compare one by one."""
+    first = tuple(islice(items, MOST_COMPARED + 1))
+    return first if len(first) <= MOST_COMPARED else None
 
 
 def cut(text: str) -> str:
+    """Shorten a value for a summary or a stored fact. Never use this for a section's cells."""
     return text if len(text) <= MAX_CELL_CHARACTERS else f"{text[:MAX_CELL_CHARACTERS]}..."
 
 
 def moment(seconds: int) -> Sentence:
-    """Return a time that a payload counts from the beginning of 1970, in UTC."""
+    """Return a Unix time for display."""
     return say("{time}").put(time=datetime.fromtimestamp(seconds, UTC))

@@ -17,9 +17,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import islice
-from xml.parsers import expat
 
-from approver_gui.payloads import amounts, payments
+from approver_gui.payloads import amounts
 from approver_gui.payloads.picture import (
     MAX_LINES,
     ComparableFacts,
@@ -272,83 +271,6 @@ def _json_rows(value: object, path: str, depth: int) -> Iterator[tuple[str, str]
             yield path, value
         case _:
             yield path, json.dumps(value)
-
-
-class _Tree:
-    """Collects the text of elements and attributes under their paths."""
-
-    def __init__(self) -> None:
-        self.rows: list[tuple[str, str]] = []  # path and text, in the order of the file
-        # rows before the end of each payment, and of each block of them
-        self.payments: list[int] = []
-        self.blocks: list[int] = []
-        self.envelope = ""  # the path around the order that they are in; often nothing
-        self.root = ""
-        self._path: list[str] = []
-        self._text: list[list[str]] = []
-        self._seen = 0
-
-    def start(self, name: str, attributes: dict[str, str]) -> None:
-        self._seen += 1
-        if len(self._path) >= MAX_DEPTH or self._seen > MAX_ELEMENTS:
-            raise _TooMuchError
-        self.root = self.root or name
-        self._path.append(name.rpartition(":")[2])
-        self._text.append([])
-        told = (
-            (key, value) for key, value in attributes.items() if not key.startswith("xmlns")
-        )
-        self.rows.extend((f"{self._place()}@{key}", value) for key, value in told)
-
-    def end(self, _name: str) -> None:
-        place = self._place()
-        if text := "".join(self._text.pop()).strip():
-            self.rows.append((place, text))
-        if place.endswith(payments.PLACE):
-            self.payments.append(len(self.rows))
-            self.envelope = place.removesuffix(payments.PLACE)
-        elif place.endswith(payments.BLOCK):
-            self.blocks.append(len(self.rows))
-        self._path.pop()
-
-    def data(self, text: str) -> None:
-        if self._text:
-            self._text[-1].append(text)
-
-    def _place(self) -> str:
-        return "/".join(self._path)
-
-
-def xml_tree(text: str) -> PayloadPreview | None:
-    """Return XML as a picture, None where it is none; with a DTD it is none."""
-    if not text.lstrip().startswith("<"):
-        return None
-    tree = _Tree()
-    parser = expat.ParserCreate(encoding="utf-8")
-    parser.buffer_text = True
-    parser.StartElementHandler = tree.start
-    parser.EndElementHandler = tree.end
-    parser.CharacterDataHandler = tree.data
-    parser.StartDoctypeDeclHandler = _no_entities
-    try:
-        parser.Parse(_without_declaration(text).encode(), True)
-    except (expat.ExpatError, _TooMuchError, UnicodeEncodeError):
-        return None
-    rows = tuple(tree.rows)
-    if tree.payments:
-        within = [(path.removeprefix(tree.envelope), value) for path, value in rows]
-        return payments.payments(within, tree.payments, tree.blocks)
-    return _tree("XML", say("XML: {root}").put(root=tree.root), rows)
-
-
-def _no_entities(*_declared: object) -> None:
-    raise _TooMuchError
-
-
-def _without_declaration(text: str) -> str:
-    """Return XML without the line that names an encoding: it is decoded already."""
-    start = text.lstrip()
-    return start.partition("?>")[2] if start.startswith("<?xml") else start
 
 
 def _tree(name: str, kind: Sentence, rows: Sequence[tuple[str, str]]) -> PayloadPreview:

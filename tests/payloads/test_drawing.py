@@ -207,9 +207,9 @@ def test_entities_are_never_expanded():
     assert str(draw(bomb).kind) == "text"
 
 
-def test_much_is_cut_and_said():
+def test_long_tables_keep_every_row():
     many = draw(order(payer() + payment() * (MAX_LINES + 5)))
-    assert many.parts[0].left_out == 5
+    assert (len(many.parts[0].lines), many.parts[0].left_out) == (MAX_LINES + 5, 0)
     assert f"{MAX_LINES + 5} payments" in str(many.summary)
 
 

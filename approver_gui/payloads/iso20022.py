@@ -1,0 +1,409 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Reads ISO 20022 payment orders: credit transfers (pain.001) and direct debits (pain.008).
+
+Totals are computed from the payments and compared with those that the order states.
+
+Source: ISO 20022, CustomerCreditTransferInitiation and CustomerDirectDebitInitiation.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from approver_gui.payloads import amounts
+from approver_gui.payloads.payments import format_sums, summarise, sums_by_currency
+from approver_gui.payloads.picture import (
+    ComparableFacts,
+    Item,
+    Payee,
+    PayloadCheck,
+    PayloadPreview,
+    Payment,
+    PreviewSection,
+    Value,
+    check_results,
+    compared,
+    cut,
+    fields_twice,
+    filled,
+    not_checked,
+)
+from approver_gui.payloads.tree import Record, complete, record_table
+from approver_gui.text import Sentence, say
+
+
+class _Scheme:
+    """The element names and headings that differ between transfers and debits."""
+
+    def __init__(self, *, is_debit: bool) -> None:
+        self.is_debit = is_debit
+        party, owner = ("Dbtr", "Cdtr") if is_debit else ("Cdtr", "Dbtr")
+        self.transaction = "DrctDbtTxInf" if is_debit else "CdtTrfTxInf"
+        self.amounts = ("InstdAmt",) if is_debit else ("Amt/InstdAmt", "Amt/EqvtAmt/Amt")
+        self.name, self.alias = f"{party}/Nm", f"{party}Acct/Prxy/Id"
+        self.accounts = (f"{party}Acct/Id/IBAN", f"{party}Acct/Id/Othr/Id")
+        bank_ids = ("BICFI", "BIC", "ClrSysMmbId/MmbId", "Nm")
+        self.banks = tuple(f"{party}Agt/FinInstnId/{name}" for name in bank_ids)
+        self.ultimate = (f"Ultmt{party}/Nm", f"Ultmt{party}/Id/OrgId/Othr/Id")
+        self.routing = (
+            *(f"{party}Agt", f"{party}Acct/Prxy", f"Ultmt{party}/Nm", f"Ultmt{party}/Id"),
+            *("IntrmyAgt", "ChqInstr/Dlvr", "InstrForCdtrAgt/Cd", "Amt/EqvtAmt/CcyOfTrf"),
+        )
+        self.owner = f"{owner}/Nm"
+        self.own_accounts = (f"{owner}Acct/Id/IBAN", f"{owner}Acct/Id/Othr/Id")
+        date = "ReqdColltnDt" if is_debit else "ReqdExctnDt"
+        self.dates = (date, f"{date}/Dt", f"{date}/DtTm")
+        decisive = (
+            *(*self.amounts, self.name, self.alias, *self.accounts, *self.banks),
+            *(self.ultimate[0], self.owner, *self.own_accounts, *self.dates),
+            *("PmtMtd", "NbOfTxs", "CtrlSum", "GrpHdr/NbOfTxs", "GrpHdr/CtrlSum"),
+        )
+        self.single = {
+            "/".join(steps[:length])
+            for steps in (path.split("/") for path in decisive)
+            for length in range(1, len(steps) + 1)
+        }
+        """The elements that decide a payment and may occur only once."""
+
+
+_SCHEMES = {
+    "CstmrCdtTrfInitn": _Scheme(is_debit=False),
+    "CstmrDrctDbtInitn": _Scheme(is_debit=True),
+}
+_BLOCK = "PmtInf"
+_TRANSACTIONS = tuple(scheme.transaction for scheme in _SCHEMES.values())
+RECORD_NAMES = frozenset((*_SCHEMES, _BLOCK, *_TRANSACTIONS))
+"""The elements that must be parsed into records of their own."""
+
+_CHARGES = {
+    "DEBT": say("the payer"),
+    "CRED": say("the payee"),
+    "SHAR": say("each their own"),
+    "SLEV": say("as the banks agreed"),
+}
+_METHODS = {"CHK": say("cheque"), "TRF": say("transfer"), "DD": say("direct debit")}
+_BEARER = say("Charges paid by")
+_IBAN = re.compile(r"[A-Z]{2}[0-9]{2}[A-Z0-9]{1,30}", re.ASCII)
+_STEP = re.compile(r"(?:[^/]*:)?([^/\[]*)(?:\[[0-9]+\])?")
+_AT_THE_TOP = re.compile(r"(?:[^/]*:)?Document/[^/\[]*")
+_IN_AN_ENVELOPE = re.compile(rf"[^/]*/{_AT_THE_TOP.pattern}")
+_ENVELOPE_FIELD = re.compile(r"[^/]*(?:/(?:[^/]*:)?(?:AppHdr\b.*|Document@[^/]*|#comment))?")
+_Row = tuple[Record, tuple[Value, ...]]
+
+
+@dataclass(frozen=True, slots=True)
+class _Block:
+    """The payments that one account makes or collects on one day."""
+
+    record: Record
+    scheme: _Scheme
+    payments: Sequence[Payment]
+
+
+def read_order(root: Record, irregular: Iterable[tuple[Record, str]]) -> PayloadPreview | None:
+    """Preview the payment orders in an XML document, or return None if it has none.
+
+    Args:
+        root: The document, with a record for each element in ``RECORD_NAMES``.
+        irregular: Elements that change the namespace or mix text with child elements.
+    """
+    orders = [record for record in root.children if _name(record) in _SCHEMES]
+    blocks: list[_Block] = []
+    rows: list[_Row] = []
+    payments: list[Payment] = []
+    totals: list[Sentence] = []
+    for order in orders:
+        scheme, first = _SCHEMES[_name(order)], len(payments)
+        for record in _children(order, _BLOCK):
+            start = len(payments)
+            own_account, due = record.get(*scheme.own_accounts), record.get(*scheme.dates)
+            for transaction in _children(record, scheme.transaction):
+                payment, cells = _read(transaction, scheme, len(payments) + 1, own_account, due)
+                payments.append(payment)
+                rows.append((transaction, cells))
+            blocks.append(_Block(record, scheme, payments[start:]))
+            words = say("Payments from {account}: {what}").put(account=own_account or "-")
+            totals += (
+                words.put(what=what) for what in _wrong_totals(record, "", payments[start:])
+            )
+        totals += _wrong_totals(order, "GrpHdr/", payments[first:])
+    if not payments:
+        return None
+    is_debit = all(payment.is_debit for payment in payments)
+    summary = summarise(payments)
+    doubts = [*_ambiguities(orders, blocks, irregular)]
+    if not _stands_alone(root, orders):
+        doubts.append(
+            say("The payment order is inside another document, which a bank may read instead.")
+        )
+    if uncounted := _count_transactions(root) - len(payments):
+        words = say(
+            "Payments in an unexpected place, which the totals do not include: {count}."
+        )
+        doubts.append(words.put(count=uncounted))
+        summary = say("a document with payments that cannot all be read")
+    preview = PayloadPreview(
+        say("direct debits (ISO 20022 pain.008)")
+        if is_debit
+        else say("payments (ISO 20022 pain.001)"),
+        summary,
+        (
+            _payments_table(rows, is_debit=is_debit),
+            _blocks_table(blocks, is_debit=is_debit),
+            *map(_header, orders),
+        ),
+        traits=_traits(blocks, payments, is_debit=is_debit),
+        doubts=tuple(doubts),
+        checks=_check_totals(totals, payments, rows),
+        looks_like_payments=True,
+    )
+    return complete(preview, root)
+
+
+def _name(record: Record) -> str:
+    """Return the local name of a record's element."""
+    step = _STEP.match(record.path.rpartition("/")[2])
+    return step[1] if step else ""
+
+
+def _children(record: Record, name: str) -> list[Record]:
+    return [
+        child
+        for child in record.children
+        if child.path.partition("[")[0] == name and "/" not in child.path
+    ]
+
+
+def _count_transactions(record: Record) -> int:
+    own = any(name in record.path for name in _TRANSACTIONS)
+    return own + sum(map(_count_transactions, record.children))
+
+
+def _stands_alone(root: Record, orders: Sequence[Record]) -> bool:
+    """Return whether the order is alone, apart from a Business Application Header."""
+    if len(orders) > 1:
+        return False
+    if _AT_THE_TOP.fullmatch(orders[0].path):
+        return True
+    return (
+        _IN_AN_ENVELOPE.fullmatch(orders[0].path) is not None
+        and all(map(_ENVELOPE_FIELD.fullmatch, root.fields))
+        and any("AppHdr" in path for path in root.fields)
+    )
+
+
+# --- Payments ---
+
+
+def _read(
+    record: Record, scheme: _Scheme, number: int, own_account: str, due: str
+) -> tuple[Payment, tuple[Value, ...]]:
+    """Return a transaction's payment, and its cells for ``_payments_table``."""
+    fields = record.fields
+    name, account = record.claim(scheme.name), record.claim(*scheme.accounts)
+    alias = record.claim(scheme.alias)
+    bank = "" if _IBAN.fullmatch(account) else record.claim(*scheme.banks)
+    account_cell: Value = account
+    if bank:
+        account_cell = say("{account} at {bank}").put(account=account, bank=bank)
+    if alias:
+        words = say("{account} (alias {alias})") if account else say("alias {alias}")
+        account_cell = words.put(account=account_cell, alias=alias)
+
+    amount_path = scheme.amounts[0] if scheme.amounts[0] in fields else scheme.amounts[-1]
+    text, currency = record.claim(amount_path), record.claim(f"{amount_path}@Ccy")
+    amount = amounts.amount(text)
+    if amount is not None and amount < 0:
+        amount = None
+    amount_cell: Value = (
+        f"{text if amount is None else amounts.shown(amount)} {currency}".strip()
+    )
+    if paid_in := record.claim("Amt/EqvtAmt/CcyOfTrf"):
+        words = say("{amount}, paid out in {currency}")
+        amount_cell = words.put(amount=amount_cell, currency=paid_in)
+
+    purpose = record.claim("RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref")
+    routing, references = [], []
+    for path, value in fields.items():
+        if path.startswith(scheme.routing):
+            routing.append((path, value))
+        elif path.startswith("RmtInf/") and (
+            path[7:12] == "Ustrd" or path.endswith(("/Ref", "/Nb"))
+        ):
+            references.append(value)
+    payment = Payment(
+        number,
+        Payee(name, account, f"{bank} {alias}".strip()),
+        amount,
+        currency or "?",
+        " ".join(references),
+        own_account,
+        tuple(routing),
+        scheme.is_debit,
+        due,
+    )
+    charges = record.claim("ChrgBr")
+    return payment, (
+        name,
+        account_cell,
+        record.claim(*scheme.ultimate),
+        amount_cell,
+        purpose,
+        record.claim("InstrForCdtrAgt/InstrInf", "InstrForCdtrAgt/Cd"),
+        _CHARGES.get(charges, charges),
+    )
+
+
+_ULTIMATE_COLUMN, _AMOUNT_COLUMN = 2, 3
+
+
+def _payments_table(rows: Sequence[_Row], *, is_debit: bool) -> PreviewSection:
+    headings = (
+        say("From") if is_debit else say("To"),
+        say("Account"),
+        say("On behalf of") if is_debit else say("Passed on to"),
+        say("Amount"),
+        say("What for"),
+        say("What banks shall do"),
+        _BEARER,
+    )
+    title = say("Direct debits") if is_debit else say("Payments")
+    has_ultimate = any(cells[_ULTIMATE_COLUMN] for _record, cells in rows)
+    return _table(title, headings, rows, (0, 1, _AMOUNT_COLUMN), 2 + has_ultimate)
+
+
+def _blocks_table(blocks: Sequence[_Block], *, is_debit: bool) -> PreviewSection:
+    def cells(block: _Block) -> tuple[Value, ...]:
+        record, scheme = block.record, block.scheme
+        charges, method = record.claim("ChrgBr"), record.claim("PmtMtd")
+        return (
+            record.claim(*scheme.own_accounts),
+            record.claim(scheme.owner),
+            record.claim(*scheme.dates),
+            str(len(block.payments)),
+            format_sums(sums_by_currency(block.payments)) or "-",
+            _METHODS.get(method, method),
+            _CHARGES.get(charges, charges),
+        )
+
+    owner = say("Who collects") if is_debit else say("Who pays")
+    headings = (
+        say("To the account") if is_debit else say("From the account"),
+        *(owner, say("To be paid on"), say("Payments"), say("Sum"), say("Method"), _BEARER),
+    )
+    return _table(
+        owner, headings, [(block.record, cells(block)) for block in blocks], range(5), 2
+    )
+
+
+def _table(
+    title: Sentence,
+    headings: Sequence[Value],
+    rows: Sequence[_Row],
+    required: Sequence[int],
+    whole_columns: int,
+) -> PreviewSection:
+    """Build a table without the optional columns that are empty in every row."""
+    kept = [
+        column
+        for column in range(len(headings))
+        if column in required or any(cells[column] for _record, cells in rows)
+    ]
+    narrowed = ((record, tuple([cells[column] for column in kept])) for record, cells in rows)
+    return record_table(title, [headings[column] for column in kept], narrowed, whole_columns)
+
+
+def _header(order: Record) -> PreviewSection:
+    rows = filled(
+        (say("Order made at"), order.claim("GrpHdr/CreDtTm")),
+        (say("Who gives the order"), order.claim("GrpHdr/InitgPty/Nm")),
+        (say("Number of the order"), order.claim("GrpHdr/MsgId")),
+        (say("Stated number of payments"), order.claim("GrpHdr/NbOfTxs")),
+        (say("Stated sum"), order.claim("GrpHdr/CtrlSum")),
+    )
+    return PreviewSection(say("About the order"), rows)
+
+
+# --- Checks ---
+
+
+def _wrong_totals(
+    record: Record, prefix: str, payments: Sequence[Payment]
+) -> Iterator[Sentence]:
+    """Yield a warning for each stated total that differs from the computed one."""
+    count, total = record.fields.get(f"{prefix}NbOfTxs"), record.fields.get(f"{prefix}CtrlSum")
+    if count and amounts.amount(count) != len(payments):
+        words = say("The order names {told} payments; there are {count}.")
+        yield words.put(told=count, count=len(payments))
+    if total and (sums := sums_by_currency(payments)):
+        computed = amounts.total(sums.values())  # ISO 20022 defines it across all currencies.
+        if amounts.amount(total) != computed:
+            words = say("The order names {told} as their sum; it is {sum}.")
+            yield words.put(told=total, sum=amounts.shown(computed))
+
+
+def _check_totals(
+    failures: Sequence[Sentence], payments: Sequence[Payment], rows: Sequence[_Row]
+) -> tuple[PayloadCheck, ...]:
+    results = check_results(
+        "totals", failures, say("No stated total differs from the payments.")
+    )
+    unknown = next((payment for payment in payments if payment.amount is None), None)
+    if unknown is None:
+        return results
+    words = say(
+        "Totals were not checked: the amount of payment {number} is not valid ({text})."
+    )
+    text = rows[unknown.number - 1][1][_AMOUNT_COLUMN] or "-"
+    skipped = not_checked("totals", words.put(number=unknown.number, text=text))
+    return (*results, *skipped) if failures else skipped
+
+
+def _ambiguities(
+    orders: Sequence[Record], blocks: Sequence[_Block], irregular: Iterable[tuple[Record, str]]
+) -> Iterator[Sentence]:
+    """Yield a warning for everything that two programs could read differently."""
+    schemes = {order: _SCHEMES[_name(order)] for order in orders}
+    for block in blocks:
+        schemes |= dict.fromkeys((block.record, *block.record.children), block.scheme)
+    twice: list[str] = []
+    for record, scheme in schemes.items():
+        if record.repeated:
+            twice += (path for path in record.repeated if path in scheme.single)
+        for choice in (scheme.accounts, scheme.amounts, scheme.own_accounts):
+            if choice[0] in record.fields and choice[1:] and choice[1] in record.fields:
+                twice += choice
+    yield from fields_twice(twice)
+    words = say(
+        "{field} has another namespace or contains stray text, so a bank may ignore it."
+    )
+    for record, path in irregular:
+        if record in schemes and "SplmtryData" not in path:
+            yield words.put(field=path or record.path)
+    if len({block.scheme for block in blocks}) > 1:
+        yield say("The file contains both transfers and direct debits.")
+
+
+def _traits(
+    blocks: Sequence[_Block], payments: Sequence[Payment], *, is_debit: bool
+) -> ComparableFacts:
+    facts = [("payments", str(len(payments)))]
+    sums = sums_by_currency(payments)
+    facts += [(f"sum:{currency}", amounts.shown(sums[currency])) for currency in sums]
+    owners = (block.record.get(block.scheme.owner) for block in blocks)
+    accounts = (block.record.get(*block.scheme.own_accounts) for block in blocks)
+    for name, values in (("who pays", owners), ("from account", accounts)):
+        if text := ", ".join(filter(None, dict.fromkeys(values))):
+            facts.append((name, cut(text)))
+    payees = tuple(dict.fromkeys(payment.payee for payment in payments))
+    place = say("account of {name}")
+    items = (
+        Item(payee.name, payee.whole, place.put(name=payee.name or "-")) for payee in payees
+    )
+    return ComparableFacts(
+        "pain.008" if is_debit else "pain.001",
+        tuple(facts),
+        compared(items),
+        payees=payees,
+        payments=tuple(payments),
+    )

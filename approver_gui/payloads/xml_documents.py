@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Parses XML into records: each element, attribute, namespace, comment and instruction.
+
+A path consists of local names. An element keeps its prefix only if its namespace differs from
+its parent's. Repeated siblings are numbered from the second on, as in ``Strd[2]/Ref``.
+"""
+
+import re
+from collections.abc import Container, Mapping
+from dataclasses import dataclass, field, replace
+from xml.etree.ElementTree import Element, TreeBuilder
+from xml.parsers import expat
+
+from approver_gui.payloads import iso20022
+from approver_gui.payloads.picture import PayloadPreview, UnreadablePayloadError
+from approver_gui.payloads.tree import MAX_DEPTH, MAX_ELEMENTS, Record, outline
+from approver_gui.text import Sentence, say
+
+_BLANKS = " \t\r\n"
+_DECLARATION = re.compile(r"\s*<\?xml\s([^>]*)\?>")
+_START = re.compile(r"\s*<(?:[^\W\d]|[?!])")
+_Scope = Mapping[str, str]
+"""The namespace of each prefix; the default namespace has the prefix ""."""
+
+
+def xml_tree(text: str) -> PayloadPreview | None:
+    """Preview an XML document. Return None if the text is not XML that can be read."""
+    try:
+        return read_xml(text)
+    except UnreadablePayloadError:
+        return None
+
+
+def read_xml(text: str) -> PayloadPreview | None:
+    """Preview an XML document. Return None if the text does not begin like one.
+
+    Raises:
+        UnreadablePayloadError: The XML is malformed, has a DTD or exceeds a limit.
+    """
+    if not _START.match(text):
+        return None
+    declaration = _DECLARATION.match(text)
+    root = Record()
+    if declaration:
+        root.add("?xml", declaration[1])
+        # The text is decoded already. Keep the line numbers for error messages.
+        text = "\n" * declaration[0].count("\n") + text[declaration.end() :]
+    top = _parse(text)
+    walker = _Walker(iso20022.RECORD_NAMES)
+    walker.add_children(top, root, "", {}, None, 0)
+    preview = iso20022.read_order(root, walker.irregular)
+    if preview is None:
+        name = next(element.tag for element in top if isinstance(element.tag, str))
+        preview = outline("XML", say("XML: {root}").put(root=name), root)
+    words = say(
+        "A comment or instruction splits the value of {field}. Some programs read only the"
+        " first part."
+    )
+    split = (words.put(field=path) for path in walker.split)
+    return replace(preview, doubts=(*preview.doubts, *split))
+
+
+def _unreadable(reason: Sentence) -> UnreadablePayloadError:
+    return UnreadablePayloadError("XML", reason)
+
+
+def _parse(text: str) -> Element:
+    """Return an artificial element that contains the root and the comments around it."""
+
+    def refuse_dtd(*_declaration: object) -> None:
+        raise _unreadable(say("it has a DTD, which can change its content"))
+
+    if text.count("<") - text.count("</") > MAX_ELEMENTS:
+        raise _unreadable(say("it has more than {limit} elements").put(limit=MAX_ELEMENTS))
+    builder = TreeBuilder(insert_comments=True, insert_pis=True)
+    # Without namespace processing, expat reports prefixes and declarations as they are written.
+    parser = expat.ParserCreate(encoding="utf-8")
+    parser.buffer_text = True
+    parser.StartElementHandler = builder.start
+    parser.EndElementHandler = builder.end
+    parser.CharacterDataHandler = builder.data
+    parser.CommentHandler = builder.comment
+    parser.ProcessingInstructionHandler = builder.pi
+    parser.StartDoctypeDeclHandler = refuse_dtd
+    builder.start("top", {})
+    try:
+        parser.Parse(text.encode("utf-8", "surrogatepass"), True)
+    except expat.ExpatError as error:
+        reason = say("line {line} is not well-formed").put(line=error.lineno)
+        raise _unreadable(reason) from error
+    return builder.end("top")
+
+
+@dataclass
+class _Walker:
+    """Copies an element tree into records."""
+
+    record_names: Container[str]  # elements with these local names become records
+    # Elements that change the namespace or mix text with elements, and their records.
+    irregular: list[tuple[Record, str]] = field(default_factory=list)
+    split: list[str] = field(default_factory=list)  # values with a comment in the middle
+
+    def add_children(  # noqa: PLR0917  One loop, because it runs for every element.
+        self,
+        parent: Element,
+        record: Record,
+        prefix: str,
+        scope: _Scope,
+        namespace: str | None,
+        depth: int,
+    ) -> None:
+        if depth > MAX_DEPTH:
+            raise _unreadable(
+                say("it is nested more than {limit} levels deep").put(limit=MAX_DEPTH)
+            )
+        seen: dict[str, int] = {}
+        default = scope.get("", "")
+        for element in parent:
+            name, attributes = element.tag, element.attrib
+            if not isinstance(name, str):
+                is_comment = name.__name__ == "Comment"
+                record.add(f"{prefix}{'#comment' if is_comment else '?'}", element.text or "")
+                continue
+            own_scope, own_namespace, local = scope, default, name
+            if attributes or ":" in name:
+                own_scope, own_namespace, local = _resolve(name, attributes, scope)
+            if own_namespace == namespace:
+                name = local
+            if name in seen:
+                seen[name] += 1
+                record.repeated[prefix + name] = seen[name]
+                path = f"{prefix}{name}[{seen[name]}]"
+            else:
+                seen[name] = 1
+                path = prefix + name
+            if own_namespace != namespace:
+                self.irregular.append((record, path))
+            owner, inside = record, path + "/"
+            if local in self.record_names:
+                owner = Record(path)
+                record.children.append(owner)
+                path = inside = ""
+            for key, value in attributes.items():
+                owner.fields[f"{path}@{key}"] = value
+            if len(element):
+                self._add_text(element, owner, path)
+                self.add_children(element, owner, inside, own_scope, own_namespace, depth + 1)
+            else:
+                owner.fields[path or "#text"] = (element.text or "").strip(_BLANKS)
+
+    def _add_text(self, element: Element, record: Record, path: str) -> None:
+        """Add the text between an element's children, if there is any."""
+        pieces = [element.text or "", *[child.tail or "" for child in element]]
+        text = "".join(pieces).strip(_BLANKS)
+        if not text:
+            return
+        record.fields[path or "#text"] = text
+        if any(isinstance(child.tag, str) for child in element):
+            self.irregular.append((record, path))
+        elif sum(bool(piece.strip(_BLANKS)) for piece in pieces) > 1:
+            self.split.append(path)
+
+
+def _resolve(
+    name: str, attributes: Mapping[str, str], scope: _Scope
+) -> tuple[_Scope, str, str]:
+    """Return an element's namespace scope, its namespace and its local name."""
+    for key, value in attributes.items():
+        if key == "xmlns" or key.startswith("xmlns:"):
+            scope = {**scope, key[6:]: value}
+    prefix, _, local = name.rpartition(":")
+    return scope, scope.get(prefix, prefix), local
