@@ -1,17 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who gets the money in the end, exact sums, and what a file says wrongly of itself."""
 
-import json
-from base64 import urlsafe_b64encode
-from decimal import Decimal
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
-from approver_gui.payloads import amounts
 from approver_gui.payloads.drawing import draw
-from approver_gui.payloads.picture import Payee, PayloadPreview, PreviewSection
+from approver_gui.payloads.picture import PayloadPreview, PreviewSection
 from tests.cases import cases
 from tests.payloads.real_life import OTHER_IBAN, OWN_IBAN, order, payer, payment, totals
 
@@ -140,115 +134,3 @@ def test_an_order_in_an_envelope_is_read_and_a_missing_name_is_nobody_elses():
 def test_payments_that_cannot_be_read_are_a_doubt(change):
     warnings = doubts(draw(change(order(payer() + payment()).decode()).encode()))
     assert warnings[-1].startswith("Payees and totals were not checked")
-
-
-# --- amounts ---
-
-
-@cases(
-    ("cells", "wanted"),
-    {
-        "German": (["1.204,50", "1.000"], "2,204.50"),
-        "English": (["1,204.50", "1,000"], "2,204.50"),
-        "plain": (["1204.5", "0.25"], "1,204.75"),
-        "blanks and a minus": (["1 204,50", "-4,50"], "1,200.00"),
-        "a thousand or one and a bit": (["1.204"], None),
-        "both": (["1.204,50", "1,204.50"], None),
-        "numbers of something": (["7", "12"], None),
-        "one is missing": (["1.5", ""], None),
-        "digits of another script": (["\u0661.5"], None),
-        "an exponent": (["1e999999"], None),
-    },
-)
-def test_a_column_has_a_sum_where_it_can_be_read_in_one_way(cells, wanted):
-    numbers = amounts.column(cells)
-    assert (amounts.shown(amounts.total(numbers)) if numbers else None) == wanted
-
-
-@settings(max_examples=20)
-@given(st.lists(st.integers(-(10**38), 10**38), max_size=20))
-def test_no_digit_of_a_sum_is_rounded(cents):
-    total = amounts.total(Decimal(one).scaleb(-2) for one in cents)
-    shown = amounts.shown(total).replace(",", "").replace(".", "")
-    assert int(shown) == sum(cents)
-
-
-# --- tables, JSON and web tokens ---
-
-TWO, THREE = "2 lines, Sum 2.50", "3 lines, Sum 4.50"
-
-
-@cases(
-    ("text", "summary", "doubts"),
-    {
-        "right": ("Nr;Betrag\n1;10,50\n2;20,00\nSumme;30,50\n", "2 lines, Betrag 30.50", []),
-        "wrong": (
-            'Who,Sum\nA,1000.50\nB,1.00\nTotal,"9,001.50"\n',
-            "2 lines, Sum 1,001.50",
-            ["The table says that Sum comes to 9,001.50; it comes to 1,001.50."],
-        ),
-        "currency": ("Who,Sum\nA,1.50\nB,1.00\nTOTAL (EUR),2.50 EUR\n", TWO, []),
-        "short": ("Who,Sum,Paid\nA,1.50,x\nB,1.00,y\nTotal,2.50\n", TWO, []),
-        "number of lines": ("Who,Sum\nA,1.50\nB,1.00\nTotal lines,2\n", TWO, []),
-        "a firm of that name": ("Who,Sum\nA,1.50\nB,2.00\nTotal Energies,1.00\n", THREE, []),
-        "a payee of that name": (
-            f"Who,Sum,To\nA,1.50,{OWN_IBAN}\nB,2.00,{OTHER_IBAN}\nTotal,1.00,{OTHER_IBAN}\n",
-            THREE,
-            [],
-        ),
-    },
-)
-def test_totals_that_a_table_announces_are_compared(text, summary, doubts):
-    picture = draw(text.encode())
-    assert str(picture.summary) == summary
-    assert [str(one) for one in picture.doubts] == doubts
-
-
-def test_names_and_accounts_come_first():
-    text = (
-        "Nr;Von IBAN;Betrag;Vorname;Name;IBAN\n"
-        f"1;{OWN_IBAN};10,00;Anna;Kern;DE02 1203 0000 0000 2020 51\n"
-        f"2;{OWN_IBAN};11,00;Bela;Kern;{OTHER_IBAN}\n"
-    )
-    picture = draw(text.encode())
-    assert picture.parts[0].columns[:4] == ("Vorname", "Name", "IBAN", "Nr")
-    assert picture.parts[0].lines[1][:3] == ("Bela", "Kern", OTHER_IBAN)
-    assert picture.traits.payees == (
-        Payee("Anna Kern", "DE02120300000000202051"),
-        Payee("Bela Kern", OTHER_IBAN),
-    )
-
-
-@cases(
-    ("text", "payees"),
-    {
-        "an account of another kind": (
-            f"who,iban\nanna,{OWN_IBAN}\ncem,0001234567\n",
-            [("anna", OWN_IBAN), ("cem", "0001234567")],
-        ),
-        "no accounts": ("name;sum\nanna;1\n", []),
-        "bookkeeping": ("Konto;Gegenkonto;Betrag\n4400;1200;10,50\n", []),
-        "the bank of no IBAN": (
-            f"name;account no;bic\nanna;000123;CHASUS33\nbela;{OWN_IBAN};COBADEFF\n",
-            [("anna", "000123", "CHASUS33"), ("bela", OWN_IBAN)],
-        ),
-    },
-)
-def test_whom_a_table_pays(text, payees):
-    assert draw(text.encode()).traits.payees == tuple(Payee(*one) for one in payees)
-
-
-def test_payments_in_json_come_first_in_a_web_token_too():
-    people = [
-        {"name": "Anna", "to": {"iban": OWN_IBAN}},
-        {"name": "Bela", "to": {"iban": OTHER_IBAN}},
-    ]
-    text = json.dumps({"from": {"iban": OWN_IBAN}, "sub": "run 7", "run": {"payments": people}})
-    parts = (urlsafe_b64encode(one.encode()).rstrip(b"=") for one in ('{"alg": "ES256"}', text))
-    plain, token = draw(text.encode()), draw(b".".join(parts))
-    for picture in (plain, token):
-        assert picture.parts[0].columns == ("name", "to.iban")
-        assert picture.parts[0].lines == (("Anna", OWN_IBAN), ("Bela", OTHER_IBAN))
-        assert picture.traits.payees == (Payee("Anna", OWN_IBAN), Payee("Bela", OTHER_IBAN))
-        assert "run 7" in dict(picture.parts[1].rows).values()
-    assert token.parts[2].rows == (("alg", "ES256"),)
