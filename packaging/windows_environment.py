@@ -33,7 +33,7 @@ PROGRAMS: Mapping[str, str] = {
 PYTHON = "3.11"  # 3.12 and newer ask Windows for its name in a way that ends Wine 8
 _NOT_FOR_WINDOWS = ("jeepney", "pexpect", "ptyprocess", "secretstorage")
 _FOR_TESTS = (
-    *("colorama", "dilithium-py", "execnet", "hypothesis", "iniconfig"),
+    *("colorama", "dilithium-py", "execnet", "hypothesis", "iniconfig", "lxml"),
     *(
         "packaging",
         "pluggy",

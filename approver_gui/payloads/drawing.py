@@ -7,6 +7,7 @@
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import chain
 
 from approver_gui.incoming.file_types import SEQUENCE
 from approver_gui.incoming.text import plain_bytes
@@ -261,8 +262,11 @@ def _line_endings(preview: PayloadPreview, text: str) -> tuple[Sentence, ...]:
 def _check_text(preview: PayloadPreview) -> tuple[PayloadCheck, ...]:
     """Check all displayed text, after decoding, for characters and layout that can deceive."""
     parts = preview.parts
-    cells = tuple((part.rows, part.columns, part.lines, part.other_fields) for part in parts)
-    fields = [*dict.fromkeys(untrusted_texts(cells))]
+    cells: dict[object, None] = {}
+    for part in parts:
+        rows = (*part.rows, part.columns, *part.lines, *chain.from_iterable(part.other_fields))
+        cells |= dict.fromkeys(chain.from_iterable(rows))
+    fields = [*untrusted_texts(tuple(cells))]
     texts = [part.text for part in parts if part.text]
 
     def failures() -> Iterator[Sentence]:

@@ -122,7 +122,7 @@ def read_order(root: Record, irregular: Iterable[tuple[Record, str]]) -> Payload
                 payments.append(payment)
                 rows.append((transaction, cells))
             blocks.append(_Block(record, scheme, payments[start:]))
-            words = say("Payments from {account}: {what}").put(account=own_account or "-")
+            words = say("Payment block {number}: {what}").put(number=len(blocks))
             totals += (
                 words.put(what=what) for what in _wrong_totals(record, "", payments[start:])
             )
@@ -371,7 +371,7 @@ def _ambiguities(
         if record.repeated:
             twice += (path for path in record.repeated if path in scheme.single)
         for choice in (scheme.accounts, scheme.amounts, scheme.own_accounts):
-            if choice[0] in record.fields and choice[1:] and choice[1] in record.fields:
+            if len(choice) > 1 and choice[0] in record.fields and choice[-1] in record.fields:
                 twice += choice
     yield from fields_twice(twice)
     words = say(

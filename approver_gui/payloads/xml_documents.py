@@ -6,13 +6,13 @@ its parent's. Repeated siblings are numbered from the second on, as in ``Strd[2]
 """
 
 import re
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
 from approver_gui.payloads import iso20022
-from approver_gui.payloads.picture import PayloadPreview, UnreadablePayloadError
+from approver_gui.payloads.picture import Field, PayloadPreview, UnreadablePayloadError
 from approver_gui.payloads.tree import MAX_DEPTH, MAX_ELEMENTS, Record, outline
 from approver_gui.text import Sentence, say
 
@@ -114,9 +114,12 @@ class _Walker:
                 say("it is nested more than {limit} levels deep").put(limit=MAX_DEPTH)
             )
         seen: dict[str, int] = {}
-        default = scope.get("", "")
+        fields, default = record.fields, scope.get("", "")
+        has_text = bool(parent.text and parent.text.strip(_BLANKS))
         for element in parent:
-            name, attributes = element.tag, element.attrib
+            name, attributes = element.tag, element.items()
+            if element.tail and element.tail.strip(_BLANKS):
+                has_text = True
             if not isinstance(name, str):
                 is_comment = name.__name__ == "Comment"
                 record.add(f"{prefix}{'#comment' if is_comment else '?'}", element.text or "")
@@ -124,48 +127,47 @@ class _Walker:
             own_scope, own_namespace, local = scope, default, name
             if attributes or ":" in name:
                 own_scope, own_namespace, local = _resolve(name, attributes, scope)
-            if own_namespace == namespace:
-                name = local
+                if own_namespace == namespace:
+                    name = local
+            path = prefix + name
             if name in seen:
-                seen[name] += 1
-                record.repeated[prefix + name] = seen[name]
-                path = f"{prefix}{name}[{seen[name]}]"
+                record.repeated[path] = seen[name] = seen[name] + 1
+                path = f"{path}[{seen[name]}]"
             else:
                 seen[name] = 1
-                path = prefix + name
             if own_namespace != namespace:
                 self.irregular.append((record, path))
-            owner, inside = record, path + "/"
             if local in self.record_names:
-                owner = Record(path)
-                record.children.append(owner)
-                path = inside = ""
-            for key, value in attributes.items():
-                owner.fields[f"{path}@{key}"] = value
+                child = Record(path, ((f"@{key}", value) for key, value in attributes))
+                record.children.append(child)
+                self.add_children(element, child, "", own_scope, own_namespace, depth + 1)
+                if not (child.fields or child.children):
+                    child.fields["#text"] = ""
+                continue
+            for key, value in attributes:
+                fields[f"{path}@{key}"] = value
             if len(element):
-                self._add_text(element, owner, path)
-                self.add_children(element, owner, inside, own_scope, own_namespace, depth + 1)
+                self.add_children(
+                    element, record, path + "/", own_scope, own_namespace, depth + 1
+                )
             else:
-                owner.fields[path or "#text"] = (element.text or "").strip(_BLANKS)
+                fields[path] = (element.text or "").strip(_BLANKS)
+        if has_text:
+            self._add_text(parent, record, prefix.removesuffix("/"))
 
     def _add_text(self, element: Element, record: Record, path: str) -> None:
-        """Add the text between an element's children, if there is any."""
+        """Add the text between an element's children."""
         pieces = [element.text or "", *[child.tail or "" for child in element]]
-        text = "".join(pieces).strip(_BLANKS)
-        if not text:
-            return
-        record.fields[path or "#text"] = text
+        record.fields[path or "#text"] = "".join(pieces).strip(_BLANKS)
         if any(isinstance(child.tag, str) for child in element):
             self.irregular.append((record, path))
         elif sum(bool(piece.strip(_BLANKS)) for piece in pieces) > 1:
             self.split.append(path)
 
 
-def _resolve(
-    name: str, attributes: Mapping[str, str], scope: _Scope
-) -> tuple[_Scope, str, str]:
+def _resolve(name: str, attributes: Iterable[Field], scope: _Scope) -> tuple[_Scope, str, str]:
     """Return an element's namespace scope, its namespace and its local name."""
-    for key, value in attributes.items():
+    for key, value in attributes:
         if key == "xmlns" or key.startswith("xmlns:"):
             scope = {**scope, key[6:]: value}
     prefix, _, local = name.rpartition(":")

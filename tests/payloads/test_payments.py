@@ -81,8 +81,8 @@ def test_each_block_says_who_pays_when_and_who_bears_the_charges():
         "block": (
             "",
             totals("1", "100"),
-            f"Payments from {OWN_IBAN}: The order names 1 payments; there are 2.",
-            f"Payments from {OWN_IBAN}: The order names 100 as their sum; it is 200.00.",
+            "Payment block 1: The order names 1 payments; there are 2.",
+            "Payment block 1: The order names 100 as their sum; it is 200.00.",
         ),
         "words": (
             totals("2", "two hundred"),
