@@ -18,6 +18,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from bench_cluster import measure
 from bench_figures import best_times, busy_cores, child, say
 from bench_journal import journals
+from bench_payments import measure_payments
 from cryptography.hazmat.primitives.asymmetric import padding
 from cryptography.hazmat.primitives.asymmetric.utils import Prehashed
 from cryptography.hazmat.primitives.hashes import SHA256
@@ -49,6 +50,7 @@ def main() -> int:
         _signatures(home)
         _pipeline(home)
         _files()
+        measure_payments(home / "payments")
         journals(home / "journals")
         measure(home / "cluster")
     return 0

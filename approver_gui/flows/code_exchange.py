@@ -5,9 +5,9 @@ What comes out of a code are files, and they go the way of all files. No login g
 answer to one is that person's second factor.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -22,7 +22,7 @@ from approver_gui.flows.approving.token_queue import with_folders
 from approver_gui.flows.files import name_on_medium, unreadable, write_private_file
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.signing.token_file import Approval, LoginToken, ServiceToken, dump
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import dump as dump_sheet
 from approver_gui.tokens.operation_file import encoding
@@ -86,6 +86,61 @@ def pack_files(files: Mapping[str, bytes]) -> bytes:
             say("Take a stick, or leave the large file out."),
         )
     return packed
+
+
+@dataclass(frozen=True, slots=True)
+class OptionalPayload:
+    """A payload that is added to a QR hand-out if it fits."""
+
+    name: str
+    token_name: str  # distinguishes payloads that have the same name
+    data: bytes | None = field(repr=False)  # None if it is too large to have been read
+
+
+@dataclass(frozen=True, slots=True)
+class CodeHandOut:
+    """A parcel for QR codes, and the names of the payloads that it includes or omits."""
+
+    parcel: bytes = field(repr=False)
+    included: tuple[str, ...] = ()
+    left_out: tuple[str, ...] = ()
+
+
+def pack_with_payloads(
+    files: Mapping[str, bytes], payloads: Sequence[OptionalPayload]
+) -> CodeHandOut:
+    """Pack the files and as many payloads as fit, smallest first.
+
+    A payload that must not be shown as a code, such as a private key, is left out too.
+
+    Raises:
+        RefusedError: ``pack_files`` refuses the files even without any payload.
+    """
+    packed, included, left_out = pack_files(files), [], []
+    for payload in sorted(payloads, key=lambda payload: len(payload.data or b"")):
+        name, data = payload.name, payload.data
+        if data is None or len(data) > parcel.MAX_BYTES:
+            left_out.append(payload.name)
+            continue
+        if files.get(name, data) != data:
+            name = f"{Path(payload.token_name).stem}.{name}"
+        try:
+            packed = pack_files({**files, name: data})
+        except RefusedError:
+            left_out.append(payload.name)
+        else:
+            files = {**files, name: data}
+            included.append(payload.name)
+    return CodeHandOut(packed, tuple(included), tuple(left_out))
+
+
+def left_out_words(names: Sequence[str]) -> Sentence:
+    """Explain that these payloads are not in a QR hand-out."""
+    words = say(
+        "The payload does not fit in the codes: {names}. Approvers need their own copy to see"
+        " its content. Codes carry about 60 KB, and never a private key."
+    )
+    return words.put(names=tuple(names))
 
 
 def _is_login(content: bytes) -> bool:

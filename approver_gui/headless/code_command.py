@@ -2,6 +2,8 @@
 """``code``: files as QR codes, drawn in the terminal or as pictures, and read from pictures."""
 
 from argparse import Namespace
+from contextlib import suppress
+from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.codes import parcel
@@ -13,13 +15,16 @@ from approver_gui.codes.pictures import (
     terminal_lines,
 )
 from approver_gui.codes.series import MAX_BYTES, CodeSeries, ReadCodes, split
-from approver_gui.errors import ApproverError, RefusedError
-from approver_gui.flows.approving.sheet import gathered, sheet_beside
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError, TokenFileError
+from approver_gui.flows.approving.sheet import AttachedSheet, gathered, sheet_beside
 from approver_gui.flows.code_exchange import (
     ANSWER_VERSION,
+    CodeHandOut,
+    OptionalPayload,
     content_of,
     last_answer,
-    pack_files,
+    left_out_words,
+    pack_with_payloads,
     signed_files,
 )
 from approver_gui.flows.files import read_file, write_file
@@ -48,7 +53,7 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
 
 
 def _show(terminal: Terminal, arguments: Namespace) -> list[Path]:
-    series = _series(arguments)
+    series = _answer(arguments.files[0]) if arguments.answer else _files(terminal, arguments)
     codes = [squares(text, series.version) for text in series.texts]
     if arguments.out is None:
         for number, code in enumerate(codes, 1):
@@ -65,11 +70,54 @@ def _show(terminal: Terminal, arguments: Namespace) -> list[Path]:
     return written
 
 
-def _series(arguments: Namespace) -> CodeSeries:
-    if not arguments.answer:
-        files = {path.name: read_file(path, MAX_BYTES * 4) for path in arguments.files}
-        return split(pack_files(files))
-    path = arguments.files[0]
+def _files(terminal: Terminal, arguments: Namespace) -> CodeSeries:
+    """Encode the named files, and the sheet and payload of each unsigned token among them."""
+    paths: list[Path] = arguments.files
+    files = {path.name: read_file(path, MAX_BYTES * 4) for path in paths}
+    payloads = []
+    for path in () if arguments.no_payload else paths:
+        enclosed = _sheet_of_request(path, files[path.name])
+        if enclosed is None:
+            continue
+        sheet = read_file(enclosed.path, MAX_FILE_BYTES)
+        if sheet not in files.values():
+            name = enclosed.path.name
+            files[sheet_beside(path).name if name in files else name] = sheet
+            terminal.remark(f"Added the sheet {safe_text(name)}.")
+        expected = enclosed.file.sheet.payload
+        if expected is None or any(
+            sha256(data).digest() == expected.sha256 for data in files.values()
+        ):
+            continue
+        if enclosed.payload and enclosed.picture:
+            # These are the bytes whose SHA-256 was compared with the sheet.
+            data = enclosed.picture.raw if expected.size <= parcel.MAX_BYTES else None
+            payloads.append(OptionalPayload(enclosed.payload.name, path.name, data))
+        else:
+            name = safe_text(expected.name)
+            terminal.remark(f"The payload {name} is not in the token's folder and is left out.")
+    hand_out = pack_with_payloads(files, payloads)
+    _report_payloads(terminal, hand_out)
+    return split(hand_out.parcel)
+
+
+def _sheet_of_request(path: Path, content: bytes) -> AttachedSheet | None:
+    """Return the sheet of an unsigned service token, or None for any other file."""
+    with suppress(FileAccessError, TokenFileError):
+        token = parse(content)
+        if isinstance(token, ServiceToken) and not token.approvals:
+            return gathered(path).enclosed
+    return None
+
+
+def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
+    for name in hand_out.included:
+        terminal.remark(f"Added the payload {safe_text(name)}. Use --no-payload to omit it.")
+    if hand_out.left_out:
+        terminal.remark(str(left_out_words(hand_out.left_out)))
+
+
+def _answer(path: Path) -> CodeSeries:
     token, beside = _service_token(path), sheet_beside(path)
     sheet = parse_operation(read_file(beside, MAX_FILE_BYTES)) if beside.exists() else None
     if answer := last_answer(token, sheet):

@@ -22,10 +22,11 @@ from approver_gui.flows.ceremony.payload import PayloadSource
 from approver_gui.flows.ceremony.sheets import (
     HandedOutToken,
     attached_files,
+    code_hand_out,
     hand_out,
-    token_parcel,
 )
 from approver_gui.flows.ceremony.signatures import propose_name
+from approver_gui.flows.code_exchange import left_out_words
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.ui.codes import LARGE_PX, CodePanel
 from approver_gui.ui.coordinator.ceremony_words import clock_face
@@ -230,7 +231,8 @@ class ShowCodeDialog(TaskDialog):
         self._context, self._live, self._read = context, list(ceremonies), read
         self.code = CodePanel(f"token-{ceremonies[0].id}", LARGE_PX)
         self.left = Label(role="strong")
-        self.payload = QCheckBox(tr("Put what is to be signed into it"))
+        self.payload = QCheckBox(tr("Include the payload"), checked=True)
+        self.left_out = MessagePanel("doubt")
         self.payload.toggled.connect(lambda _on: self._draw())
         self.payload.setVisible(isinstance(ceremonies[0].operation, SignPayload))
         words = tr(
@@ -240,7 +242,9 @@ class ShowCodeDialog(TaskDialog):
         note = Label(words, role="small", wrap=True)
         voice = Label(tr("Compare by voice: the approver's review begins with"), wrap=True)
         beside, said = QWidget(), (part for one in ceremonies for part in _compared(one))
-        vbox(beside, self.left, self.payload, note, voice, *said, None, spacing=12)
+        vbox(
+            beside, self.left, self.payload, self.left_out, note, voice, *said, None, spacing=12
+        )
         self.body.insertWidget(0, TurningRow(self.code, beside), 1)
         self.cancel.setText(tr("Close"))
         self._clock = Timer(self, TICK_MS, self.look)
@@ -249,14 +253,16 @@ class ShowCodeDialog(TaskDialog):
         self.look()
 
     def _draw(self) -> None:
-        content = b""
+        content, warning = b"", ""
         if self._live:
             try:
-                content = token_parcel(self._live, with_payloads=self.payload.isChecked())
+                codes = code_hand_out(self._live, with_payloads=self.payload.isChecked())
             except ApproverError as error:
                 self.trouble.show_trouble(error)
-                self.payload.setChecked(False)
                 return
+            content = codes.parcel
+            warning = translate(left_out_words(codes.left_out)) if codes.left_out else ""
+        self.left_out.tell(warning)
         self.code.show_content(content)
 
     def look(self) -> None:

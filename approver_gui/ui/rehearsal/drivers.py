@@ -135,6 +135,7 @@ class ApproverDriver:
         asked.username.setText(self.name)
         asked.role.setCurrentText(Role.CRYPTO_USER.value)
         asked.reason.setText("Rehearsal")
+        asked.unseen.setChecked(True)
         asked.passphrase.setText(self._typed)
         asked.primary.click()
         return self._hand.wait(lambda: of_kind(page.state, TokenSaved), "the signed file")

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Formats a preview's values and raw content for both the window and the command line."""
+
+import re
+from collections.abc import Callable, Iterator
+from datetime import datetime
+
+from approver_gui.payloads.picture import Coverage, PayloadPreview, Value
+from approver_gui.text import Sentence, safe_text, say, utc
+
+CONTENT_NOT_SHOWN = say("Content not shown")
+COVERAGE_WORDS = {
+    Coverage.COMPLETE: say("Complete: every field of the file is in the preview."),
+    Coverage.PARTIAL: say("Partial: the file has content that is not in the preview."),
+    Coverage.NONE: say("None: the content is not shown."),
+}
+BYTES_PER_LINE = 16
+TAB_WIDTH = 4
+_PRINTABLE = bytes(byte if byte in range(0x20, 0x7F) else ord(".") for byte in range(256))
+# The preceding character is included because it decides whether an accent may be shown.
+_UNUSUAL_RUN = re.compile(r"[ -~]?[^ -~\t\n]+")
+
+
+def unescaped_text(
+    value: Value,
+    translate: Callable[[str], str] = str,
+    when: Callable[[datetime], str] = utc,
+) -> str:
+    """Return a cell's whole text, still untrusted.
+
+    Escaping is slow, so a view that shows part of a long value escapes only that part.
+    """
+
+    def render(part: object) -> str:
+        match part:
+            case Sentence():
+                values = {name: render(inner) for name, inner in part.values}
+                return translate(part.template).format_map(values)
+            case datetime():
+                return when(part)
+            case tuple():
+                return ", ".join(map(render, part))
+            case _:
+                return str(part)
+
+    return value if isinstance(value, str) else render(value)
+
+
+def escape_lines(untrusted: str) -> str:
+    """Escape text as ``safe_text`` does, but keep its length, line feeds and tabs."""
+    return _UNUSUAL_RUN.sub(lambda run: safe_text(run[0], len(run[0])), untrusted)
+
+
+def hex_lines(data: bytes, start: int = 0, end: int | None = None) -> Iterator[str]:
+    """Yield a hex dump of ``data[start:end]`` with offsets and ASCII characters."""
+    stop = len(data) if end is None else min(end, len(data))
+    for offset in range(start, stop, BYTES_PER_LINE):
+        chunk = data[offset : min(offset + BYTES_PER_LINE, stop)]
+        yield f"{offset:08x}  {chunk.hex(' '):<47}  {chunk.translate(_PRINTABLE).decode()}"
+
+
+def raw_extent(preview: PayloadPreview) -> Sentence:
+    """Describe how much of the file is available as raw content."""
+    words = say("The whole file ({size} bytes).")
+    if len(preview.raw) < preview.size:
+        words = say("Only the first {count} of the file's {size} bytes are available here.")
+    return words.put(count=f"{len(preview.raw):,}", size=f"{preview.size:,}")

@@ -1,0 +1,303 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Shows a payload's preview and its differences from the last approved payload.
+
+A preview is complete and can be very large. Tables format only their visible cells, and a
+selected row is repeated in full below its table.
+"""
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+from itertools import zip_longest
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
+
+from approver_gui.flows.approving.sheet import AttachedSheet, Comparison
+from approver_gui.payloads.display import COVERAGE_WORDS, TAB_WIDTH, unescaped_text
+from approver_gui.payloads.picture import (
+    Coverage,
+    Field,
+    PayloadPreview,
+    PreviewSection,
+    Value,
+)
+from approver_gui.text import local_time, safe_text
+from approver_gui.tokens.sheet import PayloadFacts
+from approver_gui.ui.approver.payload_dialogs import CompareDigestDialog, RawContentDialog
+from approver_gui.ui.layouts import FlowLayout, clear, reading_order, set_tab_order, vbox
+from approver_gui.ui.paged_text import PagedText
+from approver_gui.ui.panels import Panel
+from approver_gui.ui.tables import Column, Table
+from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.widgets import (
+    MAX_LABEL_CHARACTERS,
+    DigestLabel,
+    Label,
+    button,
+    set_accessible,
+)
+
+VISIBLE_ROWS = 10
+"""The height of a table or text, in rows. The rest scrolls."""
+MAX_CELL_CHARACTERS, MAX_COLUMNS = 160, 16
+"""Longer values end in an ellipsis, and further columns are listed with the other fields."""
+SECTIONS_AT_ONCE = 8
+"""Building more sections at once would stall the window."""
+_MAX_NOTE_LABELS = 8
+_FIELDS_IN_CELL = 12
+
+Cells = Sequence[Value]
+
+
+def _text(value: Value) -> str:
+    return unescaped_text(value, tr, local_time)
+
+
+def _shortened(text: str) -> str:
+    return text if len(text) <= MAX_CELL_CHARACTERS else f"{text[:MAX_CELL_CHARACTERS]}\u2026"
+
+
+def _one_line(value: Value) -> str:
+    """Escape line feeds, so that one value cannot look like two fields."""
+    return _text(value).replace("\n", safe_text("\n"))
+
+
+def cells_table(
+    title: str,
+    headings: Cells,
+    lines: Sequence[Cells],
+    whole: int = 0,
+    other_fields: Sequence[Sequence[Field]] = (),
+) -> Table[int]:
+    """Build a table whose rows are indexes into ``lines``.
+
+    Args:
+        title: The accessible name.
+        headings: The column headings, or none for labelled values.
+        lines: The cells of each row.
+        whole: How many leading columns are the last to be narrowed.
+        other_fields: Each row's remaining fields, which share a final column.
+    """
+
+    def cell(column: int, row: int) -> str:
+        return _shortened(_text(lines[row][column])) if column < len(lines[row]) else ""
+
+    def remaining(row: int) -> str:
+        end = MAX_COLUMNS + _FIELDS_IN_CELL
+        fields = [*zip(headings[MAX_COLUMNS:end], lines[row][MAX_COLUMNS:end], strict=False)]
+        count = max(0, len(lines[row]) - MAX_COLUMNS)
+        if other_fields:
+            fields += other_fields[row][:_FIELDS_IN_CELL]
+            count += len(other_fields[row])
+        texts = (
+            f"{_shortened(_text(path))}: {_shortened(_text(text))}" for path, text in fields
+        )
+        # The count stays visible even if the column is too narrow for the fields.
+        return _shortened(f"({count}) " * (count > 1) + "; ".join(texts))
+
+    count = len(headings) or len(lines[0])
+    titles = [safe_text(_shortened(_text(heading))) for heading in headings[:MAX_COLUMNS]]
+    titles = titles or [""] * min(count, MAX_COLUMNS)
+    columns = [Column(heading, partial(cell, index)) for index, heading in enumerate(titles)]
+    if other_fields or count > MAX_COLUMNS:
+        columns.append(Column(tr("Other fields"), remaining))
+    table = Table(columns, title, headings=bool(headings), most=VISIBLE_ROWS, one_line=True)
+    table.whole = whole
+    table.setFrameShape(QFrame.Shape.NoFrame)
+    table.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+    table.show_rows(range(len(lines)))
+    return table
+
+
+class ExpandingTable(QWidget):
+    """A table that shows the selected row's values in full below it."""
+
+    def __init__(
+        self,
+        title: str,
+        headings: Cells,
+        lines: Sequence[Cells],
+        whole: int = 0,
+        other_fields: Sequence[Sequence[Field]] = (),
+    ) -> None:
+        super().__init__()
+        self._headings, self._lines, self._other_fields = headings, lines, other_fields
+        self.table = cells_table(title, headings, lines, whole, other_fields)
+        self.detail: PagedText | None = None
+        self._caption = Label(role="small", wrap=True)
+        self._layout = vbox(self, self.table, self._caption, spacing=4)
+        is_long = len(lines) > VISIBLE_ROWS
+        self._caption.tell(tr("{count} rows").format(count=len(lines)) if is_long else "")
+        self.table.selectionModel().selectionChanged.connect(lambda *_rows: self._show_row())
+
+    def _show_row(self) -> None:
+        selected = self.table.selectionModel().selectedRows()
+        if not selected:
+            return
+        row = selected[0].row()
+        cells = self._lines[row]
+        pairs: list[Cells] = [cells]
+        if self._headings:
+            pairs = [*zip_longest(self._headings, cells, fillvalue="")]
+        if self._other_fields:
+            pairs += self._other_fields[row]
+        text = "\n".join(": ".join(map(_one_line, pair)) for pair in pairs)
+        if self.detail is None:
+            self.detail = PagedText(tr("Selected row"), fixed=False)
+            self._layout.addWidget(self.detail)
+            set_tab_order([*reading_order(self._layout)])
+        self.detail.set_visible_lines(min(len(pairs) + 1 + len(text) // 100, VISIBLE_ROWS))
+        self.detail.show_text(text)
+        caption = tr("Row {number} of {count}, in full:")
+        self._caption.tell(caption.format(number=row + 1, count=len(self._lines)))
+
+
+def parts_of(
+    picture: PayloadPreview, start: int = 0, end: int | None = None
+) -> Iterator[QWidget]:
+    """Yield the widgets for a range of sections. The notes precede the first section."""
+    notes = [] if start else [*dict.fromkeys(map(_one_line, picture.notes))]
+    if len(notes) > _MAX_NOTE_LABELS or any(len(note) > MAX_LABEL_CHARACTERS for note in notes):
+        yield _paged(tr("Notes"), "\n".join(notes), fixed=False)
+    else:
+        yield from (Label(note, role="doubt", wrap=True) for note in notes)
+    for section in picture.parts[start:end]:
+        yield from _section_widgets(section)
+
+
+def _section_widgets(section: PreviewSection) -> Iterator[QWidget]:
+    title = translate(section.title)
+    yield Label(title, role="strong", wrap=True)
+    if section.rows:
+        yield ExpandingTable(title, (), section.rows)
+    if section.lines:
+        whole, other_fields = section.whole_columns, section.other_fields
+        yield ExpandingTable(title, section.columns, section.lines, whole, other_fields)
+    elif section.columns:
+        yield ExpandingTable(title, (), [(heading,) for heading in section.columns])
+    if section.text:
+        yield _paged(title, section.text)
+    if section.left_out:
+        words = tr("and {count} more; see the raw content").format(count=section.left_out)
+        yield Label(words, role="muted", wrap=True)
+
+
+def _paged(title: str, text: str, *, fixed: bool = True) -> PagedText:
+    view = PagedText(title, fixed=fixed)
+    start = text[: 100 * VISIBLE_ROWS].expandtabs(TAB_WIDTH)
+    wrapped_lines = sum(1 + len(line) // 60 for line in start.split("\n"))
+    view.set_visible_lines(min(wrapped_lines + 1, VISIBLE_ROWS + 2))
+    view.show_text(text)
+    return view
+
+
+class PayloadPanel(Panel):
+    """Shows the preview, its coverage and the SHA-256, or why there is no preview."""
+
+    locate_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__("read")
+        self._preview: PayloadPreview | None = None
+        self._sha256, self._section_count = b"", 0
+        self._title = Label(role="question", wrap=True)
+        self._coverage = Label(role="muted", wrap=True)
+        self.locate = button(tr("Locate your copy..."), self.locate_requested.emit)
+        self.compare = button(tr("Compare the SHA-256..."), self._compare_digest)
+        self.raw = button(tr("Show raw content"), self._show_raw)
+        self.more = button("", self._add_sections)
+        self._content = vbox()
+        self._compared = Label(role="muted", wrap=True)
+        caption = Label(tr("SHA-256 of the payload"), role="muted")
+        self.digest = DigestLabel(groups_per_line=8)
+        actions = FlowLayout(self.locate, self.compare, self.raw)
+        header = (self._title, self._coverage, actions)
+        footer = (FlowLayout(self.more), self._compared, caption, self.digest)
+        self._layout = vbox(self, *header, self._content, *footer, None, margin=16)
+
+    def show_payload(self, enclosed: AttachedSheet, sha256: bytes) -> None:
+        """Show the payload of a sheet, which gives its SHA-256."""
+        preview, comparison = enclosed.picture, enclosed.compared
+        self._preview, self._sha256, self._section_count = preview, sha256, 0
+        self.digest.show_digest(sha256)
+        is_same = comparison is not None and not comparison.found
+        self._compared.tell(comparison_words(comparison) if comparison and is_same else "")
+        title = tr("The payload is not here: only its SHA-256 is known")
+        if enclosed.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
+            title = tr("The payload here is another one, and is not shown")
+        if preview:
+            title = tr("What will be signed: {kind}").format(kind=translate(preview.kind))
+        self._title.show_text(title)
+        coverage = preview.coverage if preview else Coverage.NONE
+        words = translate(COVERAGE_WORDS[coverage])
+        if preview and any(section.rows or section.lines for section in preview.parts):
+            words += " " + tr("Select a row to see its values in full.")
+        self._coverage.show_text(words)
+        summary = translate(preview.summary if preview else None)
+        set_accessible(self, title, f"{summary} {words}".strip())
+        self.locate.setVisible(preview is None)
+        self.compare.setVisible(coverage is not Coverage.COMPLETE)
+        self.raw.setVisible(preview is not None)
+        clear(self._content)
+        self.more.hide()
+        self._add_sections()
+
+    def _add_sections(self) -> None:
+        if self._preview is None:
+            return
+        start, self._section_count = self._section_count, self._section_count + SECTIONS_AT_ONCE
+        for widget in parts_of(self._preview, start, self._section_count):
+            self._content.addWidget(widget)
+        remaining = len(self._preview.parts) - self._section_count
+        self.more.setText(tr("Show more sections ({count} left)").format(count=remaining))
+        self.more.setVisible(remaining > 0)
+        set_tab_order([self, *reading_order(self._layout)])
+
+    def _show_raw(self) -> None:
+        if self._preview:
+            RawContentDialog(self._preview, self).open()
+
+    def _compare_digest(self) -> None:
+        CompareDigestDialog(self._sha256, self).open()
+
+
+class ComparisonPanel(Panel):
+    """Lists every difference from the last payload. Hidden if there are none."""
+
+    def __init__(self) -> None:
+        title = tr("Changes since the last one")
+        super().__init__("read", title)
+        self._about, self._content = Label(role="muted", wrap=True), vbox()
+        heading = Label(title, role="question", wrap=True)
+        vbox(self, heading, self._about, self._content, None, margin=16)
+
+    def show_comparison(self, compared: Comparison | None) -> None:
+        changes = compared.found if compared else ()
+        self.setVisible(bool(changes))
+        clear(self._content)
+        if compared and changes:
+            about = comparison_words(compared)
+            self._about.show_text(about)
+            self.setAccessibleDescription(about)
+            lines = [(change.what, change.now, change.before) for change in changes]
+            headings = (tr("What differs"), tr("In this one"), tr("In the last one"))
+            table = ExpandingTable(headings[0], headings, lines)
+            self._content.addWidget(table)
+            set_tab_order((self, table.table))
+
+
+def comparison_words(compared: Comparison) -> str:
+    """Describe the payload that this one was compared with, or say that there is none."""
+    last = compared.last
+    if last is None:
+        return tr("Nothing earlier to compare: nothing like it was approved here for this key.")
+    words = tr(
+        "Compared with {name}, which you approved for this key at {time}. What is the same can"
+        " be wrong, and what differs can be right."
+    )
+    if not compared.found:
+        words = tr(
+            "It is the same file, byte for byte, as {name}, which you approved for this key at"
+            " {time}."
+        )
+    return words.format(name=safe_text(last.name), time=local_time(last.at))
