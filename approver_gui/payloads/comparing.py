@@ -1,14 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What is different between a payload and one before it, of which only facts were kept.
+"""Lists the differences between a payload and the facts stored of an earlier one.
 
-1. Kept are size, digest, a few facts (sums, names of a certificate) and, of each field or line,
-   a salted check number of 6 bytes: it tells whether a value is the same, and not the value.
-2. Names of fields are kept as they are where they belong to a format; names of people are not.
-3. Nothing is judged: what is the same can be wrong, and what differs can be right.
-4. Each payee is compared with what was approved last for this very payee, in whatever payload:
-   suppliers and salaries take turns, and say nothing of each other. Somebody new is a doubt
-   where others are known, and alone. Where next to nobody of several is known, it is the first
-   payload of its kind, such as the first salaries: one note says so.
+Stored are the size, the digest, a few facts (sums, a certificate's names) and a salted 6-byte
+check number for each field or line, which shows whether a value is the same but not the value.
+Field names are stored in clear if they belong to the format; names of people never are.
+
+The payees stored with each payload are all that older versions recorded. ``key_history``
+decides which differences are warnings.
 """
 
 import base64
@@ -17,13 +15,15 @@ from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum
+from functools import cache
 
-from approver_gui.payloads.picture import ComparableFacts, Item, Payee, Value, cut
+from approver_gui.payloads.picture import MOST_NAMED, ComparableFacts, Item, Payee, Value, cut
 from approver_gui.text import Sentence, in_latin, look_of, same_name, say
 
 SALT_BYTES = 16
-_MOST_FACTS, _MOST_NAME_CHARACTERS = 64, 200
+MOST_FACTS, _MOST_NAME_CHARACTERS = 64, 200
 _NUMBER_BYTES, NUMBER_LETTERS = 6, 8
+_MOST_SAMPLED = 1000
 
 FACTS: Mapping[str, Sentence] = {
     "payments": say("Payments"),
@@ -52,6 +52,9 @@ FACTS: Mapping[str, Sentence] = {
 }
 """What a fact is called; after a colon its name tells of what."""
 _NAMES = ("subject", "names", "name", "zone")
+_PRIVATE_FACTS = ("who pays", "from account")
+HASHED = "#"
+"""Marks a fact that is stored as a check number, because it is a name or an account."""
 _DATE = "paid on"
 """A fact that earlier versions kept; it is another one each time."""
 _NOT_THERE, _OTHER, _WAS_THERE = say("not there"), say("something else"), say("was there")
@@ -89,7 +92,23 @@ def keep(traits: ComparableFacts, size: int, sha256: bytes, salt: bytes) -> Stor
         for one in traits.items:
             name = _name(one, traits, salt)
             items[name] = items.get(name, "") + check_number(salt, one.value)
-    return StoredFacts(traits.kind, size, sha256, dict(traits.facts[:_MOST_FACTS]), salt, items)
+    facts = {name: _stored_fact(name, value, salt) for name, value in traits.facts[:MOST_FACTS]}
+    return StoredFacts(traits.kind, size, sha256, facts, salt, items)
+
+
+def _stored_fact(name: str, value: str, salt: bytes) -> str:
+    return HASHED + check_number(salt, value) if name in _PRIVATE_FACTS else value
+
+
+def _has_fact(before: StoredFacts, name: str, value: str | None) -> bool:
+    """Return whether a fact is unchanged. Older versions stored every fact in clear."""
+    stored = before.facts.get(name)
+    return stored == value or stored == _stored_fact(name, value or "", before.salt)
+
+
+def _shown_fact(before: StoredFacts, name: str) -> Value:
+    stored = before.facts.get(name) or "-"
+    return _OTHER if name in _PRIVATE_FACTS and stored.startswith(HASHED) else stored
 
 
 def likeness(traits: ComparableFacts, before: StoredFacts) -> float:
@@ -99,17 +118,21 @@ def likeness(traits: ComparableFacts, before: StoredFacts) -> float:
     are none, or too many, the facts.
     """
     if not traits.items or not before.items:
-        same = sum(before.facts.get(name) == value for name, value in traits.facts)
+        same = sum(_has_fact(before, name, value) for name, value in traits.facts)
         return same / max(1, len(traits.facts))
-    there: Counter[str] = Counter()
-    for name, numbers in before.items.items():
-        values = [*check_numbers(numbers)]
-        there.update([name] * len(values) if name else values)
+    there: dict[str, int] = {
+        name: len(numbers) // NUMBER_LETTERS for name, numbers in before.items.items() if name
+    }
+    there.update(Counter(check_numbers(before.items.get("", ""))))
+    # A sample is enough to find the most similar payload.
+    step = len(traits.items) // _MOST_SAMPLED + 1
     here = Counter(
-        _name(one, traits, before.salt) or check_number(before.salt, one.value)
-        for one in traits.items
+        _name(item, traits, before.salt) or check_number(before.salt, item.value)
+        for item in traits.items[::step]
     )
-    return (here & there).total() / max(here.total(), there.total())
+    shared = sum(min(count * step, there.get(name, 0) * step) for name, count in here.items())
+    total = sum(there.values())
+    return min(shared, total, len(traits.items)) / max(len(traits.items), total)
 
 
 def differences(
@@ -126,11 +149,11 @@ def differences(
     """
     if sha256 == before.sha256:
         return ()
-    now = dict(traits.facts[:_MOST_FACTS])
+    now = dict(traits.facts[:MOST_FACTS])
     found = [
-        PayloadDifference(fact_name(name), now.get(name) or "-", before.facts.get(name) or "-")
+        PayloadDifference(fact_name(name), now.get(name) or "-", _shown_fact(before, name))
         for name in dict.fromkeys((*now, *before.facts))
-        if name != _DATE and now.get(name) != before.facts.get(name)
+        if name != _DATE and not _has_fact(before, name, now.get(name))
     ]
     found += _of_items(traits, before, known)
     if len(found) <= (traits.items is None or before.items is None):
@@ -160,15 +183,19 @@ def _of_items(
     if before.items is None or traits.items is None:
         yield PayloadDifference(say("Lines or fields"), say("too many to be compared"), "-")
         return
-    left = {name: Counter(check_numbers(tags)) for name, tags in before.items.items()}
+    gone = {name: len(tags) // NUMBER_LETTERS for name, tags in before.items.items()}
+    stored = before.items
+    left = cache(lambda name: Counter(check_numbers(stored[name])))
     fresh: list[tuple[str, Item]] = []
-    for one in traits.items:
-        name, tag = _name(one, traits, before.salt), check_number(before.salt, one.value)
-        if left.get(name, Counter())[tag] > 0:
-            left[name][tag] -= 1
-        elif (one.name, one.value) not in known:
-            fresh.append((name, one))
-    gone = {name: tags.total() for name, tags in left.items()}
+    for item in traits.items:
+        name, tag = _name(item, traits, before.salt), check_number(before.salt, item.value)
+        if stored.get(name) == tag and gone[name]:
+            gone[name] = 0
+        elif gone.get(name) and left(name)[tag] > 0:
+            left(name)[tag] -= 1
+            gone[name] -= 1
+        elif (item.name, item.value) not in known:
+            fresh.append((name, item))
     for name, one in fresh:
         is_changed = bool(one.name) and gone.get(name, 0) > 0
         if is_changed:
@@ -194,6 +221,12 @@ def check_number(salt: bytes, text: str) -> str:
     return base64.urlsafe_b64encode(digest[:_NUMBER_BYTES]).decode("ascii")
 
 
+def salted_hash(salt: bytes, text: str) -> str:
+    """Return 6 bytes of a text's salted SHA-256, in hexadecimal."""
+    digest = hashlib.sha256(salt + text.encode("utf-8", "surrogatepass"))
+    return digest.hexdigest()[: 2 * _NUMBER_BYTES]
+
+
 def check_numbers(text: str) -> Iterable[str]:
     return (text[at : at + NUMBER_LETTERS] for at in range(0, len(text), NUMBER_LETTERS))
 
@@ -202,9 +235,6 @@ def check_numbers(text: str) -> Iterable[str]:
 
 MOST_PAYEES = 15_000
 """Of more of them, those who were paid longest ago are forgotten."""
-_FEW, _HARDLY_ANY = 3, 0.1
-"""With so many new payees and at most this share of known ones, it is the first of its kind."""
-_MOST_NAMED = 5
 _NO_LOOK = "-" * NUMBER_LETTERS
 
 
@@ -247,22 +277,46 @@ class EarlierPayees:
         return bool(self._numbers)
 
     def state(self, payee: Payee) -> PayeeState:
-        """Return how a payee stands to these; a new name for a known account changes little."""
-        numbers = {one for salt in self._salts for one in _numbers(payee, salt)}
-        names = {one for salt in self._salts for one in _names(payee.name, salt)}
-        of_this_name = [self._accounts[one] for one in names if one in self._accounts]
-        if payee.name and of_this_name:
-            is_known = not numbers.isdisjoint(set().union(*of_this_name))
-            return PayeeState.KNOWN if is_known else PayeeState.OTHER_ACCOUNT
-        if not numbers.isdisjoint(self._numbers):
+        """Return a payee's state. A new name for a known account counts as known."""
+        if state := self.state_by_name(payee):
+            return state
+        if self.has_account(payee):
             return PayeeState.KNOWN
-        latin = in_latin(payee.name)
-        looks_known = any(
-            _look(payee.name, salt) in self._looks
-            or (latin != payee.name and check_number(salt, latin) in self._accounts)
+        return PayeeState.LOOKS_KNOWN if self.looks_known(payee.name) else PayeeState.NEW
+
+    def state_by_name(self, payee: Payee) -> PayeeState | None:
+        """Return whether a known name has a known account, or None if the name is not known."""
+        state = None
+        for salt in self._salts if payee.name else ():
+            for name in _names(payee.name, salt):
+                if (accounts := self._accounts.get(name)) is None:
+                    continue
+                if _number(payee, salt) in accounts or accounts & _numbers(payee, salt):
+                    return PayeeState.KNOWN
+                if not accounts and not payee.account:
+                    return PayeeState.KNOWN
+                state = PayeeState.OTHER_ACCOUNT
+        return state
+
+    def has_account(self, payee: Payee) -> bool:
+        """Return whether a payee's account was paid under any name."""
+        return any(self._numbers & _numbers(payee, salt) for salt in self._salts)
+
+    def looks_known(self, name: str) -> bool:
+        """Return whether a name can be mistaken for a known one."""
+        latin = in_latin(name)
+        return bool(name) and any(
+            _look(name, salt) in self._looks
+            or (latin != name and check_number(salt, latin) in self._accounts)
             for salt in self._salts
         )
-        return PayeeState.LOOKS_KNOWN if looks_known else PayeeState.NEW
+
+
+def has_accounts(kept: StoredFacts) -> bool:
+    """Return whether a payload was stored with payees' accounts."""
+    if kept.payees == {}:  # All of them were paid again later.
+        return "subject" not in kept.facts
+    return any(len(numbers) > NUMBER_LETTERS for numbers in _payees_of(kept).values())
 
 
 def remembered(
@@ -306,7 +360,7 @@ def named(traits: ComparableFacts) -> tuple[Payee, ...]:
 def judged(
     traits: ComparableFacts, earlier: EarlierPayees
 ) -> tuple[tuple[Sentence, ...], tuple[Sentence, ...]]:
-    """Return what speaks against payees or names, and what is only worth knowing."""
+    """Return the warnings and the notes about a payload's payees or names."""
     found: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
     payees = named(traits)
     if traits.payees and not earlier.have_accounts:
@@ -315,25 +369,31 @@ def judged(
         found[earlier.state(one)].append(one)
     if not traits.payees:
         words = say("{name} only looks like a name that you approved before.")
-        alike = found[PayeeState.LOOKS_KNOWN][:_MOST_NAMED]
-        return tuple(words.put(name=cut(one.name)) for one in alike), ()
-    new = found[PayeeState.NEW]
-    notes: tuple[Sentence, ...] = ()
-    if len(new) >= _FEW and len(payees) - len(new) <= _HARDLY_ANY * len(payees):
-        words = say("First payments of this kind: {count} payees are new for this key.")
-        notes = (words.put(count=len(new)),)
-        found[PayeeState.NEW] = []
-    return tuple(told for state in PayeeState for told in _told(state, found[state])), notes
+        alike = found[PayeeState.LOOKS_KNOWN]
+        return tuple(words.put(name=cut(payee.name)) for payee in alike), ()
+    return tuple(payee_warnings(found)), ()
 
 
-def _told(state: PayeeState, payees: Sequence[Payee]) -> Iterator[Sentence]:
-    if state.value is None:
-        return
-    words, more = state.value
-    for one in payees[:_MOST_NAMED]:
-        yield words.put(name=cut(one.name) or "-", account=cut(one.whole) or "-")
-    if len(payees) > _MOST_NAMED:
-        yield more.put(count=len(payees) - _MOST_NAMED)
+def payee_warnings(payees: Mapping[PayeeState, Sequence[Payee]]) -> Iterator[Sentence]:
+    """Yield the warnings about changed and new payees. Only the first few are named."""
+    for state, group in payees.items():
+        if state.value is None:
+            continue
+        values = [
+            {"name": cut(payee.name) or "-", "account": cut(payee.whole) or "-"}
+            for payee in group[:MOST_NAMED]
+        ]
+        rest = len(group) - len(values)
+        if state is PayeeState.NEW and len(group) > 1:
+            names = [say("{name} ({account})").put(**value) for value in values]
+            names += [say("and {count} more").put(count=rest)] if rest else []
+            words = say("{count} new payees for this key: {payees}.")
+            yield words.put(count=len(group), payees=tuple(names))
+            continue
+        words, more = state.value
+        yield from (words.put(**value) for value in values)
+        if rest:
+            yield more.put(count=rest)
 
 
 def _payees_of(kept: StoredFacts) -> Mapping[str, str]:

@@ -1,0 +1,202 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Everything approved for one cluster key so far, and what is unusual about the next payload.
+
+Differences that move money or extend trust are warnings. Other differences, and facts that an
+older version did not record, are notes.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from functools import cache
+from typing import Annotated
+
+from approver_gui.incoming.records import HEX
+from approver_gui.payloads import comparing, trust_history
+from approver_gui.payloads.comparing import EarlierPayees, StoredFacts, salted_hash
+from approver_gui.payloads.payment_history import (
+    TRANSFER,
+    PaymentHistory,
+    compact,
+    compare_payments,
+    record_payments,
+)
+from approver_gui.payloads.picture import CheckOutcome, Coverage, PayloadPreview, capped
+from approver_gui.text import Sentence, say
+
+_MOST_DIGESTS = 1000
+_PAYMENTS, _CERTIFICATES, _OPAQUE = "payments", "certificates", "opaque"
+_FAMILIES = {
+    **dict.fromkeys(("pain.001", "pain.008"), _PAYMENTS),
+    **dict.fromkeys(("certificate", "request", "csr", "tbs", "crl"), _CERTIFICATES),
+    **dict.fromkeys(("magic", "u-boot", "fit", "data"), _OPAQUE),
+}
+"""Kinds of payload that count as one. Any other kind is a family of its own."""
+_EXTENDS_TRUST = frozenset((_CERTIFICATES, "jwt", "dnskey", "rpm"))
+_ACCOUNT_FIELD = re.compile("iban|account|konto", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class KeyHistory:
+    """The accumulated facts of the payloads approved for one cluster key."""
+
+    salt: Annotated[bytes, HEX] = field(repr=False)
+    families: frozenset[str] = frozenset()
+    checks: frozenset[str] = frozenset()  # the names of the payload checks that ran
+    digests: tuple[str, ...] = ()  # salted, of the most recent payloads
+    payments: PaymentHistory = field(default_factory=PaymentHistory, repr=False)
+    subjects: Mapping[str, str] = field(default_factory=dict, repr=False)
+
+    def has_approved(self, sha256: bytes) -> bool:
+        """Return whether the payload with this SHA-256 is among the most recent ones."""
+        return salted_hash(self.salt, sha256.hex()) in self.digests
+
+
+@dataclass(frozen=True, slots=True)
+class HistoryFindings:
+    """The result of comparing a payload with a key's history."""
+
+    warnings: tuple[Sentence, ...]
+    notes: tuple[Sentence, ...]
+    known_payees: frozenset[tuple[str, str]]  # the names and accounts paid before
+
+
+def record_payload(
+    history: KeyHistory, preview: PayloadPreview, sha256: bytes, today: date
+) -> KeyHistory:
+    """Return the history with an approved payload added."""
+    salt, traits, family = history.salt, preview.traits, _family(preview)
+    checks = {c.name for c in preview.checks if c.outcome is not CheckOutcome.NOT_CHECKED}
+    # These two checks are only reported if they cannot run.
+    if family == _PAYMENTS:
+        checks.add("payments")
+    if family not in (_OPAQUE, "text"):
+        checks.add("format")
+    is_repeat = history.has_approved(sha256)
+    digests = dict.fromkeys((*history.digests, salted_hash(salt, sha256.hex())))
+    return KeyHistory(
+        salt,
+        history.families | {family},
+        history.checks | checks,
+        tuple(digests)[-_MOST_DIGESTS:],
+        record_payments(history.payments, salt, traits, today, is_repeat=is_repeat),
+        trust_history.record_subjects(history.subjects, salt, traits),
+    )
+
+
+def inherit(payloads: Sequence[StoredFacts], salt: bytes) -> KeyHistory:
+    """Start a history from the payloads that an older version stored, oldest first."""
+    families, own_accounts, unrecorded = set[str](), set[str](), set[str]()
+    subjects: Mapping[str, str] = {}
+    has_payees = False
+    for payload in payloads:
+        is_payment = comparing.has_accounts(payload)
+        has_payees |= is_payment
+        if not is_payment and (kind := _unrecorded_payments(payload)):
+            unrecorded.add(kind)
+        if is_payment or "subject" in payload.facts:
+            families.add(_PAYMENTS if is_payment else _CERTIFICATES)
+        else:
+            families.add(_family_of_kind(payload.kind))
+        accounts = payload.facts.get("from account", "")
+        if accounts and not accounts.startswith(comparing.HASHED):
+            own_accounts.update(salted_hash(salt, compact(own)) for own in accounts.split(", "))
+        subjects = trust_history.inherit_subject(subjects, salt, payload.kind, payload.facts)
+    payments = PaymentHistory(
+        own_accounts=frozenset(own_accounts),
+        directions=frozenset([TRANSFER] if has_payees else []),
+        unrecorded=frozenset(unrecorded),
+        has_older_payees=has_payees,
+    )
+    digests = tuple(salted_hash(salt, payload.sha256.hex()) for payload in payloads)
+    return KeyHistory(salt, frozenset(families), frozenset(), digests, payments, subjects)
+
+
+def _unrecorded_payments(payload: StoredFacts) -> str | None:
+    """Return today's kind of a payment file that was stored without its payees."""
+    fields = "\n".join(payload.items or ())
+    match payload.kind:
+        case "xml" if "DrctDbtTxInf" in fields:
+            return "pain.008"
+        case "json" if _ACCOUNT_FIELD.search(fields):
+            return "json"
+        case "csv" if any(name.startswith("sum:") for name in payload.facts):
+            return "csv"
+        case "pain.001":
+            return "pain.001"
+        case _:
+            return None
+
+
+def compare_payload(
+    preview: PayloadPreview,
+    sha256: bytes,
+    histories: Sequence[KeyHistory],
+    payloads: Sequence[StoredFacts],
+    today: date,
+) -> HistoryFindings:
+    """Compare a payload with a key's histories (most recent first) and its stored payloads."""
+    traits = preview.traits
+    older_payees = cache(lambda: EarlierPayees(payloads))
+    payments = compare_payments(
+        traits,
+        [(history.salt, history.payments) for history in histories],
+        older_payees,
+        today,
+        is_repeat=any(history.has_approved(sha256) for history in histories),
+    )
+    warnings, notes = trust_history.compare_subjects(
+        traits, [(history.salt, history.subjects) for history in histories]
+    )
+    if not traits.payees and comparing.named(traits):
+        warnings += comparing.judged(traits, older_payees())[0]
+    families = {family for history in histories for family in history.families}
+    for words, is_warning in _change_of_kind(preview, families):
+        (warnings if is_warning else notes).append(words)
+    return HistoryFindings(
+        capped((*payments.warnings, *warnings)),
+        _capped_notes((*payments.notes, *notes)),
+        payments.known,
+    )
+
+
+def _capped_notes(notes: Sequence[Sentence]) -> tuple[Sentence, ...]:
+    shown = capped(notes)
+    if not shown or shown[-1] in notes:
+        return shown
+    more = say("More notes like these: {count}.").put(count=len(notes) - len(shown) + 1)
+    return (*shown[:-1], more)
+
+
+def _family(preview: PayloadPreview) -> str:
+    traits = preview.traits
+    if preview.coverage is Coverage.NONE:
+        return _OPAQUE
+    if traits.payments or traits.payees:
+        return _PAYMENTS
+    return _CERTIFICATES if traits.certificates else _family_of_kind(traits.kind)
+
+
+def _family_of_kind(kind: str) -> str:
+    return _FAMILIES.get(kind.partition(" ")[0], kind)
+
+
+def _change_of_kind(
+    preview: PayloadPreview, earlier: set[str]
+) -> Iterator[tuple[Sentence, bool]]:
+    """Yield a finding, and whether it is a warning, if the key never signed such a payload."""
+    family = _family(preview)
+    if not earlier or family in earlier:
+        return
+    if preview.coverage is Coverage.NONE:
+        words = say(
+            "The content cannot be shown, although you could read the earlier payloads of this"
+            " key."
+        )
+        yield words, True
+        return
+    # An older version may have seen the same kind of file as text or as unknown data.
+    had_one_purpose = earlier <= {_PAYMENTS, *_EXTENDS_TRUST}
+    words = say("You have not approved this kind of file for this key before: {kind}.")
+    yield words.put(kind=preview.kind), family in _EXTENDS_TRUST and had_one_purpose

@@ -1,0 +1,512 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Compares payments with those approved earlier for the same key, in any file format.
+
+Names, accounts, routing fields and references are stored only as salted hashes. Amounts are
+stored under the hash of the payee's account.
+"""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+from functools import lru_cache
+from itertools import islice
+from typing import NamedTuple
+
+from approver_gui.payloads.comparing import (
+    EarlierPayees,
+    PayeeState,
+    payee_warnings,
+    salted_hash,
+)
+from approver_gui.payloads.payments import format_sums
+from approver_gui.payloads.picture import ComparableFacts, Field, Payee, Payment, cut
+from approver_gui.payloads.references import ReferenceKind, identifiers
+from approver_gui.text import Sentence, same_name, say
+
+MAX_PAYEES, MAX_REFERENCES = 50_000, 100_000
+"""How many are stored for one key. Those that were paid longest ago are dropped first."""
+AMOUNTS_KEPT = 6
+"""How many totals are stored for each account and currency."""
+HIGH_FACTOR, HIGH_INCREASE, ALWAYS_HIGH_FACTOR = 3, 1000, 10
+"""A total is unusual at three times the highest earlier one and 1,000 more, or at ten times."""
+TRANSFER, DEBIT = "T", "D"
+_MONTHLY_DAYS = 25
+_MOST_LOOKS = 500  # Later payees are reported as new rather than as look-alikes.
+_RECURS = "*"
+_SYMBOLS = {"\u20ac": "EUR", "\u00a3": "GBP", "$": "$", "US$": "USD"}
+_PUNCTUATION = re.compile(r"[\W_]+")
+_CODE = re.compile("[A-Z]{3}")
+_BIC = re.compile("[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
+_BANK_FIELD = re.compile(r"^(?:cdtr|dbtr)agt|bic|swift|bank|blz|sort|routing|aba|clearing")
+_THIRD_PARTY = re.compile("intrmy|interm|corresp|ultmt|ultimate|zwischen")
+_BANK_CODE, _BANK_DETAIL, _OTHER_ROUTING = "b", "d", "o"
+_STORED_ACCOUNT = re.compile(r"[^|]*\|[0-9]\|[^|]*\|(?:[TD]:[A-Z$]*:[0-9]+(?:\.[0-9]+)? )*")
+_STORED_REFERENCE = re.compile(r"\*|[0-9]{1,7} \S+")
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentHistory:
+    """The payments approved for one key. Each mapping lists its oldest entry first."""
+
+    # by name: the accounts in the last file that paid this payee, separated by spaces
+    names: Mapping[str, str] = field(default_factory=dict)
+    accounts: Mapping[str, str] = field(default_factory=dict)  # see ``_Account``
+    # by account and identifier: the day and the amount, or "*" if it is known to recur
+    references: Mapping[str, str] = field(default_factory=dict)
+    own_accounts: frozenset[str] = frozenset()
+    directions: frozenset[str] = frozenset()
+    # The kinds of payment file that an older version approved without recording the payees.
+    unrecorded: frozenset[str] = frozenset()
+    has_older_payees: bool = False  # whether some are stored only with the payloads
+    is_truncated: bool = False
+
+    def is_valid(self) -> bool:
+        """Return whether the records that were loaded from a file can be parsed."""
+        return all(map(_STORED_ACCOUNT.fullmatch, self.accounts.values())) and all(
+            map(_STORED_REFERENCE.fullmatch, self.references.values())
+        )
+
+
+class _Account(NamedTuple):
+    """A payee's account. It is stored as one string, because there can be very many."""
+
+    kind: str = ""  # of the last file that paid it
+    references: str = "0"  # how many different unlabelled references it had, up to 9
+    routing: str = ""  # separated by spaces: a letter for the type, then the value's hash
+    totals: str = ""  # such as "T:EUR:2000.00 ", oldest first
+
+
+Salted = tuple[bytes, PaymentHistory]
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentFindings:
+    """The result of comparing a file's payments with the history."""
+
+    warnings: tuple[Sentence, ...] = ()
+    notes: tuple[Sentence, ...] = ()
+    known: frozenset[tuple[str, str]] = frozenset()  # the names and accounts paid before
+
+
+def payments_of(traits: ComparableFacts) -> Sequence[Payment]:
+    """Return a payload's payments. Payees listed without amounts count as payments too."""
+    return traits.payments or [
+        Payment(number, payee, None) for number, payee in enumerate(traits.payees, 1)
+    ]
+
+
+# --- Normalising ---
+
+
+def compact(text: str) -> str:
+    """Return an account or a code without case, spaces and punctuation."""
+    return (text if text.isalnum() else _PUNCTUATION.sub("", text)).upper()
+
+
+def _account_of(payee: Payee) -> str:
+    if payee.route:
+        return f"{compact(payee.account)} {compact(payee.route)}"
+    return compact(payee.account) or f"none {same_name(payee.name)}"
+
+
+@lru_cache(maxsize=256)
+def currency_code(currency: str) -> str:
+    """Return the ISO 4217 code, "$" for any dollar, or "" if the currency is not known."""
+    return _SYMBOLS.get(currency) or (code if _CODE.fullmatch(code := currency.upper()) else "")
+
+
+def may_be_same_currency(first: str, second: str) -> bool:
+    """Return whether two results of ``currency_code`` can mean the same currency."""
+    if first == second or not first or not second:
+        return True
+    return "$" in (first, second) and max(first, second).endswith(("D", "MXN"))
+
+
+def _routing_tag(salt: bytes, routing_field: Field) -> str:
+    path, value = routing_field[0].lower(), compact(routing_field[1])
+    if _THIRD_PARTY.search(path) or not _BANK_FIELD.search(path):
+        return _OTHER_ROUTING + salted_hash(salt, value)
+    if _BIC.fullmatch(value) and ("bic" in path or "swift" in path):
+        return _BANK_CODE + salted_hash(salt, value.ljust(11, "X"))
+    return _BANK_DETAIL + salted_hash(salt, value)
+
+
+def _by_account(payments: Iterable[Payment]) -> dict[str, list[Payment]]:
+    groups: dict[str, list[Payment]] = {}
+    for payment in payments:
+        groups.setdefault(_account_of(payment.payee), []).append(payment)
+    return groups
+
+
+def _totals(payments: Iterable[Payment]) -> dict[tuple[str, str], Decimal]:
+    """Return the total for each direction and currency. Amounts may be negative."""
+    totals: dict[tuple[str, str], Decimal] = {}
+    for payment in payments:
+        if payment.amount:
+            key = DEBIT if payment.is_debit else TRANSFER, currency_code(payment.currency)
+            totals[key] = totals.get(key, 0) + abs(payment.amount)
+    return totals
+
+
+def _day(payment: Payment, approved_on: date) -> int:
+    """Return the ordinal of the execution date, or of the approval if the file has none."""
+    with suppress(ValueError):
+        return date.fromisoformat(payment.due[:10]).toordinal()
+    return approved_on.toordinal()
+
+
+def _amount_text(payment: Payment) -> str:
+    return f"{abs(payment.amount).normalize():f}" if payment.amount else "-"
+
+
+# --- Recording ---
+
+
+def record_payments(
+    history: PaymentHistory,
+    salt: bytes,
+    traits: ComparableFacts,
+    today: date,
+    *,
+    is_repeat: bool,
+) -> PaymentHistory:
+    """Add an approved file's payments. ``is_repeat`` means that it was approved before."""
+    payments = payments_of(traits)
+    if not payments:
+        return history
+    accounts, references = dict(history.accounts), dict(history.references)
+    paid: dict[str, dict[str, None]] = {}
+    for account, group in _by_account(payments).items():
+        key = salted_hash(salt, account)
+        for payment in group:
+            name = same_name(payment.payee.name) or account
+            paid.setdefault(salted_hash(salt, name), {})[key] = None
+        stored = accounts.pop(key, None)
+        before = _Account(*stored.split("|")) if stored else _Account()
+        if is_repeat and stored:
+            accounts[key] = stored
+            continue
+        count = int(before.references)
+        for kind, digest, payment in _references(salt, account, group):
+            was_paid = references.pop(digest, None) is not None
+            count += kind is ReferenceKind.UNLABELLED and not was_paid
+            recurs = kind is ReferenceKind.UNLABELLED and digest in history.references
+            entry = f"{_day(payment, today)} {_amount_text(payment)}"
+            references[digest] = _RECURS if recurs else entry
+        tags = {_routing_tag(salt, item) for payment in group for item in payment.routing}
+        types = {tag[0] for tag in tags}
+        tags.update(tag for tag in before.routing.split() if tag[0] not in types)
+        totals = _with_totals(before.totals, group)
+        accounts[key] = f"{traits.kind}|{min(count, 9)}|{' '.join(sorted(tags))}|{totals}"
+    names = {name: keys for name, keys in history.names.items() if name not in paid}
+    names.update((name, " ".join(keys)) for name, keys in paid.items())
+    is_truncated = len(names) > MAX_PAYEES or len(references) > MAX_REFERENCES
+    names = _latest(names, MAX_PAYEES)
+    in_use = {key for keys in names.values() for key in keys.split()}
+    own_accounts = {compact(payment.own_account) for payment in payments} - {""}
+    return replace(
+        history,
+        names=names,
+        accounts={key: stored for key, stored in accounts.items() if key in in_use},
+        references=_latest(references, MAX_REFERENCES),
+        own_accounts=history.own_accounts | {salted_hash(salt, own) for own in own_accounts},
+        directions=history.directions | _directions(payments),
+        unrecorded=history.unrecorded - {traits.kind},
+        is_truncated=history.is_truncated or is_truncated,
+    )
+
+
+def _latest(entries: dict[str, str], count: int) -> dict[str, str]:
+    return dict(islice(entries.items(), max(0, len(entries) - count), None))
+
+
+def _directions(payments: Iterable[Payment]) -> set[str]:
+    return {DEBIT if payment.is_debit else TRANSFER for payment in payments}
+
+
+def _with_totals(stored: str, payments: Sequence[Payment]) -> str:
+    series: dict[str, list[str]] = {}
+    latest = (f"{way}:{code}:{total:f}" for (way, code), total in _totals(payments).items())
+    for entry in (*stored.split(), *latest):
+        series.setdefault(entry.rpartition(":")[0], []).append(entry)
+    return "".join(f"{entry} " for kept in series.values() for entry in kept[-AMOUNTS_KEPT:])
+
+
+def _references(
+    salt: bytes, account: str, payments: Sequence[Payment]
+) -> Iterator[tuple[ReferenceKind, str, Payment]]:
+    for payment in payments:
+        for kind, identifier in identifiers(payment.reference):
+            yield kind, salted_hash(salt, f"{account}\0{payment.is_debit}{identifier}"), payment
+
+
+# --- Comparing ---
+
+
+def compare_payments(
+    traits: ComparableFacts,
+    histories: Sequence[Salted],
+    older_payees: Callable[[], EarlierPayees],
+    today: date,
+    *,
+    is_repeat: bool,
+) -> PaymentFindings:
+    """Compare a file's payments with the history. A key's first payments raise no warning.
+
+    Args:
+        traits: The facts of the file.
+        histories: The key's histories with their salts, the most recent first.
+        older_payees: Returns the payees stored with the payloads themselves. It is slow.
+        today: The date to assume for payments that have none.
+        is_repeat: Whether this very file was approved before.
+    """
+    payments = payments_of(traits)
+    if not payments:
+        return PaymentFindings()
+    comparison = _PaymentComparison(traits.kind, histories, older_payees, today)
+    if comparison.directions:
+        comparison.run(payments, is_repeat=is_repeat)
+    elif any(history.unrecorded for _salt, history in histories):
+        comparison.notes.append(_NOT_RECORDED)
+    is_truncated = any(history.is_truncated for _salt, history in histories)
+    if is_truncated or len(traits.payees) > MAX_PAYEES:
+        words = say(
+            "The history keeps only the last {payees} payees and {references} references of a"
+            " key. Older ones are not compared."
+        )
+        comparison.notes.append(words.put(payees=MAX_PAYEES, references=MAX_REFERENCES))
+    return PaymentFindings(
+        tuple(comparison.warnings), tuple(comparison.notes), frozenset(comparison.known)
+    )
+
+
+_NOT_RECORDED = say(
+    "Payees were not compared: an older version did not record them for files like this one."
+)
+
+
+class _PaymentComparison:
+    """Collects the findings for one file."""
+
+    def __init__(
+        self,
+        kind: str,
+        histories: Sequence[Salted],
+        older_payees: Callable[[], EarlierPayees],
+        today: date,
+    ) -> None:
+        self._kind, self._histories = kind, histories
+        self._older_payees, self._today = older_payees, today
+        self._has_older = any(history.has_older_payees for _salt, history in histories)
+        self._is_unrecorded = any(kind in history.unrecorded for _salt, history in histories)
+        self._looks_left = _MOST_LOOKS
+        self.directions = {way for _salt, history in histories for way in history.directions}
+        self.warnings: list[Sentence] = []
+        self.notes: list[Sentence] = []
+        self.known: set[tuple[str, str]] = set()
+
+    def run(self, payments: Sequence[Payment], *, is_repeat: bool) -> None:
+        self._check_direction(payments)
+        self._check_own_accounts(payments)
+        states: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
+        without_amounts = 0
+        for account, group in _by_account(payments).items():
+            keys = [salted_hash(salt, account) for salt, _history in self._histories]
+            payees = [*{payment.payee.name: payment.payee for payment in group}.values()]
+            is_known = False
+            for payee, state in zip(payees, self._states(payees, keys), strict=True):
+                states[state].append(payee)
+                if state is PayeeState.KNOWN:
+                    is_known = True
+                    self.known.add((payee.name, payee.whole))
+            for key, (salt, history) in zip(keys, self._histories, strict=True):
+                if stored := history.accounts.get(key):
+                    before = _Account(*stored.split("|"))
+                    self._check_routing(group, before, salt)
+                    without_amounts += not self._check_amounts(group, before)
+                    if not is_repeat:
+                        self._check_references(account, group, before)
+                    break
+            else:
+                without_amounts += is_known
+        if self._is_unrecorded and states[PayeeState.NEW]:
+            states[PayeeState.NEW] = []
+            self.notes.append(_NOT_RECORDED)
+        self.warnings[:0] = payee_warnings(states)
+        if without_amounts:
+            words = say(
+                "Known payees whose amounts were not compared, because the history has none"
+                " for them: {count}."
+            )
+            self.notes.append(words.put(count=without_amounts))
+
+    def _check_direction(self, payments: Sequence[Payment]) -> None:
+        for direction in _directions(payments) - self.directions:
+            words = say("The file has transfers, but this key has signed only direct debits.")
+            if direction == DEBIT:
+                words = say(
+                    "The file has direct debits, but this key has signed only transfers."
+                )
+            (self.notes if self._is_unrecorded else self.warnings).append(words)
+
+    def _check_own_accounts(self, payments: Sequence[Payment]) -> None:
+        is_recorded = any(history.own_accounts for _salt, history in self._histories)
+        for account, is_debit in {p.own_account: p.is_debit for p in payments}.items():
+            if not account or any(
+                salted_hash(salt, compact(account)) in history.own_accounts
+                for salt, history in self._histories
+            ):
+                continue
+            if not is_recorded or self._is_unrecorded:
+                words = say(
+                    "The history has no account to compare your account {account} with."
+                )
+                self.notes.append(words.put(account=cut(account)))
+                continue
+            words = say("The money is paid from {account}, which is new for this key.")
+            if is_debit:
+                words = say("The money is collected into {account}, which is new for this key.")
+            self.warnings.append(words.put(account=cut(account)))
+
+    def _states(self, payees: Sequence[Payee], keys: Sequence[str]) -> list[PayeeState]:
+        """Return the state of each name that the file gives for one account."""
+        by_name = [self._state_by_name(payee, keys) for payee in payees]
+        # A new name for a known account is a renamed payee, unless the old name is paid too.
+        is_shared = PayeeState.KNOWN in by_name
+        return [
+            state or self._state_by_account(payee, keys, is_shared=is_shared)
+            for payee, state in zip(payees, by_name, strict=True)
+        ]
+
+    def _state_by_name(self, payee: Payee, keys: Sequence[str]) -> PayeeState | None:
+        name = same_name(payee.name)
+        for key, (salt, history) in zip(keys, self._histories, strict=True):
+            if accounts := history.names.get(salted_hash(salt, name)):
+                return PayeeState.KNOWN if key in accounts else PayeeState.OTHER_ACCOUNT
+        return self._older_payees().state_by_name(payee) if self._has_older else None
+
+    def _state_by_account(
+        self, payee: Payee, keys: Sequence[str], *, is_shared: bool
+    ) -> PayeeState:
+        is_known = any(
+            key in history.accounts
+            for key, (_salt, history) in zip(keys, self._histories, strict=True)
+        ) or (self._has_older and self._older_payees().has_account(payee))
+        if is_known and not payee.name:
+            return PayeeState.KNOWN
+        if is_known and not is_shared:
+            words = say("{name} is a new name for an account that you approved before.")
+            self.notes.append(words.put(name=cut(payee.name)))
+            return PayeeState.KNOWN
+        self._looks_left -= 1
+        if self._looks_left >= 0 and self._older_payees().looks_known(payee.name):
+            return PayeeState.KNOWN if is_known else PayeeState.LOOKS_KNOWN
+        return PayeeState.NEW
+
+    def _check_routing(
+        self, payments: Sequence[Payment], before: _Account, salt: bytes
+    ) -> None:
+        fields = [item for payment in payments for item in payment.routing if item[1]]
+        if not fields:
+            return
+        earlier = before.routing.split()
+        tags = {_routing_tag(salt, item): item for item in fields}
+        for tag, (path, value) in tags.items():
+            if tag in earlier:
+                continue
+            same_type = [other for other in earlier if other[0] == tag[0]]
+            # Formats differ in how much they say about the payee's bank.
+            is_detail = (
+                before.kind != self._kind
+                and tag[0] != _OTHER_ROUTING
+                and (not same_type or (tag[0] == _BANK_DETAIL and tags.keys() & same_type))
+            )
+            words = say(
+                "The payment to {name} has a new bank or routing field: {field} {value}."
+            )
+            words = words.put(name=_name(payments[0]), field=cut(path), value=cut(value))
+            (self.notes if is_detail else self.warnings).append(words)
+            if not is_detail:
+                return
+
+    def _check_amounts(self, payments: Sequence[Payment], before: _Account) -> bool:
+        """Compare an account's totals. Returns False if it has no earlier ones."""
+        totals = _totals(payments)
+        if not before.totals:
+            return not totals
+        earlier = [entry.split(":") for entry in before.totals.split()]
+        for (direction, code), total in totals.items():
+            amounts = [
+                Decimal(amount)
+                for way, other, amount in earlier
+                if way == direction and may_be_same_currency(code, other)
+            ]
+            highest = max(amounts, default=Decimal())
+            if amounts and not _is_unusual(total, highest):
+                continue
+            if amounts and len(payments) > 1:
+                words = say(
+                    "The {count} payments to {name} add up to {amount}. The highest recent"
+                    " total was {before}."
+                )
+            elif amounts:
+                words = say(
+                    "The amount for {name} is {amount}. The highest recent one was {before}."
+                )
+            elif any(way == direction for way, _code, _amount in earlier):
+                words = say(
+                    "The amount for {name} is in another currency than before: {amount}."
+                )
+            elif direction in self.directions:
+                words = say("The money moves the other way than before for {name}: {amount}.")
+            else:
+                continue  # already reported for the whole file
+            self.warnings.append(
+                words.put(
+                    name=_name(payments[0]),
+                    count=len(payments),
+                    amount=format_sums({code: total}),
+                    before=format_sums({code: highest}),
+                )
+            )
+        return True
+
+    def _check_references(
+        self, account: str, payments: Sequence[Payment], before: _Account
+    ) -> None:
+        repeated: dict[int, tuple[Payment, bool]] = {}
+        for salt, history in self._histories:
+            if not history.references:
+                continue
+            for kind, digest, payment in _references(salt, account, payments):
+                stored = history.references.get(digest, _RECURS)
+                if stored == _RECURS:
+                    continue
+                day, amount = stored.split()
+                is_monthly = (
+                    kind is ReferenceKind.UNLABELLED
+                    and int(before.references) <= 1
+                    and _day(payment, self._today) - int(day) >= _MONTHLY_DAYS
+                )
+                is_same = amount == _amount_text(payment) and not is_monthly
+                if is_same or kind is ReferenceKind.INVOICE:
+                    repeated[payment.number] = payment, True
+                else:
+                    repeated.setdefault(payment.number, (payment, False))
+        for payment, is_warning in repeated.values():
+            words = say("You approved a payment to {name} with this reference before: {text}")
+            words = words.put(name=_name(payment), text=cut(payment.reference))
+            (self.warnings if is_warning else self.notes).append(words)
+
+
+def _is_unusual(total: Decimal, highest: Decimal) -> bool:
+    if total < HIGH_FACTOR * highest:
+        return False
+    return total - highest >= HIGH_INCREASE or total >= ALWAYS_HIGH_FACTOR * highest
+
+
+def _name(payment: Payment) -> str:
+    return cut(payment.payee.name or payment.payee.whole) or "-"

@@ -1,0 +1,82 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Decides which payment references identify a single debt, so that paying one twice is noticed.
+
+"Invoice 4711" is paid once. "Rent" and "Customer 4711" recur by nature. A bare "4711" can be
+either. The keywords are English, German and a few common ones from neighbouring languages.
+"""
+
+import re
+from enum import Enum, auto
+
+from approver_gui.text import same_name
+
+_MOST_CHARACTERS = 2000
+_LABEL = r"(?:[ .:#-]{0,3}(?:number|nummer|num|no|nr|id|ref)\b)?[ .:#-]{0,3}"
+_NUMBER = r"[a-z]{0,6}[-/]?[0-9][a-z0-9]{0,30}(?:[-/.][a-z0-9]{1,30}){0,6}"
+_INVOICE = re.compile(
+    r"\b(?:invoices?|inv|rechnung(?:en|s)?(?:nr|nummer)?|rechn|re|rg|r[eg]?nr|factures?"
+    r"|fattura|fa[ck]tura|factuur|bill|beleg(?:nr)?)(?![a-z])"
+    rf"{_LABEL}({_NUMBER}(?:(?:, ?| ?[+&] ?| and | und ){_NUMBER}){{0,50}})"
+)
+_RECURRING = re.compile(
+    r"\b(?:customer|cust|client|kunde|kd|contract|vertrag|polic[ey]|versicherung|member|mitglied"
+    r"|mandat|account|acct|konto|employee|staff|personnel|personal|pers|emp\b|tax|steuer|vat"
+    r"|loan|darlehen|kredit|leas[ei]|subscription|abo|meter|z\u00e4hler|tenant|mieter|flat|unit"
+    r"|apartment|wohnung|standing order|dauerauftrag|agreement|aktenzeichen|kassenzeichen)"
+    rf"[a-z]{{0,14}}{_LABEL}{_NUMBER}(?: [0-9]{{2,6}}\b(?![-/.])){{0,6}}"
+)
+_REGULAR = re.compile(
+    r"salar|wage|payroll|gehalt|lohn|\brent|miete|pension|premium|beitrag|membership|monthly"
+    r"|weekly|monatlich|abschlag|allowance|subscription|insurance"
+)
+_INSTALMENT = re.compile(r"instal|\bpart|\brate\b|teilzahlung|anzahlung|deposit|\brest|balance")
+_DATE = re.compile(
+    r"\b(?:[0-9]{1,2}[./][0-9]{1,2}[./](?:20)?[0-9]{2}|20[0-9]{2}-[01][0-9]-[0-3][0-9])\b"
+)
+_PERIOD = re.compile(
+    r"\b(?:jan|feb|m[a\u00e4]r|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])[a-z]{0,6}"
+    r"[ ./-]{0,2}20[0-9]{2}\b|\b[01]?[0-9][./-]20[0-9]{2}\b|\b20[0-9]{2}[./-][0-9]{2,8}\b"
+)
+_DIGIT, _DIGITS = re.compile("[0-9]"), re.compile("[0-9]{3}")
+_YEAR = re.compile(r"\b20[0-9]{2}\b")
+_LIST_SEPARATOR = re.compile("[,+&]| and | und ")
+_PUNCTUATION = re.compile(r"[\W_]+")
+_PREFIX = re.compile(r"^(?:inv|re|rg)(?=[0-9])")
+
+
+class ReferenceKind(Enum):
+    """How certain it is that a reference identifies a single debt."""
+
+    INVOICE = auto()  # labelled as an invoice number
+    DATED = auto()  # names a month of a year, or a serial number within a year
+    UNLABELLED = auto()  # an invoice number, or a number that recurs
+
+
+def identifiers(reference: str) -> list[tuple[ReferenceKind, str]]:
+    """Return the normalised identifiers in a reference, or none if it recurs by nature."""
+    if not _DIGIT.search(reference):
+        return []
+    text = same_name(reference[:_MOST_CHARACTERS])
+    if lists := _INVOICE.findall(text):
+        if _INSTALMENT.search(text):
+            return [(ReferenceKind.UNLABELLED, _PUNCTUATION.sub("", text))]
+        numbers = [
+            _PREFIX.sub("", _PUNCTUATION.sub("", number))
+            for listed in lists
+            for position, number in enumerate(_LIST_SEPARATOR.split(listed))
+            # After a comma there may be a date or an amount instead of another invoice.
+            if not position or (_DIGITS.search(number) and _is_like(number, listed))
+        ]
+        return [(ReferenceKind.INVOICE, number) for number in numbers]
+    rest = _DATE.sub(" ", _RECURRING.sub(" ", text))
+    if _PERIOD.search(rest):
+        return [(ReferenceKind.DATED, _PUNCTUATION.sub("", text))]
+    if _DIGITS.search(_YEAR.sub("", rest)) and not _REGULAR.search(text):
+        return [(ReferenceKind.UNLABELLED, _PREFIX.sub("", _PUNCTUATION.sub("", text)))]
+    return []
+
+
+def _is_like(number: str, listed: str) -> bool:
+    """Return whether a number has digits in the same places as the first one of a list."""
+    first = _LIST_SEPARATOR.split(listed, maxsplit=1)[0]
+    return _DIGIT.sub("0", first.strip()).endswith(_DIGIT.sub("0", number.strip()))

@@ -1,0 +1,256 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Notices when a known subject gains rights: in a certificate, package, zone or JWT.
+
+For each subject, the history stores the salted hashes of all rights approved so far. A new
+subject has nothing to be compared with and raises no warning.
+"""
+
+import ipaddress
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import islice
+
+from approver_gui.payloads.comparing import salted_hash
+from approver_gui.payloads.picture import CertificateFacts, ComparableFacts, cut
+from approver_gui.text import Sentence, same_name, say
+
+MAX_SUBJECTS = 20_000
+"""How many subjects are stored for one key. Those approved longest ago are dropped first."""
+Subjects = Mapping[str, str]
+"""The hashes of each subject's rights, separated by spaces, by the hash of its name."""
+
+_DEEPEST_PATH = 8
+_KEY_USAGES = re.compile(
+    "digitalsignature|nonrepudiation|contentcommitment|(?:key|data)encipherment|keyagreement"
+    "|keycertsign|certificatesign(?:ing)?|crlsign(?:ing)?|(?:en|de)cipheronly"
+)
+_POWERFUL = {
+    "certificates": "keycertsign|certificatesign",
+    "crls": "crlsign",
+    "code": "codesign|^136155733$",
+    "ocsp": "ocspsign|^136155739$",
+    "time": "timestamp|^136155738$",
+    "any": "^any|^2529370$",
+    "logon": "smartcard|^1361413112022$|pkinit|kdc|^1361523[45]$",
+    "enrolment": "requestagent|enrol|^1361413112021$",
+}
+"""Usages that let a key act for others, by name or by OID without its dots."""
+_COMMON_NAME = re.compile(r"(?:^|[,+])(?:cn|emailaddress|1\.2\.840\.113549\.1\.9\.1)=([^,+]+)")
+_HOST = re.compile(r"[\w*@-]+(?:\.[\w@-]+)+")
+_URI_HOST = re.compile(r"[a-z][a-z0-9+.-]{0,30}://(?:[^/?#@\\]*@)?([^/?#:\\]*)")
+_SECOND_LEVEL = frozenset(
+    ("ac", "co", "com", "edu", "go", "gov", "gv", "ne", "net", "or", "org")
+)
+_SHARED_DOMAINS = frozenset(
+    (
+        *("amazonaws.com", "azurewebsites.net", "cloudfront.net", "github.io", "herokuapp.com"),
+        *("appspot.com", "netlify.app", "onmicrosoft.com", "pages.dev", "vercel.app"),
+    )
+)
+_PERMISSION_CLAIM = re.compile(
+    r"(?:^|[./:_])(?:scopes?|scp|roles?|groups|permissions|entitlements|authorities|(?:is_?)?admin)"
+    r"(?:\[[0-9]*\])?$",
+    re.IGNORECASE,
+)
+_KEY_SIGNING_KEY = re.compile(r"([0-9]+) 0101[0-9a-f]+")  # tag, then flags 257 (RFC 4034)
+_ALL_NAMES = "names not recorded"
+
+
+@dataclass(frozen=True, slots=True)
+class _Right:
+    """Something that a payload grants to its subject."""
+
+    name: str  # The history stores its hash, so it must never change.
+    gained: Sentence | None = None  # the finding if the subject did not have it
+    is_warning: bool = True
+    # It is only reported if the subject has had this other right.
+    only_after: str = ""
+
+
+_Grant = tuple[str, Sequence[_Right]]
+
+
+def record_subjects(subjects: Subjects, salt: bytes, traits: ComparableFacts) -> Subjects:
+    """Add the rights that an approved payload grants."""
+    updated = dict(subjects)
+    for subject, rights in _grants(traits):
+        key = salted_hash(salt, subject)
+        hashes = {*updated.pop(key, "").split()} - {salted_hash(salt, _ALL_NAMES)}
+        hashes.update(salted_hash(salt, right.name) for right in rights)
+        updated[key] = " ".join(sorted(hashes))
+    return dict(islice(updated.items(), max(0, len(updated) - MAX_SUBJECTS), None))
+
+
+def inherit_subject(
+    subjects: Subjects, salt: bytes, kind: str, facts: Mapping[str, str]
+) -> Subjects:
+    """Add the rights that an older version recorded among a payload's facts."""
+    if kind == "rpm":
+        return record_subjects(subjects, salt, ComparableFacts(kind, tuple(facts.items())))
+    if "subject" not in facts:
+        return subjects
+    ca, _space, path_length = facts.get("ca", "").partition(" ")
+    names = facts.get("names", "")
+    certificate = CertificateFacts(
+        facts["subject"],
+        ca == "CA",
+        tuple(filter(None, names.split(", "))),
+        tuple(
+            filter(None, f"{facts.get('usage', '')}, {facts.get('purposes', '')}".split(", "))
+        ),
+        int(path_length) if re.fullmatch("[0-9]{1,9}", path_length) else None,
+    )
+    traits = ComparableFacts(kind, certificates=(certificate,))
+    updated = dict(record_subjects(subjects, salt, traits))
+    if names.endswith("..."):  # The list was shortened.
+        updated[next(reversed(updated))] += f" {salted_hash(salt, _ALL_NAMES)}"
+    return updated
+
+
+def compare_subjects(
+    traits: ComparableFacts, histories: Sequence[tuple[bytes, Subjects]]
+) -> tuple[list[Sentence], list[Sentence]]:
+    """Return the warnings and the notes about rights that known subjects gain."""
+    warnings: list[Sentence] = []
+    notes: list[Sentence] = []
+    grants = list(_grants(traits))
+    for subject, rights in grants:
+        earlier = [
+            (salt, set(subjects[key].split()))
+            for salt, subjects in histories
+            if (key := salted_hash(salt, subject)) in subjects
+        ]
+        for right in rights if earlier else ():
+            if right.gained is None or _had(earlier, right.name):
+                continue
+            if right.only_after and not _had(earlier, right.only_after):
+                continue
+            is_unrecorded = right.name.startswith("domain ") and _had(earlier, _ALL_NAMES)
+            (warnings if right.is_warning and not is_unrecorded else notes).append(right.gained)
+    if grants and any(len(subjects) >= MAX_SUBJECTS for _salt, subjects in histories):
+        words = say(
+            "The history keeps only the last {count} subjects of a key. Older ones are not"
+            " compared."
+        )
+        notes.append(words.put(count=MAX_SUBJECTS))
+    return list(dict.fromkeys(warnings)), list(dict.fromkeys(notes))
+
+
+def _had(earlier: Sequence[tuple[bytes, set[str]]], right: str) -> bool:
+    return any(salted_hash(salt, right) in hashes for salt, hashes in earlier)
+
+
+def _grants(traits: ComparableFacts) -> Iterator[_Grant]:
+    for certificate in traits.certificates:
+        if subject := certificate.subject or next(iter(certificate.names), ""):
+            # The order of the attributes varies between a CSR and its certificate.
+            parts = sorted(part.strip() for part in same_name(subject).split(","))
+            yield (
+                f"x509 {','.join(parts)}",
+                list(_certificate_rights(certificate, cut(subject))),
+            )
+    facts = dict(traits.facts)
+    if traits.kind == "rpm" and "name" in facts:
+        words = say(
+            "The package {name} now has scripts, which run as root. It had none before."
+        )
+        has_scripts = facts.get("scripts", "0") != "0"
+        rights = [_Right("scripts", words.put(name=facts["name"]))] if has_scripts else []
+        yield f"rpm {facts['name']}", rights
+    elif traits.kind == "dnskey" and "zone" in facts:
+        yield f"zone {facts['zone'].lower()}", list(_zone_rights(traits, facts["zone"]))
+    elif traits.kind == "jwt":
+        yield from _token_grants(traits)
+
+
+# --- Certificates and CSRs ---
+
+
+def _certificate_rights(certificate: CertificateFacts, subject: str) -> Iterator[_Right]:
+    if certificate.is_ca:
+        words = say("{subject} becomes a CA. It was not one when you approved it before.")
+        yield _Right("ca", words.put(subject=subject))
+        words = say("The CA {subject} may have more levels of CAs below it than before.")
+        limit = certificate.path_length
+        for depth in range(min(_DEEPEST_PATH, _DEEPEST_PATH if limit is None else limit)):
+            yield _Right(f"depth {depth}", words.put(subject=subject), only_after="ca")
+    for host in _COMMON_NAME.findall(certificate.subject.lower()):
+        if _HOST.fullmatch(host):
+            yield _Right(f"domain {_domain(host)}")
+    for name in certificate.names:
+        words = say("{subject} gains a name outside its domain: {name}.")
+        words = words.put(subject=subject, name=cut(name))
+        yield _Right(f"domain {_domain(name)}", words, is_warning=not _is_private_address(name))
+    yield from _usage_rights(certificate, subject)
+
+
+def _usage_rights(certificate: CertificateFacts, subject: str) -> Iterator[_Right]:
+    usages = {re.sub("[^a-z0-9]", "", usage.lower()): usage for usage in certificate.usages}
+    for plain, usage in usages.items():
+        for right, pattern in _POWERFUL.items():
+            is_implied = certificate.is_ca and right in ("certificates", "crls")
+            if re.search(pattern, plain):
+                words = say("{subject} gains a powerful key usage: {usage}.")
+                words = words.put(subject=subject, usage=cut(usage))
+                yield _Right(f"usage {right}", None if is_implied else words)
+    # A CSR often leaves the Extended Key Usage to the CA, so only certificates are compared.
+    if certificate.days is None or certificate.is_ca:
+        return
+    if all(map(_KEY_USAGES.fullmatch, usages)):
+        words = say("{subject} loses its Extended Key Usage, which allows every purpose.")
+        yield _Right("usage any", words.put(subject=subject), only_after="restricted")
+    else:
+        yield _Right("restricted")
+
+
+def _domain(name: str) -> str:
+    """Return the registered domain of a host, address or URI; other names stay as they are.
+
+    This approximates the Public Suffix List, which would have to be kept up to date.
+    """
+    host = name.lower().rstrip(".")
+    host = uri[1] if (uri := _URI_HOST.match(host)) else host.rpartition("@")[2]
+    labels = host.split(".")
+    if not _HOST.fullmatch(host) or labels[-1].isdigit():
+        return host
+    if ".".join(labels[-2:]) in _SHARED_DOMAINS:
+        return host
+    is_country = len(labels[-1]) == len("uk") and labels[-2] in _SECOND_LEVEL
+    return ".".join(labels[-3 if is_country else -2 :])
+
+
+def _is_private_address(name: str) -> bool:
+    try:
+        return ipaddress.ip_address(name).is_private
+    except ValueError:
+        return False
+
+
+# --- DNSKEY sets and JWTs ---
+
+
+def _zone_rights(traits: ComparableFacts, zone: str) -> Iterator[_Right]:
+    """Yield the key-signing keys. Zone-signing keys are replaced routinely."""
+    words = say("The zone {zone} gains a key-signing key with the tag {tag}.")
+    for item in traits.items or ():
+        if key := _KEY_SIGNING_KEY.fullmatch(item.value):
+            yield _Right(f"key {item.value}", words.put(zone=zone, tag=key[1]))
+
+
+def _token_grants(traits: ComparableFacts) -> Iterator[_Grant]:
+    claims = [(item.name, item.value) for item in traits.items or ()]
+    names = {name.rpartition(".")[2]: value for name, value in reversed(claims)}
+    subject = names.get("sub") or names.get("client_id") or names.get("iss")
+    if not subject:
+        return
+    words = say("The token gives {subject} a new permission: {claim} {value}.")
+    rights = [
+        _Right(
+            f"permission {word}", words.put(subject=cut(subject), claim=name, value=cut(word))
+        )
+        for name, value in claims
+        if _PERMISSION_CLAIM.search(name) and value not in ("false", "null", "[]")
+        for word in value.split()
+    ]
+    yield f"jwt {subject}", rights
