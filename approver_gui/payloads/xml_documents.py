@@ -84,7 +84,11 @@ def _parse(text: str) -> Element:
     parser.StartDoctypeDeclHandler = refuse_dtd
     builder.start("top", {})
     try:
-        parser.Parse(text.encode("utf-8", "surrogatepass"), True)
+        # Expat holds the GIL, so parsing everything in one call would stall the window.
+        data, step = text.encode("utf-8", "surrogatepass"), 256 * 1024
+        for start in range(0, len(data), step):
+            parser.Parse(data[start : start + step], False)
+        parser.Parse(b"", True)
     except expat.ExpatError as error:
         reason = say("line {line} is not well-formed").put(line=error.lineno)
         raise _unreadable(reason) from error
