@@ -85,7 +85,8 @@ def _parse(text: str) -> Element:
     builder.start("top", {})
     try:
         # Expat holds the GIL, so parsing everything in one call would stall the window.
-        data, step = text.encode("utf-8", "surrogatepass"), 256 * 1024
+        data = text.encode("utf-8", "surrogatepass")
+        step = max(16 * 1024, len(data) // 128)  # A long token is rescanned for every piece.
         for start in range(0, len(data), step):
             parser.Parse(data[start : start + step], False)
         parser.Parse(b"", True)
