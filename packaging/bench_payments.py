@@ -106,7 +106,7 @@ def _payment_order() -> bytes:
     transfers = "".join(
         f"<CdtTrfTxInf><PmtId><EndToEndId>E2E-{number}</EndToEndId></PmtId>"
         f'<Amt><InstdAmt Ccy="EUR">{amount}.00</InstdAmt></Amt>'
-        f"<Cdtr><Nm>Supplier {number}</Nm></Cdtr>"
+        f"<Cdtr><Nm>B\u00e4ckerei {number}</Nm></Cdtr>"
         f"<CdtrAcct><Id><IBAN>{_iban(number)}</IBAN></Id></CdtrAcct>"
         f"<RmtInf><Ustrd>Invoice 2026-{number}</Ustrd></RmtInf></CdtTrfTxInf>\n"
         for number, amount in enumerate(amounts, 1)

@@ -12,7 +12,7 @@ CONTENT_NOT_SHOWN = say("Content not shown")
 COVERAGE_WORDS = {
     Coverage.COMPLETE: say("Complete: every field of the file is in the preview."),
     Coverage.PARTIAL: say("Partial: the file has content that is not in the preview."),
-    Coverage.NONE: say("None: the content is not shown."),
+    Coverage.NONE: say("The content is not shown."),
 }
 BYTES_PER_LINE = 16
 TAB_WIDTH = 4

@@ -249,6 +249,21 @@ class Table(QTableView, Generic[R]):
 
         Qt would ask for every role of every cell, which takes long for a table of thousands.
         """
+        needed = self._widths_for(rows)
+        self._count = len(rows)
+        self.need(needed)
+        if self._wraps:
+            self._fit_rows(self.columnWidth(len(needed) - 1))
+
+    def widen_for_visible_rows(self) -> None:
+        """Widen columns for the rows in view; ``fit_to`` measures only the first rows."""
+        first = max(self.rowAt(0), 0)
+        visible = self._widths_for(self.rows.rows[first : first + self._most + 1])
+        needed = [*map(max, self._needed, visible)]
+        if needed != self._needed:
+            self.need(needed)
+
+    def _widths_for(self, rows: Sequence[R]) -> list[int]:
         header, letters = self.horizontalHeader(), self.fontMetrics()
         texts = self.rows.texts(rows[: ROWS_FITTED if self._wraps else MAX_ROWS_MEASURED])
         needed = []
@@ -259,10 +274,7 @@ class Table(QTableView, Generic[R]):
             width = max((measure.horizontalAdvance(text) for text in shown), default=0)
             width += ICON_PX * (column.icon is not None)
             needed.append(max(width + APART, header.sectionSizeHint(at)))
-        self._count = len(rows)
-        self.need(needed)
-        if self._wraps:
-            self._fit_rows(self.columnWidth(len(needed) - 1))
+        return needed
 
     def need(self, widths: Sequence[int]) -> None:
         self._needed = widths

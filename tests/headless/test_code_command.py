@@ -73,3 +73,23 @@ def test_what_does_not_go_says_why(console, tmp_path, dice, words, code, said):
     assert ended.code == code, ended.err
     assert said in ended.err
     assert bool(ended.out) is not bool(said)
+
+
+@pytest.mark.parametrize(
+    ("size", "options", "expected", "remark"),
+    [
+        (100, (), {"request.sheet.json", SALARIES}, "Added the payload salaries.csv"),
+        (100_000, (), {"request.sheet.json"}, "does not fit in the codes: salaries.csv"),
+        (0, (), {"request.sheet.json"}, "salaries.csv is not in the token's folder"),
+        (100, ("--no-payload",), set(), ""),
+    ],
+)
+def test_show_adds_the_payload_if_it_fits(
+    console, folders, dice, size, options, expected, remark
+):
+    source, target, pictures = folders
+    token = lay(source, payload=dice.randbytes(size) or None)
+    result = console.run("code", "show", token, *options, "--out", pictures, "--json")
+    assert remark in result.err
+    console.run("code", "read", *result.json["files"], "--out", target)
+    assert {path.name for path in target.iterdir()} == {token.name, *expected}

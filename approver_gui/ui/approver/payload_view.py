@@ -36,13 +36,16 @@ from approver_gui.ui.widgets import (
     button,
     set_accessible,
 )
+from approver_gui.ui.worker import Timer
 
 VISIBLE_ROWS = 10
 """The height of a table or text, in rows. The rest scrolls."""
 MAX_CELL_CHARACTERS, MAX_COLUMNS = 160, 16
 """Longer values end in an ellipsis, and further columns are listed with the other fields."""
-SECTIONS_AT_ONCE = 8
-"""Building more sections at once would stall the window."""
+SECTIONS_PER_CLICK = 12
+"""A file can have thousands of sections, such as a bundle of certificates."""
+_SMALL_BYTES, _SMALL_SECTIONS, _SECTION_INTERVAL_MS = 16 * 1024, 6, 20
+"""A larger preview is built one section at a time, so that the window keeps responding."""
 _MAX_NOTE_LABELS = 8
 _FIELDS_IN_CELL = 12
 
@@ -106,6 +109,7 @@ def cells_table(
     table.setFrameShape(QFrame.Shape.NoFrame)
     table.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
     table.show_rows(range(len(lines)))
+    table.verticalScrollBar().valueChanged.connect(table.widen_for_visible_rows)
     return table
 
 
@@ -195,17 +199,20 @@ class PayloadPanel(Panel):
     """Shows the preview, its coverage and the SHA-256, or why there is no preview."""
 
     locate_requested = Signal()
+    sections_added = Signal()
 
     def __init__(self) -> None:
         super().__init__("read")
         self._preview: PayloadPreview | None = None
-        self._sha256, self._section_count = b"", 0
+        self._sha256 = b""
+        self._shown_sections = self._wanted_sections = 0
+        self._builder = Timer(self, _SECTION_INTERVAL_MS, lambda: self._add_sections(1))
         self._title = Label(role="question", wrap=True)
         self._coverage = Label(role="muted", wrap=True)
         self.locate = button(tr("Locate your copy..."), self.locate_requested.emit)
         self.compare = button(tr("Compare the SHA-256..."), self._compare_digest)
         self.raw = button(tr("Show raw content"), self._show_raw)
-        self.more = button("", self._add_sections)
+        self.more = button("", self._show_more)
         self._content = vbox()
         self._compared = Label(role="muted", wrap=True)
         caption = Label(tr("SHA-256 of the payload"), role="muted")
@@ -218,7 +225,7 @@ class PayloadPanel(Panel):
     def show_payload(self, enclosed: AttachedSheet, sha256: bytes) -> None:
         """Show the payload of a sheet, which gives its SHA-256."""
         preview, comparison = enclosed.picture, enclosed.compared
-        self._preview, self._sha256, self._section_count = preview, sha256, 0
+        self._preview, self._sha256, self._shown_sections = preview, sha256, 0
         self.digest.show_digest(sha256)
         is_same = comparison is not None and not comparison.found
         self._compared.tell(comparison_words(comparison) if comparison and is_same else "")
@@ -240,18 +247,36 @@ class PayloadPanel(Panel):
         self.raw.setVisible(preview is not None)
         clear(self._content)
         self.more.hide()
-        self._add_sections()
+        self._builder.stop()
+        if preview:
+            self._wanted_sections = min(len(preview.parts), SECTIONS_PER_CLICK)
+            if preview.size <= _SMALL_BYTES and len(preview.parts) <= _SMALL_SECTIONS:
+                self._add_sections(self._wanted_sections)
+            else:
+                self._builder.start()
 
-    def _add_sections(self) -> None:
+    @property
+    def is_building(self) -> bool:
+        """Whether sections are still being added."""
+        return self._builder.isActive()
+
+    def _show_more(self) -> None:
+        count = len(self._preview.parts) if self._preview else 0
+        self._wanted_sections = min(count, self._shown_sections + SECTIONS_PER_CLICK)
+        self._builder.start()
+
+    def _add_sections(self, count: int) -> None:
         if self._preview is None:
             return
-        start, self._section_count = self._section_count, self._section_count + SECTIONS_AT_ONCE
-        for widget in parts_of(self._preview, start, self._section_count):
+        start, self._shown_sections = self._shown_sections, self._shown_sections + count
+        for widget in parts_of(self._preview, start, self._shown_sections):
             self._content.addWidget(widget)
-        remaining = len(self._preview.parts) - self._section_count
+        self._builder.turn(on=self._shown_sections < self._wanted_sections)
+        remaining = len(self._preview.parts) - self._wanted_sections
         self.more.setText(tr("Show more sections ({count} left)").format(count=remaining))
         self.more.setVisible(remaining > 0)
         set_tab_order([self, *reading_order(self._layout)])
+        self.sections_added.emit()
 
     def _show_raw(self) -> None:
         if self._preview:

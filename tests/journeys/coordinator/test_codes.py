@@ -48,7 +48,7 @@ def test_two_of_three_approve_from_afar(table, approver, take):
         person = approver(name)
         read(person, person.page.blank.read_code, picture)
         review = person.page.review
-        assert review.headline.accessibleName().startswith("Sign payment-0042.json with key ")
+        assert review.headline.accessibleName().startswith("Sign payment-0042.json, JSON ")
         assert "read from a code at 2026-03-14 12:00:00 UTC" in told(review)
         person.signs_as = name
         person.approve("I compared the words by telephone")
@@ -109,7 +109,8 @@ def test_several_files_go_as_one_series_and_are_reviewed_one_by_one(table, appro
     table.settle()
     table.page.batch_view.bar.show_code.click()
     shown = stage.dialog(ShowCodeDialog)
-    shown.payload.click()
+    assert shown.payload.isChecked()
+    assert not shown.left_out.isVisible()
     assert len(shown.code.view.codes) > 1
     (picture := tmp_path / "codes.png").write_bytes(as_png(shown.code.view.picture()))
     shown.cancel.click()
@@ -117,6 +118,22 @@ def test_several_files_go_as_one_series_and_are_reviewed_one_by_one(table, appro
     read(person, person.page.blank.read_code, picture)
     assert [one.path.suffix for one in person.page.sitting.items] == [".json"] * 3
     assert person.page.state.found.enclosed.payload
+
+
+def test_payload_that_does_not_fit_is_left_out_with_a_warning(table, tmp_path, dice):
+    stage = table.stage
+    stage.controller.new_operation()
+    (large := tmp_path / "firmware.bin").write_bytes(dice.randbytes(100_000))
+    table.wishes.sign.take_all([large])
+    stage.settle()
+    table.wishes.ask.click()
+    table.settle()
+    table.page.view.bar.show_code.click()
+    dialog = stage.dialog(ShowCodeDialog)
+    assert "does not fit in the codes: firmware.bin" in told(dialog)
+    assert len(dialog.code.view.codes) == 1
+    dialog.payload.click()
+    assert not dialog.left_out.isVisible()
 
 
 def test_our_own_small_dark_windows_are_read_from_a_screenshot(table, approver, tmp_path):

@@ -1,0 +1,177 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The window can show all of a payload, and signing unseen content needs a confirmation."""
+
+import hashlib
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.flows.approving.sheet import Comparison
+from approver_gui.payloads.comparing import PayloadDifference
+from approver_gui.payloads.drawing import draw_large
+from approver_gui.payloads.picture import PreviewSection
+from approver_gui.text import grouped_hex, say
+from approver_gui.ui.approver.payload_dialogs import CompareDigestDialog, RawContentDialog
+from approver_gui.ui.approver.payload_view import (
+    MAX_COLUMNS,
+    SECTIONS_PER_CLICK,
+    ComparisonPanel,
+    ExpandingTable,
+    PayloadPanel,
+)
+from approver_gui.ui.paged_text import PAGE_CHARACTERS, PagedText
+from tests.flows.approving.operation import PAYLOAD, lay, lay_payload
+from tests.keys.stand_ins import PASSPHRASE
+from tests.payloads.numbered import numbered_payments
+from tests.ui.findings import rows, told
+from tests.ui.stage import Stage
+
+BINARY = bytes(range(256)) * 40
+
+
+def open_payload(stage: Stage, name: str, payload: bytes) -> PayloadPanel:
+    stage.take(lay_payload(stage.stick / "request", name, payload))
+    panel = stage.page.review.operation.payload
+    stage.bot.waitUntil(lambda: not panel.is_building)
+    return panel
+
+
+def pages(text: PagedText) -> list[str]:
+    """Read every page by pressing the button."""
+    contents = [text.view.toPlainText()]
+    while text.next.isEnabled():
+        text.next.click()
+        contents.append(text.view.toPlainText())
+    return contents
+
+
+def test_last_of_many_rows_can_be_read_in_full(room):
+    marker = "long" * 60
+    panel = open_payload(room, "order.xml", numbered_payments(2_100, marker))
+    assert "Complete: every field" in told(panel)
+    section = panel.findChildren(ExpandingTable)[0]
+    model = section.table.rows
+    assert model.rowCount() == 2_100
+    assert model.columns[-1].title == "Other fields"
+    assert model.shown(2_099, len(model.columns) - 1).endswith("\u2026")
+    section.table.choose(2_099)
+    lines = section.detail.view.toPlainText().split("\n")
+    assert (lines[0], lines[-1]) == ("To: Payee 2100", f"Extra: {marker}-2100")
+
+
+def test_surplus_columns_are_listed_with_the_other_fields(show):
+    headings = [f"h{index}" for index in range(MAX_COLUMNS + 2)]
+    section = show(ExpandingTable("Wide", headings, [[*headings[:-1], "a\nh0: b"]]))
+    assert rows(section.table.rows)[0][-1] == "(2) h16: h16; h17: a\\u{a}h0: b"
+    section.table.choose(0)
+    assert section.detail.view.toPlainText().endswith("h16: h16\nh17: a\\u{a}h0: b")
+
+
+def test_column_widens_for_a_long_value_far_down(show):
+    amount = "900,000,000.00 EUR"
+    section = show(
+        ExpandingTable("Amounts", ("Sum", "To"), [("1", "a")] * 500 + [(amount, "b")])
+    )
+    section.resize(800, 400)
+    section.table.scrollToBottom()
+    assert section.table.columnWidth(0) > section.fontMetrics().horizontalAdvance(amount)
+
+
+def test_every_section_can_be_reached(room):
+    panel = open_payload(room, "note.txt", b"text")
+    enclosed = room.page.state.enclosed
+    count = SECTIONS_PER_CLICK + 2
+    sections = tuple(PreviewSection(say("Text"), text=f"{index}") for index in range(count))
+    panel.show_payload(
+        replace(enclosed, picture=replace(enclosed.picture, parts=sections)), bytes(32)
+    )
+    room.bot.waitUntil(lambda: not panel.is_building)
+    assert panel.more.text() == "Show more sections (2 left)"
+    panel.more.click()
+    room.bot.waitUntil(lambda: not panel.is_building)
+    assert panel.findChildren(PagedText)[-1].view.toPlainText() == f"{count - 1}"
+    assert not panel.more.isVisible()
+
+
+def test_comparison_lists_every_difference(show):
+    changes = tuple(PayloadDifference(f"line {index}", "new", "old") for index in range(3_000))
+    panel = show(ComparisonPanel())
+    panel.show_comparison(Comparison(None, changes))
+    assert panel.findChild(ExpandingTable).table.rows.shown(2_999, 0) == "line 2999"
+
+
+@pytest.mark.parametrize(
+    ("text", "separator"),
+    [
+        ("\n".join(f"line {index}" for index in range(3_000)), "\n"),
+        ("abcdefg" * PAGE_CHARACTERS, ""),
+        ("x" * (PAGE_CHARACTERS + 5) + "\n", ""),
+        ("", ""),
+    ],
+    ids=["lines", "one line", "just over a page", "empty"],
+)
+def test_pages_contain_the_whole_text_once(show, text, separator):
+    view = show(PagedText("Text"))
+    view.show_text(text)
+    contents = pages(view)
+    assert separator.join(contents) == text.removesuffix("\n")
+    assert all(contents) or not text
+
+
+def test_raw_view_escapes_text_and_offers_hex(room):
+    open_payload(room, "note.txt", b"a\rb\r\nc").raw.click()
+    dialog = room.dialog(RawContentDialog)
+    assert pages(dialog.content) == ["a\\u{d}b\nc"]
+    dialog.as_hex.click()
+    assert pages(dialog.content)[0].startswith("00000000  61 0d 62 0d 0a 63 ")
+
+
+def test_raw_view_has_every_available_byte_and_says_if_there_are_more(show):
+    dialog = show(RawContentDialog(draw_large(BINARY, 20_000_000), None))
+    lines = "\n".join(pages(dialog.content)).split("\n")
+    assert b"".join(bytes.fromhex(line[10:57]) for line in lines) == BINARY
+    assert "Only the first 10,240 of the file's 20,000,000 bytes" in told(dialog)
+
+
+def test_digest_comparison_accepts_common_notations(room):
+    open_payload(room, "firmware.bin", BINARY).compare.click()
+    dialog, digest = room.dialog(CompareDigestDialog), hashlib.sha256(BINARY).digest()
+    for typed, outcome in (
+        (f"{digest.hex()}  firmware.bin", "matches"),
+        (digest.hex()[:-1], "all 64"),
+        (digest.hex(":").upper(), "matches"),
+        ("0" * 64, "does not match"),
+        (grouped_hex(digest, 16), "matches"),
+    ):
+        dialog.expected.setText(typed)
+        assert outcome in told(dialog.outcome)
+
+
+def test_unseen_content_is_the_headline_and_needs_a_tick(room):
+    open_payload(room, "firmware.bin", BINARY)
+    assert room.page.review.headline.text() == "Content not shown"
+    assert "Sign firmware.bin" in told(room.page.review)
+    dialog = room.ask_to_approve()
+    dialog.passphrase.setText(PASSPHRASE)
+    assert not dialog.primary.isEnabled()
+    dialog.unseen.click()
+    room.click(dialog.primary)
+    (decided,) = (entry for entry in room.entries() if "unseen_confirmed" in entry.facts)
+    assert decided.facts["unseen_confirmed"] is True
+
+
+def test_own_copy_replaces_a_missing_payload_only_if_it_matches(room):
+    room.take(lay(room.stick, payload=None))
+    review, copy = room.page.review, room.folder / "copy.csv"
+    assert review.headline.text() == "Content not shown"
+    copy.write_bytes(PAYLOAD.replace(b"2", b"9"))
+    room.choose(copy)
+    room.click(review.operation.payload.locate)
+    assert "This file is not the payload" in told(room.page.trouble)
+    assert review.approve.isEnabled()
+    copy.write_bytes(PAYLOAD)
+    room.choose(copy)
+    room.click(review.operation.payload.locate)
+    assert review.headline.text().startswith("Sign salaries.csv, 2 ")
+    assert not review.operation.payload.locate.isVisible()
+    assert not room.ask_to_approve().unseen.isVisible()
