@@ -7,17 +7,31 @@ What belonged to windows is in ``ui/retired.py``, the parts of a command line in
 
 import gc
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from typing import Annotated, Any, NoReturn, ParamSpec, TypeVar, cast
+
+from cryptography import x509
 
 from approver_gui.errors import BadSignatureError, TokenFileError
 from approver_gui.incoming import records
+from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.journal.acts import Act
 from approver_gui.keys.store import KeyInfo
-from approver_gui.payloads import iso20022
-from approver_gui.payloads.picture import PayloadPreview
+from approver_gui.payloads import csv_tables, iso20022, json_documents
+from approver_gui.payloads.payment_columns import Row, find_columns
+from approver_gui.payloads.payment_lists import Context, ListReading, Table, distinct_payees
+from approver_gui.payloads.picture import (
+    Payee,
+    PayloadPreview,
+    PreviewSection,
+    UnreadablePayloadError,
+    Value,
+)
 from approver_gui.payloads.tree import Record
+from approver_gui.payloads.x509 import certificate
 from approver_gui.settings import Settings
 from approver_gui.signing import checks, token_file
 from approver_gui.signing.approval import Decision, signed_file
@@ -219,3 +233,119 @@ def payments_from_rows(
             order.children.append(block)
             block = Record("PmtInf")
     return iso20022.read_order(root, ())
+
+
+# Names from payloads.text_formats. Its readers returned None for unreadable payloads.
+
+
+def _read_or_none(
+    read: Callable[[str], PayloadPreview | None], text: str
+) -> PayloadPreview | None:
+    with suppress(UnreadablePayloadError):
+        return read(text)
+    return None
+
+
+def csv_table(text: str) -> PayloadPreview | None:
+    return _read_or_none(csv_tables.read_csv, text)
+
+
+def json_tree(text: str) -> PayloadPreview | None:
+    return _read_or_none(json_documents.read_json, text)
+
+
+def web_token(text: str) -> PayloadPreview | None:
+    return _read_or_none(json_documents.read_jwt, text)
+
+
+class RecordTable:
+    """The rows of a table, with its headings and its row of totals."""
+
+    def __init__(self, heading: Row, rows: Sequence[Row], totals: Row = ()) -> None:
+        self.heading, self.rows, self.totals = heading, rows, totals
+        cells = [[cell.strip() for cell in row] for row in rows]
+        columns = find_columns(heading, cells)
+        self._table = Table(heading, columns, cells, str, [Context()] * len(rows))
+        self.deciding: Sequence[int] = [*columns.leading]
+
+    def column(self, at: int) -> Row:
+        return [row[at] for row in self.rows]
+
+    def payees(self) -> tuple[Payee, ...]:
+        return distinct_payees(ListReading(self._table).payments)
+
+    def section(self, title: Sentence) -> PreviewSection:
+        others = (at for at in range(len(self.heading)) if at not in self.deciding)
+        order = (*self.deciding, *others)
+        rows = [*self.rows, *([self.totals] if self.totals else [])]
+        return PreviewSection(
+            title,
+            columns=tuple(self.heading[at] for at in order),
+            lines=tuple(tuple(row[at] for at in order) for row in rows),
+            whole_columns=len(self.deciding),
+        )
+
+
+# From payloads.signed_data and payloads.x509
+
+
+def first_element(data: bytes) -> tuple[int, bytes, bytes, bytes]:
+    """Return the first DER element's tag, content and encoding, and the bytes after it."""
+    for tag, content, whole in whole_elements(data):
+        return tag, content, whole, data[len(whole) :]
+    raise ValueError("no element")
+
+
+def der_sequence(*parts: bytes) -> bytes:
+    return element(SEQUENCE, b"".join(parts))
+
+
+CertificateOrRequest = x509.Certificate | x509.CertificateSigningRequest
+X509Object = CertificateOrRequest | x509.CertificateRevocationList
+ExtensionT = TypeVar("ExtensionT", bound=x509.ExtensionType)
+
+
+def _x509_preview(value: X509Object) -> PayloadPreview:
+    if isinstance(value, x509.Certificate):
+        preview = certificate(value.tbs_certificate_bytes)
+    elif isinstance(value, x509.CertificateSigningRequest):
+        preview = certificate(value.tbs_certrequest_bytes)
+    else:
+        preview = certificate(value.tbs_certlist_bytes)
+    if preview is None:
+        raise ValueError("not X.509 data")
+    return preview
+
+
+def _x509_rows(value: X509Object, title: str) -> Iterator[tuple[Value, Value]]:
+    sections = (part for part in _x509_preview(value).parts if part.title.template == title)
+    return (row for section in sections for row in section.rows)
+
+
+def common_name(name: x509.Name) -> str:
+    attributes = name.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
+    return ", ".join(str(attribute.value) for attribute in attributes) or name.rfc4514_string()
+
+
+def names_of(found: CertificateOrRequest) -> str:
+    return ", ".join(_x509_preview(found).traits.certificates[0].names)
+
+
+def is_ca(found: CertificateOrRequest) -> bool:
+    return _x509_preview(found).traits.certificates[0].is_ca
+
+
+def facts_of(found: CertificateOrRequest) -> Iterator[tuple[str, str]]:
+    return iter(_x509_preview(found).traits.facts)
+
+
+def fields_of(found: CertificateOrRequest) -> Iterator[tuple[Value, Value]]:
+    return _x509_rows(found, "Fields")
+
+
+def extensions_of(found: X509Object) -> Iterator[tuple[Value, Value]]:
+    return _x509_rows(found, "Extensions")
+
+
+def revoked(found: x509.CertificateRevocationList, kind: Sentence) -> PayloadPreview:
+    return replace(_x509_preview(found), kind=kind)

@@ -11,7 +11,10 @@ from itertools import chain
 
 from approver_gui.incoming.file_types import SEQUENCE
 from approver_gui.incoming.text import plain_bytes
-from approver_gui.payloads import payments, plain_text, text_formats
+from approver_gui.payloads import payments, plain_text
+from approver_gui.payloads.csv_tables import read_csv
+from approver_gui.payloads.firmware_images import IMAGE, TREE, firmware
+from approver_gui.payloads.json_documents import read_json, read_jwt
 from approver_gui.payloads.picture import (
     HEAD_BYTES,
     MAX_DRAWN_BYTES,
@@ -29,7 +32,7 @@ from approver_gui.payloads.picture import (
     untrusted_texts,
 )
 from approver_gui.payloads.signed_data import attributes, signed_keys, zone_keys
-from approver_gui.payloads.software import HEADER, IMAGE, PACKAGE, TREE, firmware, package
+from approver_gui.payloads.software import HEADER, PACKAGE, package
 from approver_gui.payloads.xml_documents import read_xml
 from approver_gui.text import Sentence, grouped_hex, misleading, say
 
@@ -182,16 +185,17 @@ def _opaque(source: _Source) -> PayloadPreview:
 
 
 _READERS: tuple[_Reader, ...] = (
-    lambda source: package(source.data),
+    lambda source: package(source.data, source.size),
     lambda source: firmware(source.data, source.size),
     _binary(_certificate),
     _binary(attributes),
     _binary(signed_keys),
-    _text(text_formats.json_tree),
+    _text(read_json),
     _text(read_xml),
     _text(zone_keys),
-    _text(text_formats.web_token),
-    _text(text_formats.table),
+    _text(read_jwt),
+    _binary(lambda data: read_jwt(data.decode("latin-1")) if data[:1] == b"e" else None),
+    _text(read_csv),
     _text(_plain_text),
 )
 

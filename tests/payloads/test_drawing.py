@@ -70,11 +70,11 @@ def told(payload: bytes) -> list[str]:
         "tbs": (
             to_be_signed(),
             "a certificate for Web server 7 (pay.example.org) | 2026-05-30T00:00:00Z, after 90"
-            " days | no CA | serverAuth, clientAuth",
+            " days | not a CA | serverAuth, clientAuth",
         ),
         "tbs of a CA": (
             to_be_signed(is_ca=True),
-            "the certificate of a CA, Web server 7 | for any number | can issue certificates",
+            "the certificate of a CA, Web server 7 | unlimited path length | can issue certificates",
         ),
         "json": (
             b'{"pay": {"to": "Firm", "amount": 42.10}, "list": [1, null]}',
@@ -83,7 +83,7 @@ def told(payload: bytes) -> list[str]:
         "json twice": (b'{"to": "a", "to": "b"}', "there twice | to"),
         "json of accounts alone": (
             b'[{"iban": "DE89370400440532013000"}]',
-            "Payments\niban\nDE89",
+            "Payments\niban\nPosition\nDE89",
         ),
         "utf-16": (GERMAN.encode("utf-16"), GERMAN),
         "zone file": (DSKEY, "one key of the zone dskey.example.com | 60485 | signs the zone"),
@@ -116,13 +116,13 @@ def told(payload: bytes) -> list[str]:
             a_revocation_list(
                 7, extensions=[x509.CRLNumber(4711), x509.DeltaCRLIndicator(4700)]
             ),
-            "Number of the list\n4711 | It tells only what changed"
-            " | Only changes since the list with the number\n4700",
+            "CRL Number\n4711 | only the changes since"
+            " | Delta CRL Indicator\n4700",
         ),
         "crl for some": (
             a_revocation_list(7, extensions=[PLACE]),
-            "some of the issuer's certificates alone | Certificates that it is for\n"
-            "none of CAs, those that name http://ca.example.org/1.crl",
+            "only some certificates | Issuing Distribution Point\n"
+            "only end-entity certificates, distribution point URI:http://ca.example.org/1.crl",
         ),
         "crl that trusts again": (
             a_revocation_list(255, reason=x509.ReasonFlags.remove_from_crl),

@@ -1,0 +1,337 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Finds the payee, account and amount columns of a table from its headings and its cells."""
+
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from itertools import islice, pairwise
+
+from approver_gui.payloads import amounts, headings
+from approver_gui.payloads.headings import AmountRank, Heading, Role
+
+Row = Sequence[str]
+
+IBAN_IN_TEXT = re.compile(
+    r"(?<![A-Za-z0-9])[A-Z]{2}[0-9]{2}(?: ?[A-Z0-9]{4}){2,7}(?: ?[A-Z0-9]{1,3})?(?![A-Za-z0-9])"
+)
+# Creditor references (ISO 11649) start with RF and also have the check digits of an IBAN.
+_IBAN = re.compile(r"(?!RF)[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}")
+_HEX_DIGEST = re.compile(r"[A-F0-9]{32}")
+_BIC = re.compile(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
+_SORT_CODE = re.compile(r"[0-9]{2}-[0-9]{2}-[0-9]{2}")
+DATE = re.compile(
+    r"(?:[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2}|[0-9]{1,2}[-/.][0-9]{1,2}[-/.][0-9]{4}"
+    r"|[0-9]{1,2}[/.][0-9]{1,2}[/.][0-9]{2})(?:[ T][0-9:.+Z-]{4,24})?"
+    r"|(?:19|20)[0-9]{2}(?:0[1-9]|1[0-2])[0-3][0-9]"
+)
+_SAMPLE_CELLS = 200
+_ACCOUNT_DIGITS = 6
+"""Bank account numbers have at least this many digits; ledger accounts usually have fewer."""
+_LONGEST_WHOLE_AMOUNT, _ABA_DIGITS = 7, 9
+
+
+def plain_account(cell: str) -> str:
+    """Return an account as it is compared, without spaces or a spreadsheet's text markers."""
+    return "".join(cell.split()).strip("=\"'").upper()
+
+
+def is_iban(cell: str) -> bool:
+    """Return whether a cell has the form of an IBAN. The check digits are not verified."""
+    account = plain_account(cell)
+    if not _IBAN.fullmatch(account) or _HEX_DIGEST.fullmatch(account):
+        return False
+    return account[-6:].isdigit() or sum(map(str.isdigit, account)) > _ACCOUNT_DIGITS + 2
+
+
+def has_iban_checksum(cell: str) -> bool:
+    """Return whether a cell is an IBAN with correct check digits (ISO 13616)."""
+    iban = plain_account(cell)
+    if not _IBAN.fullmatch(iban):
+        return False
+    return int("".join(str(int(digit, 36)) for digit in iban[4:] + iban[:4])) % 97 == 1
+
+
+def is_account_number(cell: str) -> bool:
+    """Return whether a cell could be a bank account of any kind."""
+    digits = sum(map(str.isdigit, cell[:100]))
+    return digits >= _ACCOUNT_DIGITS and not amounts.has_money_format(cell)
+
+
+@dataclass(slots=True)
+class Columns:
+    """The indexes of a table's columns by role. In each list, the most likely one is first."""
+
+    headings: Sequence[Heading]
+    names: list[tuple[int, ...]] = field(default_factory=list)  # a column, or first and last
+    accounts: list[int] = field(default_factory=list)
+    own_accounts: list[int] = field(default_factory=list)
+    bank_codes: list[int] = field(default_factory=list)
+    routing: list[int] = field(default_factory=list)
+    amounts: list[int] = field(default_factory=list)  # the candidates for the amount paid
+    summed: list[int] = field(default_factory=list)  # every column of amounts
+    currencies: list[int] = field(default_factory=list)
+    references: list[int] = field(default_factory=list)
+    due: list[int] = field(default_factory=list)
+    row_ids: list[int] = field(default_factory=list)
+    unidentified: list[int] = field(default_factory=list)  # whole numbers of unknown meaning
+    is_debit: bool = False
+    is_ledger: bool = False
+
+    @property
+    def leading(self) -> tuple[int, ...]:
+        """The columns to show first: the payee's name and account."""
+        if not self.accounts:
+            return ()
+        return (*(self.names[0] if self.names else ()), self.accounts[0])
+
+    @property
+    def is_payment_list(self) -> bool:
+        """Whether the table has amounts, and accounts or a column that is called payee."""
+        if self.accounts or not self.amounts:
+            return bool(self.amounts)
+        words = (self.headings[name[0]].words for name in self.names)
+        return not self.is_ledger and any(map(headings.EXPLICIT_PAYEE.search, words))
+
+
+def find_columns(titles: Row, rows: Sequence[Row]) -> Columns:
+    """Assign roles to columns. Each row has a cell for each title; titles may be empty."""
+    return _Finder(titles, rows).columns
+
+
+class _Finder:
+    def __init__(self, titles: Row, rows: Sequence[Row]) -> None:
+        self.headings = [headings.classify(title) for title in titles]
+        self.has_headings = any(titles)
+        self.rows = rows
+        self.samples = [
+            [*islice(filter(None, (row[index] for row in rows)), _SAMPLE_CELLS)]
+            for index in range(len(titles))
+        ]
+        self.free = [index for index, sample in enumerate(self.samples) if sample]
+        self.columns = Columns(self.headings)
+        self.columns.is_ledger = any(headings.LEDGER.search(h.words) for h in self.headings)
+        self._find_bank_codes()
+        self._find_accounts()
+        self._find_details()
+        self._find_amounts()
+        self._find_names()
+
+    def _mostly(self, index: int, test: Callable[[str], object]) -> bool:
+        sample = self.samples[index]
+        return 2 * sum(bool(test(cell)) for cell in sample) >= len(sample) > 0
+
+    def _with_role(self, *roles: Role) -> list[int]:
+        return [index for index in self.free if self.headings[index].role in roles]
+
+    def _take(self, indexes: list[int]) -> list[int]:
+        self.free = [index for index in self.free if index not in indexes]
+        return indexes
+
+    def _unknown(self, test: Callable[[str], object]) -> list[int]:
+        """Return the columns without a known heading in which every cell passes a test."""
+        unknown = self._with_role(Role.UNKNOWN)
+        return [index for index in unknown if all(map(test, self.samples[index]))]
+
+    def _is_constant(self, index: int) -> bool:
+        return len({plain_account(row[index]) for row in self.rows} - {""}) == 1
+
+    def _find_bank_codes(self) -> None:
+        codes = [i for i in self._with_role(Role.BANK_CODE) if not self._mostly(i, is_iban)]
+        if not self.has_headings:
+            codes = self._unknown(_is_bank_code)[:1]
+        self._take(codes)
+        self.columns.bank_codes = [i for i in codes if not self.headings[i].is_payer]
+        self.columns.routing = self._take(self._with_role(Role.ROUTING))
+
+    def _is_account(self, index: int) -> bool:
+        heading, columns = self.headings[index], self.columns
+        if heading.role is not Role.ACCOUNT:
+            if heading.role is Role.UNKNOWN and self._mostly(index, is_iban):
+                is_valid = any(map(has_iban_checksum, self.samples[index]))
+                return is_valid or not self.has_headings or bool(self._with_role(Role.AMOUNT))
+            if not self.has_headings and columns.bank_codes:
+                return abs(index - columns.bank_codes[0]) == 1
+            return self._mostly(index, has_iban_checksum)
+        if "iban" in heading.words or any(map(is_iban, self.samples[index])):
+            return True
+        if columns.bank_codes or heading.is_payee:
+            return any(re.search("[0-9@]", cell) for cell in self.samples[index])
+        is_paid = self._with_role(Role.NAME, Role.LAST_NAME) and self._with_role(Role.AMOUNT)
+        is_bank_account = is_paid or headings.ACCOUNT_NUMBER.search(heading.words)
+        is_long = self._mostly(index, is_account_number)
+        return bool(is_bank_account) and is_long and not columns.is_ledger
+
+    def _account_rank(self, index: int) -> tuple[bool, bool, bool]:
+        heading = self.headings[index]
+        return heading.is_payee, self._mostly(index, is_iban), heading.role is Role.ACCOUNT
+
+    def _find_accounts(self) -> None:
+        columns = self.columns
+        candidates = [
+            index
+            for index in self.free
+            if self._is_account(index)
+            and (self.has_headings or self._mostly(index, is_account_number))
+        ]
+        self._take(candidates)
+        own = [index for index in candidates if self.headings[index].is_payer]
+        accounts = [index for index in candidates if index not in own]
+        has_mandates = any("mandat" in heading.words for heading in self.headings)
+        if own and has_mandates:
+            accounts, own, columns.is_debit = own, accounts, True
+        elif own and not accounts and not all(map(self._is_constant, own)):
+            accounts, own, columns.is_debit = own, [], True
+        best = max(
+            accounts, key=lambda i: (self._account_rank(i), not self._is_constant(i)), default=0
+        )
+        others = sorted(index for index in accounts if index != best)
+        own += [index for index in others if self._is_own_account(index, best)]
+        if accounts:
+            columns.accounts = [best, *(index for index in others if index not in own)]
+        columns.own_accounts = own
+
+    def _is_own_account(self, index: int, best: int) -> bool:
+        """Return whether a second account column is the payer's, although not called so."""
+        heading = self.headings[index]
+        if heading.is_payee or not self._is_constant(index):
+            return False
+        if any(row[index] and not row[best] for row in self.rows):
+            return False
+        is_explicit, varies = self.headings[best].is_payee, not self._is_constant(best)
+        if "iban" in heading.words:
+            return is_explicit and varies
+        return is_explicit or varies
+
+    def _find_details(self) -> None:
+        columns = self.columns
+        named = [i for i in self._with_role(Role.CURRENCY) if not self._mostly(i, _has_digit)]
+        columns.currencies = self._take(
+            named
+            or self._unknown(lambda cell: not cell.islower() and amounts.currency_of(cell))
+        )
+        columns.references = self._take(self._with_role(Role.REFERENCE))
+        dates = self._take(self._unknown(DATE.fullmatch))
+        columns.due = self._take(self._with_role(Role.DUE)) or dates[:1]
+        counters = [i for i in self._with_role(Role.UNKNOWN) if _counts_up(self.samples[i])]
+        columns.row_ids = self._take([*self._with_role(Role.ROW_ID), *counters])
+
+    def _find_amounts(self) -> None:
+        columns = self.columns
+        named = [index for index in self._with_role(Role.AMOUNT) if self._is_amount(index)]
+        unnamed = [
+            index
+            for index in self._with_role(Role.UNKNOWN)
+            if self._mostly(index, amounts.parse)
+            and any(map(amounts.has_money_format, self.samples[index]))
+        ]
+        rank = max((self.headings[index].rank for index in named), default=AmountRank.NONE)
+        if rank > AmountRank.SECONDARY:
+            columns.amounts = self._paid_amounts(named, rank)
+        elif unnamed or not columns.accounts:
+            columns.amounts = unnamed
+        else:
+            columns.amounts = self._whole_amounts()
+        columns.summed = self._take([*dict.fromkeys((*columns.amounts, *named, *unnamed))])
+
+    def _is_amount(self, index: int) -> bool:
+        heading, columns = self.headings[index], self.columns
+        if columns.accounts and heading.rank >= AmountRank.PLAIN:
+            return self._mostly(index, _has_digit) or self._with_role(Role.AMOUNT) == [index]
+        if heading.words in ("value", "wert") and not (columns.accounts or columns.currencies):
+            return amounts.column(self.samples[index]) is not None
+        return self._mostly(index, amounts.parse)
+
+    def _paid_amounts(self, named: list[int], rank: AmountRank) -> list[int]:
+        """Return the columns that could be the amount paid, given the highest rank."""
+        ranks = {index: self.headings[index].rank for index in named}
+        best = [index for index in named if ranks[index] == rank]
+        if rank is AmountRank.QUALIFIED:
+            # Invoices are paid gross, and salaries net.
+            has_vat = any(headings.VAT.search(heading.words) for heading in self.headings)
+            paid = headings.GROSS if has_vat else headings.NET
+            return [index for index in best if paid.search(self.headings[index].words)] or best
+        if self.columns.currencies:
+            # Next to a currency column, "Amount in EUR" is only a conversion of "Amount".
+            best = [index for index in best if not self.headings[index].currency] or best
+        if min(ranks.values()) <= AmountRank.QUALIFIED:
+            return best  # A fee or a discount explains why the other amounts differ.
+        return [*best, *(index for index in named if ranks[index] < rank)]
+
+    def _whole_amounts(self) -> list[int]:
+        """Return the only column of whole numbers in a payment list without headings."""
+        numbers = [
+            index
+            for index in self._with_role(Role.UNKNOWN)
+            if self._mostly(index, amounts.parse)
+            and not any(cell[0] == "0" and cell != "0" for cell in self.samples[index])
+        ]
+        self.columns.unidentified = numbers
+        plausible = [index for index in numbers if not self._resembles_code(index)]
+        return plausible if len(plausible) == 1 and not self.has_headings else []
+
+    def _resembles_code(self, index: int) -> bool:
+        """Return whether numbers of one length could be IDs, or postcodes before a town."""
+        lengths = {len(cell) for cell in self.samples[index]}
+        if len(lengths) > 1:
+            return False
+        is_before_text = index + 1 in self.free and not self._mostly(index + 1, _has_digit)
+        return (is_before_text and lengths <= {4, 5}) or min(lengths) > _LONGEST_WHOLE_AMOUNT
+
+    def _find_names(self) -> None:
+        columns = self.columns
+
+        def of_payee(*roles: Role) -> list[int]:
+            indexes = [i for i in self._with_role(*roles) if self._mostly(i, _has_letter)]
+            return [i for i in indexes if columns.is_debit or not self.headings[i].is_payer]
+
+        def rank(index: int) -> tuple[bool, bool]:
+            heading = self.headings[index]
+            is_party = heading.is_payer if columns.is_debit else heading.is_payee
+            return not is_party, "name" not in heading.words
+
+        names = sorted(of_payee(Role.NAME), key=rank)
+        first, last = of_payee(Role.FIRST_NAME), of_payee(Role.LAST_NAME)
+        if first and not last:  # as in "Vorname;Name"
+            last = [i for i in names if self.headings[i].words in ("name", "nom", "naam")]
+        elif last and not first:  # as in "Nombre;Apellidos"
+            first = [i for i in names if self.headings[i].words in ("nombre", "nome")]
+        person = (*first[:1], *last[:1])
+        columns.names = [(index,) for index in names if index not in person]
+        if person:
+            explicit = sum(not rank(name[0])[0] for name in columns.names)
+            columns.names.insert(explicit, person)
+        texts = of_payee(Role.UNKNOWN)
+        if not columns.names and texts and (columns.accounts or not self.has_headings):
+            # Names contain no digits and, unlike a record type or the payer, differ by row.
+            name = min(texts, key=lambda i: (self._mostly(i, _has_digit), self._is_constant(i)))
+            columns.names = [(name,)]
+            if not self.has_headings:
+                columns.references = [index for index in texts if index != name]
+
+
+def _has_digit(cell: str) -> bool:
+    return any(map(str.isdigit, cell[:100]))
+
+
+def _has_letter(cell: str) -> bool:
+    return any(map(str.isalpha, cell[:100]))
+
+
+def _counts_up(sample: Sequence[str]) -> bool:
+    """Return whether cells are consecutive whole numbers, such as row numbers."""
+    if not all(re.fullmatch("[0-9]{1,18}", cell) for cell in sample):
+        return False
+    steps = {int(after) - int(before) for before, after in pairwise(sample)}
+    return steps == {1} or sample == ["1"]
+
+
+def _is_bank_code(cell: str) -> bool:
+    """Return whether a cell is a BIC, a British sort code or a US routing number."""
+    if len(cell) == _ABA_DIGITS and cell.isascii() and cell.isdigit():
+        return (
+            sum(int(d) * weight for d, weight in zip(cell, (3, 7, 1) * 3, strict=True)) % 10
+            == 0
+        )
+    if _BIC.fullmatch(cell):  # Unlike a name in capitals, a BIC has a country code.
+        return bool(re.match("AT|BE|CH|DE|DK|ES|FI|FR|GB|IE|IT|LU|NL|NO|PL|PT|SE|US", cell[4:]))
+    return bool(_SORT_CODE.fullmatch(cell))

@@ -1,0 +1,394 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Turns the rows of a CSV or JSON list into payments and sums, and compares stated totals."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import NamedTuple, assert_never
+
+from approver_gui.payloads import amounts
+from approver_gui.payloads.amounts import ColumnAmounts, Problem
+from approver_gui.payloads.payment_columns import Columns, Row, is_iban, plain_account
+from approver_gui.payloads.payments import Sums, format_sums
+from approver_gui.payloads.picture import (
+    Payee,
+    PayloadCheck,
+    Payment,
+    Value,
+    check_results,
+    not_checked,
+)
+from approver_gui.text import Sentence, same_name, say
+
+NO_AMOUNTS = say("Totals were not checked: no amounts were recognised.")
+_MIXED_TOTAL = say("A stated total adds up amounts in different currencies: {total}.")
+
+
+class Context(NamedTuple):
+    """What a file states outside a row, which applies unless the row has its own value."""
+
+    currency: str = ""
+    own_account: str = ""
+    due: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    """The data rows of a list, with a stripped cell for each column."""
+
+    titles: Sequence[Value]
+    columns: Columns
+    rows: Sequence[Row]
+    place: Callable[[int], Value]  # describes a row by its index, as in "row 7"
+    contexts: Sequence[Context]
+
+
+def add_up(values: Iterable[Decimal | None], currencies: Iterable[str]) -> dict[str, Decimal]:
+    """Return the total of each currency, skipping empty cells."""
+    by_currency: dict[str, list[Decimal]] = {}
+    for value, currency in zip(values, currencies, strict=True):
+        if value is not None:
+            by_currency.setdefault(currency, []).append(value)
+    return {currency: amounts.total(group) for currency, group in by_currency.items()}
+
+
+def first_cell(row: Row, indexes: Iterable[int]) -> str:
+    """Return the first of these cells that is not empty, or ""."""
+    for index in indexes:
+        if row[index]:
+            return row[index]
+    return ""
+
+
+def currency_name(cell: str) -> str:
+    """Return the currency in a currency column, even if it is not a known one."""
+    return amounts.currency_of(cell) or cell.upper()
+
+
+class ListReading:
+    """The amounts and payments of a table, and the findings about them.
+
+    Attributes:
+        amounts: The values and currencies of each column of amounts, by column index.
+        payments: One payment for each row, if the table has amounts or accounts.
+        ambiguities: Ways in which another program could read the table differently.
+        unchecked: The checks that could not run.
+    """
+
+    def __init__(self, table: Table, first_number: int = 1) -> None:
+        self.table = table
+        self.ambiguities: list[Sentence] = []
+        self.unchecked: list[PayloadCheck] = []
+        self._unreadable: set[int] = set()
+        columns = table.columns
+        self.amounts = {index: self._read_amounts(index) for index in columns.summed}
+        self.payments: list[Payment] = []
+        if columns.accounts or columns.amounts:
+            self.payments = [self._payment(at, first_number) for at in range(len(table.rows))]
+            self._check_payees()
+
+    def sums(self, index: int) -> Sums:
+        """Return a column's total in each currency, or no totals if a cell is unreadable."""
+        if index in self._unreadable:
+            return {}
+        return add_up(self.amounts[index].values, self.amounts[index].currencies)
+
+    def _read_amounts(self, index: int) -> ColumnAmounts:
+        table = self.table
+        columns, heading = table.columns, table.columns.headings[index]
+        cells = [row[index] for row in table.rows]
+        is_paid = index in columns.amounts
+        currency_columns = self._currency_columns(index)
+        stated = [currency_name(first_cell(row, currency_columns)) for row in table.rows]
+        column = amounts.read_column(cells, [name or heading.currency for name in stated])
+        symbols = {*column.currencies} - {""}
+        # Spreadsheets often put the symbol in the first row only.
+        default = symbols.pop() if len(symbols) == 1 and not currency_columns else ""
+        for at, in_cell in enumerate(column.currencies):
+            currency = in_cell or default
+            for other in (stated[at], heading.currency):
+                common = amounts.common_currency(currency, other)
+                if common is None and is_paid and cells[at]:
+                    self._conflict(at, currency, other)
+                currency = common or currency
+            inherited = table.contexts[at].currency
+            currency = amounts.common_currency(currency, inherited) or currency
+            column.currencies[at] = currency
+            if heading.is_minor_unit and (value := column.values[at]) is not None:
+                column.values[at] = amounts.scaled(value, amounts.minor_places(currency))
+        needs_amount = is_paid and columns.is_payment_list
+        for at, problem in column.problems.items():
+            is_missing = needs_amount and not first_cell(table.rows[at], columns.amounts)
+            if is_missing or cells[at].strip("-" if not needs_amount else ""):
+                self._unreadable.add(index)
+                if is_paid or not columns.amounts:
+                    words = _explain(problem).put(place=table.place(at), text=cells[at] or "-")
+                    self.unchecked += not_checked("totals", words)
+                break
+        return column
+
+    def _currency_columns(self, index: int) -> list[int]:
+        """Return the currency columns that apply to a column of amounts, the closest first."""
+        columns = self.table.columns
+        heading = columns.headings[index]
+        if heading.currency and index not in columns.amounts:
+            return []
+        words = {*heading.words.split()}
+
+        def distance(other: int) -> tuple[int, int]:
+            own = {*columns.headings[other].words.split()}
+            return -len(own & words), len(own - words)
+
+        return sorted(columns.currencies, key=distance)
+
+    def _conflict(self, at: int, first: str, second: str) -> None:
+        words = say("Two currencies are given in {place}: {first} and {second}.")
+        self.ambiguities.append(
+            words.put(place=self.table.place(at), first=first, second=second)
+        )
+
+    def _disagree(self, words: Sentence, at: int, first: int, second: int) -> None:
+        table = self.table
+        self.ambiguities.append(
+            words.put(
+                place=table.place(at),
+                first=table.titles[first],
+                second=table.titles[second],
+                first_value=table.rows[at][first],
+                second_value=table.rows[at][second],
+            )
+        )
+
+    def _amount(self, at: int) -> tuple[Decimal | None, str]:
+        row = self.table.rows[at]
+        filled = [index for index in self.table.columns.amounts if row[index]]
+        if len(filled) > 1:  # A zero only marks the column that a row does not use.
+            filled = [i for i in filled if self.amounts[i].values[at] != 0] or filled
+        if not filled:
+            return None, ""
+        first = self.amounts[filled[0]]
+        for index in filled[1:]:
+            other = self.amounts[index]
+            currency = amounts.common_currency(first.currencies[at], other.currencies[at])
+            if other.values[at] != first.values[at] or currency is None:
+                words = say(
+                    "Two amounts are given in {place}: {first_value} ({first}) and"
+                    " {second_value} ({second})."
+                )
+                self._disagree(words, at, filled[0], index)
+        return first.values[at], first.currencies[at]
+
+    def _account(self, at: int) -> tuple[str, list[tuple[str, str]]]:
+        """Return a row's account, and its other accounts as routing fields."""
+        columns, row = self.table.columns, self.table.rows[at]
+        filled = [index for index in columns.accounts if row[index]]
+        if not filled:
+            return "", []
+        account, others = plain_account(row[filled[0]]), []
+        for index in filled[1:]:
+            other = plain_account(row[index])
+            # An IBAN contains the domestic account number.
+            if other.replace("-", "").lstrip("0") not in account.replace("-", ""):
+                others.append((columns.headings[index].words or "account", other))
+                is_supplier_number = columns.headings[index].words in ("account", "konto")
+                if is_iban(other) or not (is_supplier_number and is_iban(account)):
+                    words = say(
+                        "Two accounts are given in {place}: {first_value} ({first}) and"
+                        " {second_value} ({second})."
+                    )
+                    self._disagree(words, at, filled[0], index)
+        return account, others
+
+    def _payment(self, at: int, first_number: int) -> Payment:
+        columns, row, context = self.table.columns, self.table.rows[at], self.table.contexts[at]
+        name = ""
+        for parts in columns.names:
+            name = name or " ".join([row[index] for index in parts]).strip()
+        account, routing = self._account(at)
+        route = ""
+        if codes := [row[index] for index in columns.bank_codes if row[index]]:
+            if is_iban(account):
+                routing.append(("bank", " ".join(map(plain_account, codes))))
+            else:
+                route = " ".join(row[index] for index in columns.bank_codes).strip()
+        routing += [(columns.headings[i].words, row[i]) for i in columns.routing if row[i]]
+        amount, currency = self._amount(at)
+        return Payment(
+            first_number + at,
+            Payee(name, account, route),
+            amount,
+            currency,
+            " ".join([row[index] for index in columns.references if row[index]]),
+            plain_account(first_cell(row, columns.own_accounts) or context.own_account),
+            tuple(routing),
+            columns.is_debit,
+            first_cell(row, columns.due) or context.due,
+        )
+
+    def _check_payees(self) -> None:
+        table = self.table
+        columns = table.columns
+        if not columns.accounts:
+            if columns.names:
+                words = say("Payees were not checked: no account numbers were recognised.")
+                self.unchecked += not_checked("payees", words)
+            return
+        missing = (
+            at
+            for at, payment in enumerate(self.payments)
+            if not payment.payee.account and payment.amount != 0
+        )
+        if columns.amounts and (at := next(missing, None)) is not None:
+            words = say("Not all payees were checked: there is no account in {place}.")
+            self.unchecked += not_checked("payees", words.put(place=table.place(at)))
+
+    def distinguished(self, extras: Sequence[Row] = ()) -> list[Payment]:
+        """Return the payments, with references that tell similar rows apart.
+
+        Rows that differ in a column such as "Comment" are not duplicates. Only such rows get
+        that text added to their reference, because the history treats a reference that
+        recurs in a later file as an invoice that is paid twice.
+
+        Args:
+            extras: For each row, its values that are not in any column.
+        """
+        columns = self.table.columns
+        ignored = {*columns.leading, *columns.amounts, *columns.row_ids, *columns.accounts}
+        ignored |= {*columns.currencies, *columns.bank_codes, *columns.own_accounts}
+        free = [index for index in range(len(columns.headings)) if index not in ignored]
+
+        def texts(at: int) -> list[str]:
+            cells = [self.table.rows[at][index] for index in free]
+            return [same_name(cell) for cell in (*cells, *(extras[at] if extras else ()))]
+
+        first: dict[object, int] = {}
+        payments = []
+        for at, payment in enumerate(self.payments):
+            key = (payment.payee.account, payment.amount, same_name(payment.reference))
+            earlier = first.setdefault((key, payment.due), at)
+            if earlier != at and (own := texts(at)) != (others := texts(earlier)):
+                added = [text for text in own if text and text not in others] or ["-"]
+                reference = " ".join((payment.reference, *added)).strip()
+                payments.append(replace(payment, reference=reference))
+            else:
+                payments.append(payment)
+        return payments
+
+
+def _explain(problem: Problem) -> Sentence:
+    match problem:
+        case Problem.NOT_A_NUMBER:
+            return say(
+                "Totals were not checked: the amount in {place} is not a number ({text})."
+            )
+        case Problem.AMBIGUOUS:
+            return say(
+                "Totals were not checked: the amount in {place} can be read in two ways"
+                " ({text}). Its separator could mark thousands or decimal places."
+            )
+        case Problem.OTHER_SEPARATOR:
+            return say(
+                "Totals were not checked: the amount in {place} has a different decimal"
+                " separator from the others ({text})."
+            )
+        case _:
+            assert_never(problem)
+
+
+def first_of_each_kind(findings: Iterable[Sentence]) -> tuple[Sentence, ...]:
+    """Return one finding of each kind, since two columns that disagree do so in every row."""
+    first: dict[str, Sentence] = {}
+    for finding in findings:
+        first.setdefault(finding.template, finding)
+    return tuple(first.values())
+
+
+def distinct_payees(payments: Iterable[Payment]) -> tuple[Payee, ...]:
+    """Return each payee that has an account once."""
+    return tuple(dict.fromkeys(payment.payee for payment in payments if payment.payee.account))
+
+
+def with_gross_sum(summary: Sentence, payments: Sequence[Payment]) -> Sentence:
+    """Add the total of the positive amounts to a summary if negative ones reduce the sum."""
+    values = [payment.amount for payment in payments if payment.amount is not None]
+    if len(values) < len(payments) or not values or not min(values) < 0 < max(values):
+        return summary
+    positive = (value if value > 0 else None for value in values)
+    sums = add_up(positive, (payment.currency for payment in payments))
+    words = say("{summary} ({sums} without the negative amounts)")
+    return words.put(summary=summary, sums=format_sums(sums))
+
+
+class TotalsCheck:
+    """Compares the totals that a file states with the computed ones."""
+
+    def __init__(self) -> None:
+        self.notes: list[Sentence] = []
+        self._failures: list[Sentence] = []
+        self._skipped: list[PayloadCheck] = []
+
+    def compare(
+        self,
+        label: Value,
+        text: str,
+        scopes: Iterable[Sums],
+        currency: str = "",
+        *,
+        is_minor_unit: bool = False,
+    ) -> None:
+        """Compare one stated total.
+
+        Args:
+            label: The column or field that the total belongs to.
+            text: The total as it is written.
+            scopes: The sums that it may refer to, at least one. A failure quotes the first.
+            currency: Its currency, if the file gives one next to it.
+            is_minor_unit: Whether it is stated in cents or the like.
+        """
+        written = amounts.parse(text)
+        if written is None:
+            words = say("A stated total was not checked: it is not a number ({text}).")
+            self._skipped += not_checked("totals", words.put(text=text))
+            return
+        currency = written.currency or currency
+        readings = [value for value in written[:2] if isinstance(value, Decimal)]
+        expected: Sums = {}
+        for scope in scopes:
+            sums = {
+                name: value
+                for name, value in scope.items()
+                if amounts.common_currency(name, currency) is not None
+            }
+            expected = expected or sums or scope
+            places = amounts.minor_places(currency or next(iter(sums), "")) * is_minor_unit
+            if amounts.total(sums.values()) in (amounts.scaled(r, places) for r in readings):
+                if len(sums) > 1:
+                    self.notes.append(_MIXED_TOTAL.put(total=text))
+                return
+        words = say("The file gives {total} as the total of {label}, but the sum is {sum}.")
+        self._failures.append(
+            words.put(label=label, total=text, sum=format_sums(expected) or "0")
+        )
+
+    def compare_count(self, text: str, counts: Sequence[int]) -> None:
+        """Compare a stated number of entries with the possible ones, the most likely first."""
+        if text not in map(str, counts):
+            words = say("The file gives {stated} as the number of entries, but has {count}.")
+            self._failures.append(words.put(stated=text, count=counts[0]))
+
+    def results(self, unchecked: Sequence[PayloadCheck]) -> Iterator[PayloadCheck]:
+        """Yield the results, given the checks of the same file that could not run."""
+        skipped = (*unchecked, *self._skipped)
+        if self._failures or all(check.name != "totals" for check in skipped):
+            passed = say("No stated total differs from the computed sum.")
+            yield from check_results("totals", self._failures, passed)
+        yield from skipped
+
+
+def payees_checked(
+    payees: Sequence[Payee], checks: Sequence[PayloadCheck]
+) -> list[PayloadCheck]:
+    """Return the checks, and that the payees were identified unless a check says otherwise."""
+    if not payees or any(check.name == "payees" for check in checks):
+        return [*checks]
+    return [*checks, *check_results("payees", (), say("Every payee's account was identified."))]
