@@ -16,7 +16,7 @@ from approver_gui.ui.widgets import (
     with_accessible_name,
 )
 
-PAGE_CHARACTERS, PAGE_BYTES = 8_000, 4_096
+PAGE_CHARACTERS, PAGE_BYTES = 5_000, 4_096
 """Small enough to escape and lay out without stalling the window."""
 _LINE_SEARCH = 1_000
 """A page is extended by up to this many characters so that it ends with a whole line."""
@@ -49,8 +49,8 @@ class PagedText(QWidget):
         """Fix the height of the text area; longer pages scroll."""
         self.view.setFixedHeight(self.view.fontMetrics().lineSpacing() * count + _PADDING_PX)
 
-    def show_text(self, untrusted: str) -> None:
-        """Show text in which only a line feed starts a new line."""
+    def show_text(self, untrusted: str, line_end: str = "\n") -> None:
+        """Show text in which only a line feed or ``line_end`` starts a new line."""
 
         def page_start(index: int) -> int:
             offset = index * PAGE_CHARACTERS
@@ -60,7 +60,7 @@ class PagedText(QWidget):
 
         def page_text(index: int) -> str:
             text = untrusted[page_start(index) : page_start(index + 1)]
-            return escape_lines(text.removesuffix("\n"))
+            return escape_lines(text.replace(line_end, "\n").removesuffix("\n"))
 
         count = -(-len(untrusted) // PAGE_CHARACTERS)
         is_last_empty = page_start(max(count - 1, 0)) >= len(untrusted)

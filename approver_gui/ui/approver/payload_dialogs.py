@@ -41,7 +41,7 @@ class RawContentDialog(PlainDialog):
         if text is None or self.as_hex.isChecked():
             self.content.show_bytes(self._preview.raw)
         else:
-            self.content.show_text(text.replace("\r\n", "\n"))
+            self.content.show_text(text, line_end="\r\n")
 
 
 class CompareDigestDialog(PlainDialog):

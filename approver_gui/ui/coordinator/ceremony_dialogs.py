@@ -231,7 +231,8 @@ class ShowCodeDialog(TaskDialog):
         self._context, self._live, self._read = context, list(ceremonies), read
         self.code = CodePanel(f"token-{ceremonies[0].id}", LARGE_PX)
         self.left = Label(role="strong")
-        self.payload = QCheckBox(tr("Include the payload"), checked=True)
+        self.payload = QCheckBox(tr("Include the payload"))
+        self.payload.setChecked(True)
         self.left_out = MessagePanel("doubt")
         self.payload.toggled.connect(lambda _on: self._draw())
         self.payload.setVisible(isinstance(ceremonies[0].operation, SignPayload))
