@@ -339,7 +339,7 @@ def facts_of(found: CertificateOrRequest) -> Iterator[tuple[str, str]]:
     return iter(_x509_preview(found).traits.facts)
 
 
-def fields_of(found: CertificateOrRequest) -> Iterator[tuple[Value, Value]]:
+def certificate_fields(found: CertificateOrRequest) -> Iterator[tuple[Value, Value]]:
     return _x509_rows(found, "Fields")
 
 

@@ -1,151 +1,147 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What a signature covers of a thing that is elsewhere, or that has others beside it.
+"""Previews CMS signed attributes and sets of DNSKEY records.
 
-PDF files, mails, Windows programs and time stamps are signed by attributes in DER: only the
-digest of the thing is in these bytes. The keys of a DNS zone are signed together, and stand in
-a zone file in another form.
+PDF files, emails, Windows programs and time stamps are signed through CMS attributes, which
+contain only a digest of the content. DNSKEY records are read in wire and zone file format.
 
-Sources: ITU-T X.690, section 8.19; RFC 5652, sections 5.3 and 11; RFC 5035; Microsoft, "Windows
-Authenticode Portable Executable Signature Format"; RFC 4034, sections 2, 3.1.8.1 and 6, and its
-appendix B for the key tag.
+Sources: RFC 5652, sections 5.3 and 11; Microsoft, "Windows Authenticode Portable Executable
+Signature Format"; RFC 1035, section 5.1; RFC 4034, sections 2, 3.1.8.1 and 6, and appendix B.
 """
 
 import base64
 import re
 import struct
-from collections.abc import Iterator, Mapping, Sequence
-from datetime import UTC, datetime
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
 
-from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
+from approver_gui.payloads import asn1
+from approver_gui.payloads.asn1 import Asn1Member, DerNode, DerReader, key_of, trailing_bytes
 from approver_gui.payloads.picture import (
     ComparableFacts,
+    Field,
     Item,
     PayloadPreview,
     PreviewSection,
+    UnreadablePayloadError,
     Value,
     compared,
     cut,
     moment,
 )
-from approver_gui.text import Sentence, grouped_hex, say
-
-_MOST_BYTES = 64 * 1024
-
-# --- Elements of DER ---
-
-SET, OBJECT = 0x31, 0x06
-_BASE = 0x80
-
-
-def first_element(data: bytes) -> tuple[int, bytes, bytes, bytes]:
-    """Return the first element's tag, its content, all of it, and what follows it."""
-    for tag, content, whole in whole_elements(data):
-        return tag, content, whole, data[len(whole) :]
-    raise ValueError("no element")
-
-
-def sequence(*parts: bytes) -> bytes:
-    return element(SEQUENCE, b"".join(parts))
-
-
-def dotted(content: bytes) -> str:
-    """Return an object identifier with dots between its numbers."""
-    numbers, value = [], 0
-    for byte in content:
-        value = value << 7 | byte & ~_BASE
-        if not byte & _BASE:
-            numbers.append(value)
-            value = 0
-    if not numbers:
-        return ""
-    first = min(numbers[0] // 40, 2)
-    return ".".join(map(str, (first, numbers[0] - 40 * first, *numbers[1:])))
-
+from approver_gui.payloads.tree import Record, complete, record_table
+from approver_gui.text import say
 
 # --- Signed attributes ---
 
-_CONTENT, _DIGEST, _TIME = (f"1.2.840.113549.1.9.{number}" for number in (3, 4, 5))
-_PROGRAM = "1.3.6.1.4.1.311.2.1.12"
-_THINGS = {
-    "1.2.840.113549.1.7.1": say("a document"),
-    "1.3.6.1.4.1.311.2.1.4": say("a Windows program"),
-    "1.2.840.113549.1.9.16.1.4": say("a time stamp"),
+_CONTENT_TYPES = {
+    "data": say("a document"),
+    "spcIndirectData": say("a Windows program"),
+    "tstInfo": say("a time stamp"),
 }
-_UTC_TIME, _BMP, _ASCII = 0x17, 0x80, 0x81
-"""Tags of a time with two digits for its year, and of texts in the name of a program."""
+_DIGEST_OID = bytes.fromhex("06092a864886f70d010904")
+_TIME = Asn1Member("value", (asn1.UTC_TIME, asn1.GENERALIZED_TIME), collapse=asn1.time_fields)
+_PROGRAM_NAME = (
+    Asn1Member("unicode", (0x80,), implicit=asn1.BMP_STRING),
+    Asn1Member("ascii", (0x81,), implicit=asn1.IA5_STRING),
+)
+_LINK = (
+    Asn1Member("url", (0x80,), implicit=asn1.IA5_STRING),
+    Asn1Member("file", (0xA2,), _PROGRAM_NAME),
+)
+_PROGRAM = (
+    Asn1Member("programName", (0xA0,), _PROGRAM_NAME),
+    Asn1Member("moreInfo", (0xA1,), _LINK),
+)
+_SINGLE_VALUED = {
+    "contentType": Asn1Member("value", (asn1.OBJECT,)),
+    "messageDigest": Asn1Member("value", (asn1.OCTET_STRING,)),
+    "signingTime": _TIME,
+    "spcSpOpusInfo": Asn1Member("value", (asn1.SEQUENCE,), _PROGRAM, is_lenient=True),
+}
+
+
+def _value_set(value: Asn1Member) -> tuple[Asn1Member, ...]:
+    return (Asn1Member("", (asn1.SET,), (replace(value, repeats=True),)),)
+
+
+_ATTRIBUTE = Asn1Member(
+    "attribute",
+    (asn1.SEQUENCE,),
+    _value_set(Asn1Member("value", is_lenient=True)),
+    repeats=True,
+    by_oid={name: _value_set(value) for name, value in _SINGLE_VALUED.items()},
+)
+_ATTRIBUTES = Asn1Member("", (asn1.SET,), (_ATTRIBUTE,))
 
 
 def attributes(untrusted: bytes) -> PayloadPreview | None:
-    """Return what signed attributes say; None for other bytes."""
-    if untrusted[0] != SET or len(untrusted) > _MOST_BYTES:
+    """Preview CMS signed attributes; return None for other data.
+
+    Raises:
+        UnreadablePayloadError: The attributes are damaged or exceed a limit.
+    """
+    if untrusted[0] != asn1.SET or _DIGEST_OID not in untrusted:
         return None
+    reader = DerReader("CMS")
+    damaged = UnreadablePayloadError("CMS", say("its DER structure is damaged or incomplete"))
     try:
-        found = dict(_values(untrusted))
-        thing = _THINGS.get(dotted(first_element(found[_CONTENT])[1]), say("something"))
-        digest = first_element(found[_DIGEST])[1]
-        rows = tuple(_rows(found, thing, digest))
-    except (ValueError, LookupError):
-        return None
-    start = digest.hex()[:16]
-    return PayloadPreview(
+        outer = reader.parse(untrusted)
+    except UnreadablePayloadError:
+        raise
+    except ValueError as error:
+        raise damaged from error
+    root = reader.build(outer, _ATTRIBUTES)
+    values: dict[str, list[DerNode]] = {name: [] for name in _SINGLE_VALUED}
+    for attribute in outer.select("attribute"):
+        values.get(key_of(attribute), []).extend(attribute.select("", "value"))
+    if not values["messageDigest"]:
+        raise damaged
+    counts = Counter(map(key_of, outer.children))
+    repeated = [name for name, nodes in values.items() if max(len(nodes), counts[name]) > 1]
+    content_type = next((node.text for node in values["contentType"]), "")
+    thing = _CONTENT_TYPES.get(content_type, say("something"))
+    start = values["messageDigest"][0].content.hex()[:16]
+    preview = PayloadPreview(
         say("signature inside a document or program (CMS)"),
         say("{thing} with the digest {digest}").put(thing=thing, digest=start),
-        (PreviewSection(say("What it covers"), rows),),
+        (PreviewSection(say("What it covers"), tuple(_attribute_rows(values))),),
         notes=(
             say("Only its digest is signed here: compare it with that of the thing itself."),
         ),
         traits=ComparableFacts("cms", (("content", start),)),
+        doubts=(
+            *reader.doubts(repeated),
+            *trailing_bytes(root, untrusted[len(outer.encoded) :]),
+        ),
     )
+    return complete(preview, root)
 
 
-def _values(data: bytes) -> Iterator[tuple[str, bytes]]:
-    ((_tag, inside, _whole),) = whole_elements(data)
-    for tag, content, _whole in whole_elements(inside):
-        kind, name, _all, values = first_element(content)
-        if (tag, kind) != (SEQUENCE, OBJECT):
-            raise ValueError("no attribute")
-        yield dotted(name), first_element(values)[1]
+def _attribute_rows(values: dict[str, list[DerNode]]) -> Iterator[tuple[Value, Value]]:
+    for node in values["contentType"]:
+        yield say("What is signed"), _CONTENT_TYPES.get(node.claim(), node.text)
+    for node in values["messageDigest"]:
+        node.claim()
+        yield say("Its digest"), node.content.hex(" ", -2)
+    for node in values["signingTime"]:
+        time = asn1.claim_time(node)
+        yield say("Time that it claims"), say("{time}").put(time=time) if time else node.text
+    for node in values["spcSpOpusInfo"]:
+        # Windows shows this name when it asks whether a program may run.
+        for name in node.select("programName", "*"):
+            yield say("Name of the program"), name.text
 
 
-def _rows(
-    found: Mapping[str, bytes], thing: Sentence, digest: bytes
-) -> Iterator[tuple[Value, Value]]:
-    yield say("What is signed"), thing
-    yield say("Its digest"), grouped_hex(digest, len(digest) or 1)
-    if _TIME in found:
-        yield say("Time that it claims"), _claimed(found[_TIME])
-    if _PROGRAM in found:
-        yield say("Name of the program"), cut(_program(found[_PROGRAM]))
+# --- DNSKEY records ---
 
-
-def _claimed(value: bytes) -> Value:
-    tag, content, _whole, _rest = first_element(value)
-    text = content.decode("ascii", "replace")
-    form = "%y%m%d%H%M%SZ" if tag == _UTC_TIME else "%Y%m%d%H%M%SZ"
-    try:
-        return say("{time}").put(time=datetime.strptime(text, form).replace(tzinfo=UTC))
-    except ValueError:
-        return cut(text)
-
-
-def _program(value: bytes) -> str:
-    """Return the name that Windows shows when it asks whether a program may run."""
-    for _tag, content, _whole in whole_elements(first_element(value)[1]):
-        for tag, text, _all in whole_elements(content):
-            if tag == _BMP:
-                return text.decode("utf-16-be", "replace")
-            if tag == _ASCII:
-                return text.decode("latin-1")
-    return "-"
-
-
-# --- Keys of a zone in the DNS ---
-
-_DNSKEY, _INTERNET = 48, 1
-_HEAD, _RECORD = struct.Struct(">HBBIIIH"), struct.Struct(">HHIH")
+_DNSKEY, _INTERNET, _MAX_LABEL_BYTES, _MAX_NAME_BYTES = 48, 1, 63, 255
+MAX_KEYS = 10_000
+_SIGNATURE, _RECORD = struct.Struct(">HBBIIIH"), struct.Struct(">HHIH")
 _KEY = struct.Struct(">HBB")
-"""What a key begins with: flags, the number 3, algorithm."""
-_POINTS, _REVOKED = 0x0001, 0x0080
+"""The start of a key's data: flags, protocol and algorithm."""
+_ENTRY_POINT, _REVOKED = 0x0001, 0x0080
 _ALGORITHMS = {
     5: "RSA/SHA-1",
     7: "RSA/SHA-1",
@@ -157,104 +153,171 @@ _ALGORITHMS = {
     16: "Ed448",
 }
 _LINE = re.compile(
-    r"(?P<zone>\S+)\s+(?:[0-9]+\s+)?(?:IN\s+)?(?:[0-9]+\s+)?DNSKEY\s+"
-    r"(?P<flags>[0-9]{1,5})\s+3\s+(?P<algorithm>[0-9]{1,3})\s+\(?(?P<key>[A-Za-z0-9+/=\s]+)\)?",
-    re.ASCII,
+    r"(?P<owner>[^ ]*) (?:(?P<ttl>[0-9][0-9smhdw]*) )?(?:(?P<class>IN) )?"
+    r"(?:(?P<TTL>[0-9][0-9smhdw]*) )?DNSKEY"
+    r" (?P<flags>[0-9]{1,5}) (?P<protocol>[0-9]{1,3}) (?P<algorithm>[0-9]{1,3}) (?P<key>.+)",
+    re.ASCII | re.IGNORECASE,
 )
+_BLANKS = re.compile(r"[ \t]+")
+_LABEL_SPECIALS = re.compile(rb"[^!-~]|[.\\]")
+_Key = tuple[Record, bytes]
+"""A key's fields, and its data in wire format."""
 
 
 def signed_keys(untrusted: bytes) -> PayloadPreview | None:
-    """Return the keys that a signature over DNSKEY records covers; None for other bytes."""
-    if not _HEAD.size <= len(untrusted) <= _MOST_BYTES:
-        return None
-    covered, _algorithm, _labels, _ttl, until, since, _tag = _HEAD.unpack_from(untrusted)
-    if covered != _DNSKEY:
-        return None
+    """Preview the data that an RRSIG over DNSKEY records signs; return None for other data.
+
+    Raises:
+        UnreadablePayloadError: There are too many keys.
+    """
     try:
-        zone, at = _name(untrusted, _HEAD.size)
-        keys = tuple(_records(untrusted, at, zone))
+        covered, algorithm, labels, ttl, until, since, tag = _SIGNATURE.unpack_from(untrusted)
+        zone, position = _read_name(untrusted, _SIGNATURE.size)
     except (struct.error, ValueError, IndexError):
         return None
+    keys: list[_Key] = []
+    with suppress(struct.error, ValueError, IndexError):
+        while covered == _DNSKEY and position < len(untrusted) and len(keys) <= MAX_KEYS:
+            key, position = _read_record(untrusted, position, zone)
+            keys.append(key)
+    if not keys:
+        return None
+    numbers = {"algorithm": algorithm, "labels": labels, "original TTL": ttl, "key tag": tag}
+    root = Record("", ((f"RRSIG/{name}", str(value)) for name, value in numbers.items()))
     rows = (
+        (say("Zone"), zone),
         (say("Can be used from"), moment(since)),
         (say("Can be used until"), moment(until)),
     )
-    days = ("days", str(round((until - since) / 86400)))
-    return _keys(zone, keys, (PreviewSection(say("The signature"), rows),), (days,))
+    preview = _keys_preview(zone, keys, (("days", str(round((until - since) / 86400))),))
+    preview = replace(
+        preview,
+        parts=(*preview.parts, PreviewSection(say("The signature"), rows)),
+        doubts=trailing_bytes(root, untrusted[position:]),
+    )
+    return complete(preview, root)
+
+
+def _read_name(data: bytes, start: int) -> tuple[str, int]:
+    """Return an uncompressed domain name in zone file notation, and the position after it."""
+    labels, position = [], start
+    while length := data[position]:
+        if length > _MAX_LABEL_BYTES or position - start > _MAX_NAME_BYTES:
+            raise ValueError("invalid name")
+        label = data[position + 1 : position + 1 + length]
+        labels.append(_LABEL_SPECIALS.sub(lambda byte: b"\\%03d" % byte[0][0], label).decode())
+        position += length + 1
+    return ".".join(labels) + ".", position + 1
+
+
+def _read_record(data: bytes, start: int, zone: str) -> tuple[_Key, int]:
+    owner, position = _read_name(data, start)
+    kind, network, ttl, length = _RECORD.unpack_from(data, position)
+    position += _RECORD.size
+    key = data[position : position + length]
+    if (owner.lower(), kind, network, len(key)) != (zone.lower(), _DNSKEY, _INTERNET, length):
+        raise ValueError("not a key of this zone")
+    return _key_record([("owner", owner), ("TTL", str(ttl))], key), position + length
+
+
+def _key_record(fields: Sequence[Field], key: bytes) -> _Key:
+    numbers = zip(("flags", "protocol", "algorithm"), _KEY.unpack_from(key), strict=True)
+    record = Record("DNSKEY", (*fields, *((name, str(value)) for name, value in numbers)))
+    record.add("public key", base64.b64encode(key[_KEY.size :]).decode("ascii"))
+    return record, key
 
 
 def zone_keys(text: str) -> PayloadPreview | None:
-    """Return the keys in the lines of a zone file that has nothing else; None for others."""
-    if "DNSKEY" not in text[:_MOST_BYTES] or len(text) > _MOST_BYTES:
+    """Preview a zone file that contains only one zone's keys; return None for other text.
+
+    Raises:
+        UnreadablePayloadError: There are too many keys.
+    """
+    if "DNSKEY" not in text:
         return None
-    keys, zones = [], set()
-    for line in filter(None, (line.partition(";")[0].strip() for line in text.splitlines())):
-        found = _LINE.fullmatch(line)
-        if found is None:
-            return None
-        try:
-            key = base64.b64decode("".join(found["key"].split()), validate=True)
-            keys.append(_KEY.pack(int(found["flags"]), 3, int(found["algorithm"])) + key)
-        except (ValueError, struct.error):
-            return None
-        zones.add(found["zone"].lower())
-    return _keys(zones.pop(), keys) if len(zones) == 1 else None
-
-
-def _name(data: bytes, at: int) -> tuple[str, int]:
-    """Return the domain name that begins there, and where it ends; it is never compressed."""
-    labels = []
-    while length := data[at]:
-        if length > 63 or at + length >= len(data):  # noqa: PLR2004  RFC 1035, 2.3.4
-            raise ValueError("no name")
-        labels.append(data[at + 1 : at + 1 + length].decode("ascii", "backslashreplace"))
-        at += length + 1
-    return ".".join(labels) + ".", at + 1
-
-
-def _records(data: bytes, at: int, zone: str) -> Iterator[bytes]:
-    while at < len(data):
-        owner, at = _name(data, at)
-        kind, network, _ttl, length = _RECORD.unpack_from(data, at)
-        begin, at = at + _RECORD.size, at + _RECORD.size + length
-        is_key = (owner, kind, network) == (zone, _DNSKEY, _INTERNET) and length >= _KEY.size
-        if not is_key or at > len(data):
-            raise ValueError("another record")
-        yield data[begin:at]
-
-
-def _keys(
-    zone: str,
-    keys: Sequence[bytes],
-    more: tuple[PreviewSection, ...] = (),
-    facts: tuple[tuple[str, str], ...] = (),
-) -> PayloadPreview | None:
-    if not keys:
+    root, zone = Record(), ""
+    keys: list[_Key] = []
+    try:
+        for number, entry, comments in _zone_entries(text):
+            if not entry or entry.startswith("$TTL "):
+                for content in filter(None, (entry, *comments)):
+                    root.add(f"line {number}", content)
+                continue
+            match = _LINE.fullmatch(entry)
+            owner = (match["owner"].lower() or zone) if match else ""
+            if not match or not owner or zone not in ("", owner):
+                return None
+            zone = owner
+            keys.append(_zone_key(match, comments))
+            if len(keys) > MAX_KEYS:
+                break
+    except (ValueError, struct.error):
         return None
+    return complete(_keys_preview(zone, keys), root) if keys else None
+
+
+def _zone_entries(text: str) -> Iterator[tuple[int, str, list[str]]]:
+    """Yield each entry's last line number, content and comments.
+
+    Raises ValueError if parentheses, which continue an entry on the next line, do not match.
+    """
+    parts: list[str] = []
+    comments: list[str] = []
+    depth = 0
+    for number, line in enumerate(text.split("\n"), 1):
+        content, semicolon, comment = line.partition(";")
+        depth += content.count("(") - content.count(")")
+        parts.append(content.replace("(", " ").replace(")", " "))
+        if semicolon:
+            comments.append(semicolon + comment)
+        if depth == 0:
+            if line:
+                yield number, _BLANKS.sub(" ", " ".join(parts)).rstrip(" "), comments
+            parts, comments = [], []
+    if depth:
+        raise ValueError("unbalanced parentheses")
+
+
+def _zone_key(match: re.Match[str], comments: Sequence[str]) -> _Key:
+    names = {"owner": "owner", "ttl": "TTL", "class": "class", "TTL": "TTL"}
+    fields = [(name, match[group]) for group, name in names.items() if match[group]]
+    fields += [("comment", comment) for comment in comments]
+    start = _KEY.pack(*(int(match[name]) for name in ("flags", "protocol", "algorithm")))
+    key = base64.b64decode(match["key"].replace(" ", ""), validate=True)
+    return _key_record(fields, start + key)
+
+
+def _keys_preview(
+    zone: str, keys: Sequence[_Key], facts: tuple[Field, ...] = ()
+) -> PayloadPreview:
+    if len(keys) > MAX_KEYS:
+        reason = say("it has more than {limit} keys").put(limit=f"{MAX_KEYS:,}")
+        raise UnreadablePayloadError("DNSKEY", reason)
     columns = (say("Key tag"), say("What it does"), say("Algorithm"))
+    table = record_table(say("Keys"), columns, ((record, _cells(key)) for record, key in keys))
     zone = zone.removesuffix(".") or zone
     words = say("{count} keys of the zone {zone}")
     if len(keys) == 1:
         words = say("one key of the zone {zone}")
     place = say("key with the tag {tag}")
-    items = (Item("", f"{_tag(key)} {key.hex()}", place.put(tag=_tag(key))) for key in keys)
+    items = (Item("", f"{_tag(key)} {key.hex()}", place.put(tag=_tag(key))) for _, key in keys)
     return PayloadPreview(
         say("keys of a DNS zone (DNSKEY)"),
         words.put(count=len(keys), zone=zone),
-        (PreviewSection(say("Keys"), columns=columns, lines=tuple(map(_line, keys))), *more),
+        (table,),
         traits=ComparableFacts("dnskey", (("zone", cut(zone)), *facts), compared(items)),
     )
 
 
-def _line(key: bytes) -> tuple[Value, ...]:
+def _cells(key: bytes) -> tuple[Value, ...]:
     flags, _protocol, algorithm = _KEY.unpack_from(key)
-    work = say("signs the keys (KSK)") if flags & _POINTS else say("signs the zone (ZSK)")
+    role = say("signs the keys (KSK)") if flags & _ENTRY_POINT else say("signs the zone (ZSK)")
     if flags & _REVOKED:
-        work = say("revoked")
-    return str(_tag(key)), work, _ALGORITHMS.get(algorithm, str(algorithm))
+        role = say("revoked")
+    return str(_tag(key)), role, _ALGORITHMS.get(algorithm, str(algorithm))
 
 
 def _tag(key: bytes) -> int:
-    """Return the number by which people and parent zones name a key."""
-    total = sum(one << 8 if at % 2 == 0 else one for at, one in enumerate(key))
+    """Return the key tag, by which people and parent zones identify a key."""
+    total = (sum(key[::2]) << 8) + sum(key[1::2])
     return (total + (total >> 16)) & 0xFFFF

@@ -1,48 +1,61 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Packages and images of firmware: all that would run, before names and files.
+"""Previews RPM packages and their headers, starting with the scripts that would run.
 
-Sources: the RPM documentation, "RPM V4 Package format", "RPM Tags" and "Triggers"; U-Boot's
-``include/image.h`` and "Flat Image Tree (FIT)"; the Devicetree Specification, "Flattened
-Devicetree (DTB) Format".
+Sources: the RPM documentation, "RPM V4 Package format", "RPM Tags" and "Triggers".
 """
 
+import hashlib
 import struct
-import zlib
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import zip_longest
 
+from approver_gui.payloads.asn1 import bytes_text
 from approver_gui.payloads.picture import (
-    MAX_LINES,
-    NOT_SHOWN,
     ComparableFacts,
+    Coverage,
     Item,
+    PayloadCheck,
     PayloadPreview,
     PreviewSection,
+    UnreadablePayloadError,
     Value,
+    check_results,
     compared,
     cut,
     fields_twice,
     filled,
     listed,
     moment,
+    not_checked,
 )
+from approver_gui.payloads.tree import MAX_ELEMENTS, Record, complete, record_table
 from approver_gui.text import Sentence, say
 
-_DAMAGED = (struct.error, ValueError, OverflowError, OSError)
-
-# --- RPM packages ---
-
 PACKAGE, HEADER = b"\xed\xab\xee\xdb", b"\x8e\xad\xe8\x01"
-_LEAD_BYTES = 96
-_INTRO, _ENTRY = struct.Struct(">4s4x2I"), struct.Struct(">4I")
-_MOST_ENTRIES, _MOST_FILES = 4096, 100_000
-_NUMBERS, _TEXTS = {3: "H", 4: "I"}, (6, 8, 9)
+_LEAD = struct.Struct(">4x2B2H66s2H16s")
+_LEAD_FIELDS = (
+    "major",
+    "minor",
+    "type",
+    "archnum",
+    "name",
+    "osnum",
+    "signature type",
+    "reserved",
+)
+_INTRO, _ENTRY = struct.Struct(">4s4s2I"), struct.Struct(">4I")
+_MAX_PATH_CHARACTERS = 64_000_000
+"""The limit for all file paths together. Any number of files can share one long folder name."""
+_TYPES = (
+    *("NULL", "CHAR", "INT8", "INT16", "INT32", "INT64"),
+    *("STRING", "BIN", "STRING_ARRAY", "I18NSTRING"),
+)
+_NUMBERS, _TEXTS, _BINARY = {1: "B", 2: "B", 3: "H", 4: "I", 5: "Q"}, (6, 8, 9), 7
 
 _NAME, _VERSION, _RELEASE, _EPOCH, _SUMMARY = 1000, 1001, 1002, 1003, 1004
 _MADE, _SIZE, _VENDOR, _MACHINE, _DIGEST = 1006, 1009, 1011, 1022, 5092
-_FILE_DIGESTS, _MODES, _OWNERS, _CAPABILITIES = 1035, 1030, 1039, 5010
-_PLACES, _FILES, _FOLDERS = 1116, 1117, 1118
+_MODES, _OWNERS, _CAPABILITIES, _FILES, _FOLDERS = 1030, 1039, 5010, 1117, 1118
 _SCRIPTS = (
     (1151, 1153, say("Script before everything")),
     (1023, 1085, say("Script before it is installed")),
@@ -60,7 +73,7 @@ _TRIGGERS = (
     ((5066, 5067), (5069, 5071, 5072, 5070), say("Script that files of other packages start")),
     ((5076, 5077), (5079, 5081, 5082, 5080), say("Script that files of other packages start")),
 )
-"""The same of triggers, then names, versions, senses and scripts of what starts them."""
+"""The tags of each trigger's text and program, then of its conditions."""
 _SENSES = {
     1 << 25: say("before these are installed"),
     1 << 16: say("when these are installed"),
@@ -69,129 +82,282 @@ _SENSES = {
 }
 _COMPARED_WITH = ((2, "<"), (4, ">"), (8, "="))
 _AS_OWNER, _AS_GROUP, _KIND, _FILE = 0o4000, 0o2000, 0o170000, 0o100000
+_DIGEST_ALGORITHM, _HEADER_SHA1, _HEADER_SHA256 = 5093, 269, 273
+_HASHES = {"1": "md5", "2": "sha1", "8": "sha256", "9": "sha384", "10": "sha512"}
+
+
+def _by_tag(names: str) -> dict[int, str]:
+    return {int(tag): name for tag, name in (entry.split("=") for entry in names.split())}
+
+
+_FILE_TAGS = _by_tag(
+    "1028=FILESIZES 1030=FILEMODES 1033=FILERDEVS 1034=FILEMTIMES 1035=FILEDIGESTS"
+    " 1036=FILELINKTOS 1037=FILEFLAGS 1039=FILEUSERNAME 1040=FILEGROUPNAME"
+    " 1045=FILEVERIFYFLAGS 1095=FILEDEVICES 1096=FILEINODES 1097=FILELANGS 1116=DIRINDEXES"
+    " 1117=BASENAMES 1140=FILECOLORS 1141=FILECLASS 1143=FILEDEPENDSX 1144=FILEDEPENDSN"
+    " 5008=LONGFILESIZES 5010=FILECAPS"
+)
+"""The tags that have one value for each file."""
+_TAGS = _FILE_TAGS | _by_tag(
+    "63=HEADERIMMUTABLE 100=HEADERI18NTABLE 1000=NAME 1001=VERSION 1002=RELEASE 1003=EPOCH"
+    " 1004=SUMMARY 1005=DESCRIPTION 1006=BUILDTIME 1007=BUILDHOST 1009=SIZE 1010=DISTRIBUTION"
+    " 1011=VENDOR 1014=LICENSE 1015=PACKAGER 1016=GROUP 1018=SOURCE 1019=PATCH 1020=URL"
+    " 1021=OS 1022=ARCH 1027=OLDFILENAMES 1044=SOURCERPM 1047=PROVIDENAME 1048=REQUIREFLAGS"
+    " 1049=REQUIRENAME 1050=REQUIREVERSION 1053=CONFLICTFLAGS 1054=CONFLICTNAME"
+    " 1055=CONFLICTVERSION 1064=RPMVERSION 1066=TRIGGERNAME 1067=TRIGGERVERSION"
+    " 1068=TRIGGERFLAGS 1069=TRIGGERINDEX 1080=CHANGELOGTIME 1081=CHANGELOGNAME"
+    " 1082=CHANGELOGTEXT 1090=OBSOLETENAME 1094=COOKIE 1098=PREFIXES 1112=PROVIDEFLAGS"
+    " 1113=PROVIDEVERSION 1114=OBSOLETEFLAGS 1115=OBSOLETEVERSION 1118=DIRNAMES 1122=OPTFLAGS"
+    " 1124=PAYLOADFORMAT 1125=PAYLOADCOMPRESSOR 1126=PAYLOADFLAGS 1132=PLATFORM"
+    " 1142=CLASSDICT 1145=DEPENDSDICT 1146=SOURCEPKGID 5011=FILEDIGESTALGO 5012=BUGURL"
+    " 5046=RECOMMENDNAME 5049=SUGGESTNAME 5052=SUPPLEMENTNAME 5055=ENHANCENAME 5062=ENCODING"
+    " 5092=PAYLOADDIGEST 5093=PAYLOADDIGESTALGO 5097=PAYLOADDIGESTALT"
+)
+_SIGNATURE_TAGS = _by_tag(
+    "62=HEADERSIGNATURES 267=DSA 268=RSA 269=SHA1 273=SHA256 1000=SIZE 1002=PGP 1004=MD5"
+    " 1005=GPG 1007=PAYLOADSIZE 1008=RESERVEDSPACE"
+)
 
 
 class _Header:
-    """The tags of one header, with text as it stands there."""
+    """An RPM header.
 
-    def __init__(self, data: bytes, start: int) -> None:
-        magic, count, length = _INTRO.unpack_from(data, start)
+    Attributes:
+        tags: The values of each tag as text. A repeated tag has the values of all its entries.
+        repeated: The tags that have several entries.
+        record: All fields, with a child for each file.
+    """
+
+    def __init__(self, data: bytes, start: int, *, is_signature: bool = False) -> None:
+        magic, reserved, count, length = _INTRO.unpack_from(data, start)
         entries = start + _INTRO.size
-        store = entries + count * _ENTRY.size
-        self.end = store + length
-        if magic != HEADER or count > _MOST_ENTRIES or self.end > len(data):
-            raise ValueError("no whole header")
-        self.tags: dict[int, tuple[str, ...]] = {}
-        self.twice: list[int] = []
-        inside, spent = data[store : self.end], 0
-        for tag, kind, place, many in _ENTRY.iter_unpack(data[entries:store]):
-            values, size = _values(inside, kind, place, many)
-            spent += size
-            if spent > length:  # nobody writes such ones, and they could take hours
-                raise ValueError("entries that share their bytes")
+        store_start = entries + count * _ENTRY.size
+        self.start, self.end = start, store_start + length
+        if magic != HEADER:
+            raise ValueError("not a header")
+        if self.end > len(data):
+            raise EOFError
+        self.tags: dict[int, list[str]] = {}
+        self.repeated: list[int] = []
+        self._names = _SIGNATURE_TAGS if is_signature else _TAGS
+        store = data[store_start : self.end]
+        unused, index = bytearray(store), []
+        used_bytes = value_count = 0
+        for tag, kind, offset, many in _ENTRY.iter_unpack(data[entries:store_start]):
+            value_count += 1 if kind == _BINARY else max(1, many)
+            if value_count > MAX_ELEMENTS:
+                reason = say("it has more than {limit} entries").put(limit=f"{MAX_ELEMENTS:,}")
+                raise UnreadablePayloadError("RPM", reason)
+            values, size = _values(store, kind, offset, many)
+            used_bytes += size
+            if used_bytes > length:  # Reading the same bytes repeatedly could take hours.
+                raise ValueError("overlapping entries")
+            unused[offset : offset + size] = bytes(size)
             if tag in self.tags:
-                self.twice.append(tag)
-            # Neither hides the other.
-            self.tags[tag] = (*self.tags.get(tag, ()), *values)
+                self.repeated.append(tag)
+            self.tags.setdefault(tag, []).extend(values)
+            index.append(f"{tag} {_TYPES[kind]}[{many}]")
+        self.record = self._build_record("signature" if is_signature else "")
+        self.record.add("index", ", ".join(index))
+        for name, content in (("reserved bytes", reserved), ("unused bytes", bytes(unused))):
+            if content := content.strip(b"\0"):
+                self.record.add(name, bytes_text(content))
 
-    def at(self, tag: int, place: int = 0) -> str:
-        """Return one of the values of a tag; nothing where it has fewer."""
+    def _build_record(self, path: str) -> Record:
+        record = Record(path)
+        files = record.children = [Record() for _name in self.tags.get(_FILES, ())]
+        for tag, values in self.tags.items():
+            for position, value in enumerate(values):
+                if tag in _FILE_TAGS and position < len(files):
+                    is_mode = tag == _MODES and value.isdecimal()
+                    files[position].add(
+                        _FILE_TAGS[tag], f"0{int(value):o}" if is_mode else value
+                    )
+                else:
+                    record.add(self._path(tag, position), value)
+        return record
+
+    def _path(self, tag: int, position: int) -> str:
+        name = self._names.get(tag) or f"tag {tag}"
+        return f"{name}[{position + 1}]" if len(self.tags.get(tag, ())) > 1 else name
+
+    def at(self, tag: int, position: int = 0) -> str:
+        """Return one value of a tag, or "" if it has fewer."""
         values = self.tags.get(tag, ())
-        return values[place] if place < len(values) else ""
+        return values[position] if 0 <= position < len(values) else ""
+
+    def claim(self, tag: int, position: int = 0) -> str:
+        """Return one value of a tag, or "" if it has fewer. The caller must show it."""
+        return self.record.claim(self._path(tag, position))
+
+    def claim_all(self, tag: int) -> list[str]:
+        return [self.claim(tag, position) for position in range(len(self.tags.get(tag, ())))]
 
 
-def package(head: bytes) -> PayloadPreview | None:
-    """Return what a package says, or its header alone, which is what ``rpmsign`` has signed."""
-    with suppress(*_DAMAGED):
-        if head.startswith(HEADER):
-            return _picture(_Header(head, 0), say("header of an RPM package"))
-        if head.startswith(PACKAGE):
-            end = _Header(head, _LEAD_BYTES).end  # of the signatures, which say nothing
-            return _picture(_Header(head, end + -end % 8), say("RPM package"))
-    return None
-
-
-def _values(store: bytes, kind: int, place: int, count: int) -> tuple[Sequence[str], int]:
-    """Return texts or numbers of an entry, and how many bytes they take."""
-    if count > _MOST_FILES:
-        raise ValueError("more than anybody could look at")
+def _values(store: bytes, kind: int, offset: int, count: int) -> tuple[Sequence[str], int]:
+    """Return an entry's values as text, and their size in bytes."""
     if letter := _NUMBERS.get(kind):
         numbers = struct.Struct(f">{count}{letter}")
-        return [*map(str, numbers.unpack_from(store, place))], numbers.size
-    start, texts = place, []
-    for _ in range(count if kind in _TEXTS else 0):
-        end = store.index(b"\0", place)
-        texts.append(store[place:end].decode("utf-8", "backslashreplace"))
-        place = end + 1
-    return texts, place - start
+        return [*map(str, numbers.unpack_from(store, offset))], numbers.size
+    if kind == _BINARY:
+        (content,) = struct.unpack_from(f"{count}s", store, offset)
+        return [bytes_text(content) if any(content) else f"{count} zero bytes"], count
+    if kind not in _TEXTS:
+        raise ValueError("unknown type")
+    position, texts = offset, []
+    for _ in range(count):
+        end = store.index(b"\0", position)
+        texts.append(store[position:end].decode("utf-8", "backslashreplace"))
+        position = end + 1
+    return texts, position - offset
 
 
-def _picture(header: _Header, kind: Sentence) -> PayloadPreview | None:
-    name, version, machine = (header.at(tag) for tag in (_NAME, _VERSION, _MACHINE))
-    if not name:
+def package(head: bytes, size: int | None = None) -> PayloadPreview | None:
+    """Preview a package, or the header that ``rpmsign`` signs; return None for other data.
+
+    Args:
+        head: The file's first bytes.
+        size: The file's size, if ``head`` is not the whole file.
+
+    Raises:
+        UnreadablePayloadError: The header is damaged or exceeds a limit.
+    """
+    if not head.startswith((HEADER, PACKAGE)):
         return None
+    size = size or len(head)
+    try:
+        return _read_package(head, size)
+    except UnreadablePayloadError:
+        raise
+    except (struct.error, ValueError, OverflowError, OSError, EOFError) as error:
+        reason = say("its header is damaged or incomplete")
+        if isinstance(error, EOFError) and len(head) < size:
+            reason = say("its header extends beyond the part of a large file that is read")
+        raise UnreadablePayloadError("RPM", reason) from error
+
+
+def _read_package(head: bytes, size: int) -> PayloadPreview:
+    signature = _Header(head, _LEAD.size, is_signature=True) if head[:4] == PACKAGE else None
+    header = _Header(head, signature.end + -signature.end % 8 if signature else 0)
+    preview = _preview(
+        header, say("RPM package") if signature else say("header of an RPM package")
+    )
+    root = header.record
+    if signature:
+        lead = Record("lead")
+        for name, value in zip(_LEAD_FIELDS, _LEAD.unpack_from(head), strict=True):
+            lead.add(
+                name,
+                bytes_text(value.rstrip(b"\0")) if isinstance(value, bytes) else str(value),
+            )
+        root.children += [lead, signature.record]
+    if not signature and header.end == size:
+        return complete(preview, root)
+    root.add("archive", f"{size - header.end} bytes")
+    checks = _check_digests(head, size, header, signature)
+    return replace(complete(preview, root), coverage=Coverage.PARTIAL, checks=checks)
+
+
+def _check_digests(
+    head: bytes, size: int, header: _Header, signature: _Header | None
+) -> tuple[PayloadCheck, ...]:
+    """Compare the header and the archive with the digests that the package states."""
+    digests = [
+        (algorithm, signature.at(tag), head[header.start : header.end])
+        for algorithm, tag in (("sha1", _HEADER_SHA1), ("sha256", _HEADER_SHA256))
+        if signature and signature.at(tag)
+    ]
+    algorithm = _HASHES.get(header.at(_DIGEST_ALGORITHM) or "8")
+    skipped = None
+    if len(head) < size:
+        skipped = say("The checksum of the content was not checked: the file is too large.")
+    elif algorithm and header.at(_DIGEST):
+        digests.append((algorithm, header.at(_DIGEST), head[header.end :]))
+    else:
+        skipped = say("The archive's checksum was not checked: no supported digest is given.")
+    failures = [
+        say("Its own checksum is wrong: it is damaged, or was changed.")
+        for name, digest, data in digests
+        if hashlib.new(name, data, usedforsecurity=False).hexdigest() != digest.lower()
+    ]
+    if skipped and not failures:
+        return not_checked("checksum", skipped)
+    return check_results(
+        "checksum", failures, say("The checksums in the file match its content.")
+    )
+
+
+def _preview(header: _Header, kind: Sentence) -> PayloadPreview:
+    name, version, machine = map(header.claim, (_NAME, _VERSION, _MACHINE))
+    if not name:
+        raise ValueError("no name")
+    # These two are also listed on their own, because any part may contain the separators.
     if release := header.at(_RELEASE):
         version = f"{version}-{release}"
     if epoch := header.at(_EPOCH):
         version = f"{epoch}:{version}"
     scripts = (*_scripts(header), *_triggers(header))
     files = tuple(_files(header))
-    strong = tuple(_strong(header, files))
+    privileged = tuple(_privileged_files(header, files))
     facts = {"name": name, "version": version, "machine": machine, "scripts": str(len(scripts))}
     summary = say("{name} {version} for {machine}") if machine else say("{name} {version}")
-    digests = [(cut(path), digest[:16] or "-") for path, digest in files]
     items = []
-    for one in scripts:
-        told = "; ".join((*(str(value) for _, value in one.rows), one.text))
-        items.append(Item(str(one.title), told, one.title))
+    for script in scripts:
+        content = "; ".join((*(cut(str(value)) for _label, value in script.rows), script.text))
+        items.append(Item(str(script.title), content, script.title))
     items += [Item(path, digest, path) for path, digest in files]
+    lines = ((path, digest or "-") for path, digest in files)
+    file_table = record_table(
+        say("Files"),
+        (say("File"), say("Digest")),
+        zip(header.record.children, lines, strict=True),
+    )
     return PayloadPreview(
         kind,
         summary.put(name=name, version=version, machine=machine),
         (
             *scripts,
-            *listed(say("Files with more rights"), (say("File"), say("Rights")), strong),
+            *listed(say("Files with more rights"), (say("File"), say("Rights")), privileged),
             PreviewSection(say("About the package"), _about(header, version)),
-            *listed(say("Files"), (say("File"), say("Digest")), digests),
+            *([file_table] if files else []),
         ),
-        notes=tuple(_notes(scripts, strong)),
+        notes=tuple(_notes(scripts, privileged)),
         traits=ComparableFacts(
             "rpm",
             tuple((fact, cut(value)) for fact, value in facts.items()),
             compared(items),
             has_field_names=True,
         ),
-        doubts=fields_twice(map(str, header.twice)),
+        doubts=fields_twice(map(str, header.repeated)),
     )
 
 
 def _scripts(header: _Header) -> Iterator[PreviewSection]:
-    """Yield each script; a program alone is one, too (``%post -p /sbin/ldconfig``)."""
+    """Yield each script, including a program without a text (``%post -p /sbin/ldconfig``)."""
     for tag, program_tag, title in _SCRIPTS:
-        text, program = "\n".join(header.tags.get(tag, ())), header.tags.get(program_tag, ())
+        text, program = "\n".join(header.claim_all(tag)), header.claim_all(program_tag)
         if text or program:
             yield PreviewSection(title, (_run_by(" ".join(program)),), text=text)
 
 
 def _run_by(program: str) -> tuple[Value, Value]:
-    return say("Runs as administrator"), cut(program or "/bin/sh")
+    return say("Runs as administrator"), program or "/bin/sh"
 
 
 def _triggers(header: _Header) -> Iterator[PreviewSection]:
-    for (text_tag, program_tag), others, title in _TRIGGERS:
+    for (text_tag, program_tag), condition_tags, title in _TRIGGERS:
         causes: dict[str, list[tuple[str, int]]] = {}
-        of_all = (header.tags.get(tag, ()) for tag in others)
-        for name, version, flags, script in zip_longest(*of_all, fillvalue="0"):
+        conditions = (header.tags.get(tag, ()) for tag in condition_tags)
+        for name, version, flags, script in zip_longest(*conditions, fillvalue="0"):
             cause = _cause(name, version, int(flags)), int(flags)
             causes.setdefault(script, []).append(cause)
-        count = max(len(header.tags.get(tag, ())) for tag in (text_tag, program_tag))
-        for at in range(min(count, MAX_LINES)):
-            rows = [_run_by(header.at(program_tag, at))]
+        for at in range(max(len(header.tags.get(tag, ())) for tag in (text_tag, program_tag))):
+            rows = [_run_by(header.claim(program_tag, at))]
             for sense, words in _SENSES.items():
                 names = [name for name, flags in causes.get(str(at), ()) if flags & sense]
                 if names:
-                    rows.append((words, cut(", ".join(names))))
-            yield PreviewSection(title, tuple(rows), text=header.at(text_tag, at))
+                    rows.append((words, ", ".join(names)))
+            yield PreviewSection(title, tuple(rows), text=header.claim(text_tag, at))
 
 
 def _cause(name: str, version: str, flags: int) -> str:
@@ -199,243 +365,60 @@ def _cause(name: str, version: str, flags: int) -> str:
     return f"{name} {sign} {version}" if sign else name
 
 
-def _strong(
+def _privileged_files(
     header: _Header, files: Sequence[tuple[str, str]]
-) -> Iterator[tuple[str, Sentence | str]]:
-    """Yield each file that gives whoever runs it more rights than they have."""
+) -> Iterator[tuple[str, Value]]:
+    """Yield each file that has the setuid or setgid bit, or capabilities."""
     for at, (path, _digest) in enumerate(files):
-        rights = int(header.at(_MODES, at) or 0)
-        if rights & _KIND not in (0, _FILE):  # of folders it only says whose new files are
+        mode = int(header.at(_MODES, at) or 0)
+        if mode & _KIND not in (0, _FILE):  # On a folder, setgid only sets new files' group.
             continue
-        if rights & _AS_OWNER:
-            owner = header.at(_OWNERS, at) or "-"
-            yield cut(path), say("runs as its owner, {name}").put(name=owner)
-        if rights & _AS_GROUP:
-            yield cut(path), say("runs with the rights of its group")
-        if (more := header.at(_CAPABILITIES, at)).strip("= "):
-            yield cut(path), cut(more)
+        if mode & _AS_OWNER:
+            yield path, say("runs as its owner, {name}").put(name=header.at(_OWNERS, at) or "-")
+        if mode & _AS_GROUP:
+            yield path, say("runs with the rights of its group")
+        if (capabilities := header.at(_CAPABILITIES, at)).strip("= "):
+            yield path, capabilities
 
 
 def _about(header: _Header, version: str) -> tuple[tuple[Value, Value], ...]:
-    made, size = header.at(_MADE), header.at(_SIZE)
+    built, size = header.claim(_MADE), header.claim(_SIZE)
     return (
-        (say("Name"), cut(header.at(_NAME))),
-        (say("Version"), cut(version)),
+        (say("Name"), header.claim(_NAME)),
+        (say("Version"), version),
         *filled(
-            (say("For machines"), cut(header.at(_MACHINE))),
-            (say("What it is"), cut(header.at(_SUMMARY))),
-            (say("Made by"), cut(header.at(_VENDOR))),
-            (say("Made at"), made and moment(int(made))),
+            (say("For machines"), header.claim(_MACHINE)),
+            (say("What it is"), header.claim(_SUMMARY)),
+            (say("Made by"), header.claim(_VENDOR)),
+            (say("Made at"), built and moment(int(built))),
             (say("Size when installed"), size and say("{count} bytes").put(count=size)),
-            (say("Digest of its files"), cut(header.at(_DIGEST))),
+            (say("Digest of its files"), header.claim(_DIGEST)),
         ),
     )
 
 
 def _files(header: _Header) -> Iterator[tuple[str, str]]:
-    """Yield path and digest of each file; folders and links have no digest."""
-    for at, name in enumerate(header.tags.get(_FILES, ())):
-        place = header.at(_PLACES, at)
-        folder = header.at(_FOLDERS, int(place)) if place else ""
-        yield f"{folder or '?/'}{name}", header.at(_FILE_DIGESTS, at)
+    """Yield the path and digest of each file. Folders and links have no digest."""
+    characters = 0
+    for record in header.record.children:
+        index = record.get("DIRINDEXES")
+        folder = header.at(_FOLDERS, int(index)) if index else ""
+        characters += len(folder)
+        if characters > _MAX_PATH_CHARACTERS:
+            raise UnreadablePayloadError("RPM", say("its file paths are too long"))
+        yield f"{folder or '?/'}{record.claim('BASENAMES')}", record.claim("FILEDIGESTS")
 
 
 def _notes(
-    scripts: Sequence[PreviewSection], strong: Sequence[tuple[str, Value]]
+    scripts: Sequence[PreviewSection], privileged: Sequence[tuple[str, Value]]
 ) -> Iterator[Sentence]:
     if scripts:
         yield say("It runs scripts as administrator; they stand below.")
-    if strong:
+    if privileged:
         words = say(
             "Programs in it that run with more rights than whoever starts them: {files}."
         )
-        yield words.put(files=tuple(dict.fromkeys(path for path, _ in strong))[:10])
+        yield words.put(files=", ".join(dict.fromkeys(path for path, _rights in privileged)))
     yield say(
         "What its files hold cannot be shown here: compare its SHA-256 with whoever made it."
     )
-
-
-# --- Images for U-Boot ---
-
-IMAGE, TREE = b"\x27\x05\x19\x56", b"\xd0\x0d\xfe\xed"
-_OLD = struct.Struct(">7I4B32s")
-_MACHINES = {
-    2: "ARM",
-    3: "x86",
-    5: "MIPS",
-    7: "PowerPC",
-    22: "ARM64",
-    24: "x86_64",
-    26: "RISC-V",
-}
-_LEAST_DIGEST_BYTES = 16
-"""What is shorter is a checksum (CRC32), which anybody can make come out the same."""
-_BEGIN, _END, _PROPERTY, _NOTHING, _LAST = 1, 2, 3, 4, 9
-_MOST_TOKENS = 20_000
-Node = Mapping[str, bytes]
-
-
-def firmware(head: bytes, size: int) -> PayloadPreview | None:
-    """Return what an image says of itself by its first bytes; None for others."""
-    with suppress(*_DAMAGED):
-        if head.startswith(IMAGE):
-            return _old(head, size)
-        if head.startswith(TREE):
-            nodes: dict[str, Node] = {}
-            twice = []
-            for path, node in _nodes(head):
-                if path in nodes:
-                    twice.append(path)  # the first is used
-                nodes.setdefault(path, node)
-            return _tree(nodes, twice)
-    return None
-
-
-def _old(head: bytes, size: int) -> PayloadPreview:
-    numbers = _OLD.unpack_from(head)
-    _magic, checksum, made, length, _load, _start, data_sum, _system, machine = numbers[:9]
-    name = numbers[-1].rstrip(b"\0").decode("utf-8", "backslashreplace")
-    kind = _MACHINES.get(machine, "")
-    rows = (
-        (say("Name"), name),
-        (say("Made at"), moment(made)),
-        *filled((say("For machines"), kind)),
-        (say("Size of the program"), say("{count} bytes").put(count=length)),
-    )
-    summary = say("{name} for {machine}") if kind else say("{name}")
-    facts = (("name", name), ("machine", kind), ("content", f"{data_sum:08x}"))
-    return PayloadPreview(
-        say("U-Boot image of firmware"),
-        summary.put(name=name, machine=kind) if name else None,
-        (PreviewSection(say("About the image"), rows),),
-        notes=(NOT_SHOWN,),
-        traits=ComparableFacts("u-boot", facts),
-        doubts=tuple(_faults(head, size, (checksum, length, data_sum))),
-    )
-
-
-def _faults(head: bytes, size: int, told: tuple[int, int, int]) -> Iterator[Sentence]:
-    checksum, length, data_sum = told
-    is_whole = len(head) == size == _OLD.size + length
-    is_right = zlib.crc32(head[:4] + bytes(4) + head[8 : _OLD.size]) == checksum
-    if size != _OLD.size + length:
-        words = say("Its header tells of {told} bytes of program; {count} are there.")
-        yield words.put(told=length, count=size - _OLD.size)
-    elif not is_right or (is_whole and zlib.crc32(head[_OLD.size :]) != data_sum):
-        yield say("Its own checksum is wrong: it is damaged, or was changed.")
-
-
-def _nodes(data: bytes) -> Iterator[tuple[str, Node]]:
-    """Yield the path of each node with its properties, the root's path being empty."""
-    _magic, _size, at, strings = struct.unpack_from(">4I", data)
-    path: list[str] = []
-    open_nodes: list[dict[str, bytes]] = []
-    for _ in range(_MOST_TOKENS):
-        (token,) = struct.unpack_from(">I", data, at)
-        at += 4
-        if token == _BEGIN:
-            end = data.index(b"\0", at)
-            path.append(data[at:end].decode("utf-8", "backslashreplace"))
-            open_nodes.append({})
-            at = end + 1
-        elif token == _END and path:
-            yield "/".join(path[1:]), open_nodes.pop()
-            path.pop()
-        elif token == _PROPERTY and open_nodes:
-            length, name = struct.unpack_from(">2I", data, at)
-            at += 8
-            if at + length > len(data):
-                raise ValueError("cut off")
-            start = strings + name
-            title = data[start : data.index(b"\0", start)].decode("ascii", "backslashreplace")
-            open_nodes[-1][title] = data[at : at + length]
-            at += length
-        elif token == _LAST:
-            return
-        elif token != _NOTHING:
-            raise ValueError("no tree")
-        at += -at % 4
-    raise ValueError("too many nodes")
-
-
-def _tree(nodes: Mapping[str, Node], twice: Sequence[str]) -> PayloadPreview | None:
-    root, images = nodes.get("", {}), _below(nodes, "images")
-    if not images:
-        return None  # the description of a board, which is none of firmware
-    title, default = _text(root, "description"), _text(nodes.get(_CHOICES, {}), "default")
-    rows: list[tuple[Value, Value]] = [(say("Name"), title or "-")]
-    if len(made := root.get("timestamp", b"")) == 4:  # noqa: PLR2004  a number of 32 bits
-        rows.append((say("Made at"), moment(int.from_bytes(made, "big"))))
-    columns = (say("Part"), say("What it is"), say("Kind"), say("For machines"), say("Digest"))
-    sums = {name: _sum(nodes, name) for name in images}
-    lines = tuple(
-        (
-            cut(name),
-            _text(node, "description"),
-            _text(node, "type"),
-            _text(node, "arch"),
-            sums[name].hex()[:16] if len(sums[name]) >= _LEAST_DIGEST_BYTES else "-",
-        )
-        for name, node in images.items()
-    )
-    words = say("{name} in {count} parts").put(name=title or "-", count=len(images))
-    items = (Item(name, value.hex(), name) for name, value in sums.items())
-    facts = (("name", title), ("default", default))
-    notes, doubts = [], []
-    if unsure := [name for name, value in sums.items() if len(value) < _LEAST_DIGEST_BYTES]:
-        told = say("Parts without a digest, whose content anybody could exchange: {names}.")
-        notes.append(told.put(names=tuple(unsure[:10])))
-    choices = _below(nodes, _CHOICES)
-    if default and default not in choices:
-        told = say("It says that {name} starts by default, but has no such configuration.")
-        doubts.append(told.put(name=default))
-    return PayloadPreview(
-        say("FIT image of firmware"),
-        words,
-        (
-            *_choices(choices, default),
-            *listed(say("Parts"), columns, lines),
-            PreviewSection(say("About the image"), tuple(rows)),
-        ),
-        notes=(*notes, NOT_SHOWN),
-        traits=ComparableFacts("fit", facts, compared(items), has_field_names=True),
-        doubts=(*doubts, *fields_twice(twice)),
-    )
-
-
-_CHOICES = "configurations"
-"""The node that says which parts can start together, and which do by default."""
-
-
-def _below(nodes: Mapping[str, Node], parent: str) -> Mapping[str, Node]:
-    """Return the nodes right below one, by their names."""
-    start = f"{parent}/"
-    return {
-        path.removeprefix(start): node
-        for path, node in nodes.items()
-        if path.startswith(start) and path.count("/") == 1
-    }
-
-
-def _choices(choices: Mapping[str, Node], default: str) -> tuple[PreviewSection, ...]:
-    """Return which configurations can start, the default one first."""
-    kinds = ("firmware", "kernel", "fdt", "ramdisk", "loadables", "fpga", "script")
-    lines = []
-    for name in sorted(choices, key=lambda name: name != default):
-        images = b"\0".join(choices[name].get(kind, b"") for kind in kinds).split(b"\0")
-        parts = ", ".join(one.decode("utf-8", "backslashreplace") for one in images if one)
-        when = say("by default") if name == default else say("when the device chooses it")
-        lines.append((cut(name), when, cut(parts)))
-    columns = (say("Configuration"), say("When it starts"), say("Its parts"))
-    return listed(say("What starts"), columns, lines)
-
-
-def _sum(nodes: Mapping[str, Node], image: str) -> bytes:
-    """Return the longest digest or checksum that the tree has of an image, uncompared."""
-    start = f"images/{image}/hash"
-    values = (node.get("value", b"") for path, node in nodes.items() if path.startswith(start))
-    return max(values, key=len, default=b"")
-
-
-def _text(node: Node, name: str) -> str:
-    return cut(node.get(name, b"").rstrip(b"\0").decode("utf-8", "backslashreplace"))

@@ -1,416 +1,534 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Certificates, requests and lists of revoked ones, and the parts of them that keys sign.
+"""Previews certificates, CSRs and CRLs in DER or PEM, with or without their signatures.
 
-Nothing is judged here: a certificate that is drawn may be forged, expired or of somebody else.
+Signatures, validity periods and chains are not verified: a certificate in a preview may be
+forged or expired.
 
-What a key signs of them (RFC 5280, RFC 2986) has no signature yet. It is read as the whole that
-would come of it, with one that says nothing in its place.
-
-What a list of revoked certificates does not cover stays trusted, so its extensions decide as
-much as its lines: one can be for some certificates alone, or tell only what changed since
-another list (RFC 5280, 5.2).
+Sources: RFC 5280, RFC 2986 and RFC 7468.
 """
 
+import hashlib
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
-from typing import TypeVar
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
 
-from cryptography import x509
-from cryptography.exceptions import UnsupportedAlgorithm
-from cryptography.hazmat.primitives.asymmetric import ec, rsa
-
-from approver_gui.incoming import pem
-from approver_gui.incoming.file_types import SEQUENCE, whole_elements
-from approver_gui.incoming.text import ParseError, decode_text
+from approver_gui.incoming.text import ParseError, base64_bytes, decode_text
+from approver_gui.payloads import x509_extensions, x509_schema
+from approver_gui.payloads.asn1 import (
+    BIT_STRING,
+    SEQUENCE,
+    Asn1Member,
+    DerNode,
+    DerReader,
+    bytes_text,
+    claim_time,
+    key_of,
+    trailing_bytes,
+)
 from approver_gui.payloads.picture import (
+    MAX_DRAWN_BYTES,
+    MOST_NAMED,
+    CertificateFacts,
     ComparableFacts,
+    Field,
     Item,
     PayloadPreview,
     PreviewSection,
+    UnreadablePayloadError,
     Value,
     compared,
     cut,
-    filled,
-    listed,
+    not_checked,
 )
-from approver_gui.payloads.signed_data import sequence
-from approver_gui.text import Sentence, grouped_hex, say
+from approver_gui.payloads.tree import complete, record_table
+from approver_gui.payloads.x509_extensions import X509Extension, read_extensions, values_of
+from approver_gui.payloads.x509_schema import distinguished_name, name_attributes
+from approver_gui.payloads.x509_strength import CertifiedKey, check_strength, read_key
+from approver_gui.text import Sentence, say
 
-# --- what certificates and requests say, field by field -----------------------------------
-
-Known = x509.Certificate | x509.CertificateSigningRequest
-KnownOrList = Known | x509.CertificateRevocationList
-E = TypeVar("E", bound=x509.ExtensionType)
-
-
-def common_name(name: x509.Name) -> str:
-    """Return what a person calls it: the common name, or all of it where there is none."""
-    common = name.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
-    return ", ".join(str(one.value) for one in common) or name.rfc4514_string()
+MAX_BYTES = MAX_DRAWN_BYTES
+MAX_BLOCKS = 2_000
+_FORMAT = "X.509"
+_DAMAGED = say("its DER structure is damaged or incomplete")
+_USUAL_EXPONENT, _SECONDS_PER_DAY = 65537, 86400
+_Row = tuple[Value, Value]
 
 
-def _extension(extensions: x509.Extensions, kind: type[E]) -> E | None:
-    return next((one.value for one in extensions if isinstance(one.value, kind)), None)
+@dataclass(frozen=True, slots=True)
+class _X509Type:
+    """A certificate, CSR or CRL."""
+
+    tags: re.Pattern[str]  # the first tags inside its signed part, in hex
+    schema: Asn1Member
+    pem_label: re.Pattern[str]
+    signed: tuple[str, Sentence]  # the kind for the history and for display
+    unsigned: tuple[str, Sentence]
 
 
-def names_of(found: Known) -> str:
-    """Return the names that it is for beside its subject; empty where it has none."""
-    return _general(_extension(found.extensions, x509.SubjectAlternativeName))
-
-
-def _general(names: Iterable[x509.GeneralName] | None) -> str:
-    values = [name.value for name in names or ()]
-    return ", ".join(
-        one.rfc4514_string() if isinstance(one, x509.Name) else str(one) for one in values
-    )
-
-
-def is_ca(found: Known) -> bool:
-    """Tell whether its holder may issue certificates."""
-    constraints = _extension(found.extensions, x509.BasicConstraints)
-    return constraints is not None and constraints.ca
-
-
-def facts_of(found: Known) -> Iterator[tuple[str, str]]:
-    """Yield what tells one certificate from the last one with the same use."""
-    yield "subject", cut(found.subject.rfc4514_string())
-    if isinstance(found, x509.Certificate):
-        yield "issuer", cut(found.issuer.rfc4514_string())
-        life = found.not_valid_after_utc - found.not_valid_before_utc
-        yield "days", str(round(life.total_seconds() / 86400))
-    yield "key", f"{_key_kind(found)} {_key_digest(found).hex()[:16]}"
-    for one in found.extensions:
-        if isinstance(one.value, x509.SubjectKeyIdentifier):
-            continue  # it says what the key says
-        words: Value = _of_extension(one.value)
-        if isinstance(one.value, x509.BasicConstraints):
-            levels = "" if one.value.path_length is None else one.value.path_length
-            words = f"CA {levels}" if one.value.ca else "-"
-        name = _title(one.value)
-        yield _COMPARED.get(name, f"extension:{name}"), cut(str(words)).strip()
-
-
-def fields_of(found: Known) -> Iterator[tuple[Value, Value]]:
-    yield say("Subject"), cut(found.subject.rfc4514_string())
-    if isinstance(found, x509.Certificate):
-        yield say("Issuer"), cut(found.issuer.rfc4514_string())
-        since, until = found.not_valid_before_utc, found.not_valid_after_utc
-        yield say("In force from"), say("{time}").put(time=since)
-        words = say("{time}, after {count} days")
-        yield say("In force until"), words.put(time=until, count=(until - since).days)
-        yield say("Serial number"), f"{found.serial_number:x}"
-    yield say("Public key"), _key_kind(found)
-    digest = _key_digest(found)
-    yield say("Its key identifier"), grouped_hex(digest, len(digest))
-
-
-def _key_kind(found: Known) -> str:
-    match key := found.public_key():
-        case rsa.RSAPublicKey():
-            return f"RSA {key.key_size}"
-        case ec.EllipticCurvePublicKey():
-            return f"EC {key.curve.name}"
-        case _:
-            return type(key).__name__.removesuffix("PublicKey").strip("_")
-
-
-def _key_digest(found: Known) -> bytes:
-    return x509.SubjectKeyIdentifier.from_public_key(found.public_key()).digest
-
-
-_TITLES: dict[str, Sentence] = {
-    "BasicConstraints": say("Kind of holder"),
-    "SubjectAlternativeName": say("For the names"),
-    "KeyUsage": say("The key may be used for"),
-    "ExtendedKeyUsage": say("Purposes"),
-    "SubjectKeyIdentifier": say("Identifier of its key"),
-    "AuthorityKeyIdentifier": say("Identifier of the issuer's key"),
-    "CRLDistributionPoints": say("List of revoked certificates"),
-    "AuthorityInformationAccess": say("About the issuer"),
-    "CertificatePolicies": say("Policies"),
-    "NameConstraints": say("Names that it may certify"),
-    "CRLNumber": say("Number of the list"),
-    "DeltaCRLIndicator": say("Only changes since the list with the number"),
-    "IssuingDistributionPoint": say("Certificates that it is for"),
-    "FreshestCRL": say("Where later changes are"),
-    "IssuerAlternativeName": say("Other names of the issuer"),
-}
-
-
-_COMPARED = {
-    "BasicConstraints": "ca",
-    "SubjectAlternativeName": "names",
-    "KeyUsage": "usage",
-    "ExtendedKeyUsage": "purposes",
-}
-
-
-def _title(value: x509.ExtensionType) -> str:
-    if isinstance(value, x509.UnrecognizedExtension):
-        return value.oid.dotted_string
-    return type(value).__name__
-
-
-def extensions_of(found: KnownOrList) -> Iterator[tuple[Value, Value]]:
-    for one in found.extensions:
-        name = _title(one.value)
-        title: Value = _TITLES.get(name, name)
-        if one.critical:
-            title = say("{what} (binding)").put(what=title)
-        yield title, _of_extension(one.value)
-
-
-def _of_extension(value: x509.ExtensionType) -> Value:  # noqa: PLR0911, PLR0912  one a kind
-    match value:
-        case x509.BasicConstraints():
-            if not value.ca:
-                return say("no CA")
-            length = value.path_length
-            words = say("a CA, for {length} levels below")
-            return words.put(length=say("any number of") if length is None else length)
-        case x509.SubjectAlternativeName() | x509.IssuerAlternativeName():
-            return cut(_general(value))
-        case x509.KeyUsage():
-            return ", ".join(use for use in _USAGES if getattr(value, use.replace(" ", "_")))
-        case x509.ExtendedKeyUsage():
-            return ", ".join(_purpose(usage) for usage in value)
-        case x509.SubjectKeyIdentifier():
-            return grouped_hex(value.digest, len(value.digest))
-        case x509.AuthorityKeyIdentifier():
-            digest = value.key_identifier or b""
-            return grouped_hex(digest, len(digest) or 1)
-        case x509.CRLNumber() | x509.DeltaCRLIndicator():
-            return str(value.crl_number)
-        case x509.IssuingDistributionPoint():
-            return _covered(value)
-        case x509.CRLDistributionPoints() | x509.FreshestCRL():
-            return cut(_general(name for point in value for name in point.full_name or ()))
-        case x509.AuthorityInformationAccess():
-            return cut(_general(one.access_location for one in value))
-        case x509.CertificatePolicies():
-            return cut(", ".join(one.policy_identifier.dotted_string for one in value))
-        case x509.NameConstraints():
-            allowed, barred = value.permitted_subtrees, value.excluded_subtrees
-            words = say("allowed: {allowed}; barred: {barred}")
-            return words.put(
-                allowed=cut(_general(allowed)) or "-", barred=cut(_general(barred)) or "-"
-            )
-        case x509.UnrecognizedExtension():
-            return cut(grouped_hex(value.value, len(value.value) or 1))
-        case _:
-            return cut(str(value))
-
-
-def _covered(value: x509.IssuingDistributionPoint) -> Sentence:
-    """Return which certificates a list of revoked ones is for."""
-    kinds = (
-        (value.only_contains_user_certs, say("none of CAs")),
-        (value.only_contains_ca_certs, say("those of CAs alone")),
-        (value.only_contains_attribute_certs, say("attribute certificates alone")),
-        (value.indirect_crl, say("those of other issuers, too")),
-    )
-    limits = [words for holds, words in kinds if holds]
-    if value.only_some_reasons:
-        reasons = sorted(one.value for one in value.only_some_reasons)
-        limits.append(say("revoked for {reasons} alone").put(reasons=tuple(reasons)))
-    if places := tuple(_general([name]) for name in value.full_name or ()):
-        limits.append(say("those that name {places}").put(places=places))
-    return say("{limits}").put(limits=tuple(limits) or "-")
-
-
-def _purpose(usage: x509.ObjectIdentifier) -> str:
-    name: str = usage._name  # noqa: SLF001  no other way
-    return usage.dotted_string if name == "Unknown OID" else name
-
-
-_USAGES = (
-    "digital signature",
-    "content commitment",
-    "key encipherment",
-    "data encipherment",
-    "key agreement",
-    "key cert sign",
-    "crl sign",
+_CERTIFICATE = _X509Type(
+    re.compile("(?:a0 )?02 30 30 30 30 30 "),
+    x509_schema.TBS_CERTIFICATE,
+    re.compile("(?:TRUSTED |X\\.?509 )?CERTIFICATE"),
+    ("certificate", say("certificate")),
+    ("tbs", say("certificate that is to be issued")),
 )
-
-
-# --- Lists of revoked certificates ---
-
-
-def revoked(found: x509.CertificateRevocationList, kind: Sentence) -> PayloadPreview:
-    every, issuer = list(found), cut(found.issuer.rfc4514_string())
-    due = say("{time}").put(time=found.next_update_utc) if found.next_update_utc else ""
-    rows: tuple[tuple[Value, Value], ...] = (
-        (say("Issuer"), issuer),
-        (say("Made at"), say("{time}").put(time=found.last_update_utc)),
-        *filled((say("The next one is due by"), due)),
-    )
-    lines = [
-        (f"{one.serial_number:x}", say("{time}").put(time=one.revocation_date_utc), _why(one))
-        for one in every
-    ]
-    words = say("{count} certificates revoked by {issuer}")
-    items = (Item("", number, say("revoked certificate")) for number, _time, _why in lines)
-    columns = (say("Serial number"), say("Revoked at"), say("Why"))
-    return PayloadPreview(
-        kind,
-        words.put(count=len(every), issuer=common_name(found.issuer)),
-        (*listed(say("Revoked"), columns, lines), *_parts(found, rows)),
-        notes=tuple(_limits(found, every)),
-        traits=ComparableFacts(
-            "crl", (("issuer", issuer), ("lines", str(len(every)))), compared(items)
-        ),
-    )
-
-
-def _parts(found: KnownOrList, rows: Iterable[tuple[Value, Value]]) -> Iterator[PreviewSection]:
-    yield PreviewSection(say("Fields"), tuple(rows))
-    if more := tuple(extensions_of(found)):
-        yield PreviewSection(say("Extensions"), more)
-
-
-def _limits(
-    found: x509.CertificateRevocationList, every: Sequence[x509.RevokedCertificate]
-) -> Iterator[Sentence]:
-    kinds = {type(one.value) for one in found.extensions}
-    if x509.DeltaCRLIndicator in kinds:
-        yield say("It tells only what changed since another list, which goes on being used.")
-    if x509.IssuingDistributionPoint in kinds:
-        yield say("It is for some of the issuer's certificates alone: see its extensions.")
-    if again := [one for one in every if _why(one) == x509.ReasonFlags.remove_from_crl.value]:
-        words = say("Certificates that are trusted again: {numbers}.")
-        yield words.put(numbers=tuple(f"{one.serial_number:x}" for one in again[:10]))
-
-
-def _why(one: x509.RevokedCertificate) -> str:
-    reason = _extension(one.extensions, x509.CRLReason)
-    return reason.reason.value if reason else "-"
-
-
-MAX_BYTES = 256 * 1024
-_MOST_BLOCKS = 20
-_BLOCK = re.compile(r"-----BEGIN ([^\n-]+)-----.*?-----END \1-----", re.DOTALL)
-_NO_SIGNATURE = bytes.fromhex("03020000")
-"""A bit string of one byte, in the place of the signature that is still to be made."""
-_WITH_RSA = bytes.fromhex("300d06092a864886f70d01010b0500")
-_CONTEXT = 0xA0
-_TROUBLE = (
-    ValueError,
-    TypeError,
-    LookupError,
-    OverflowError,
-    UnsupportedAlgorithm,
-    x509.DuplicateExtension,
-    x509.InvalidVersion,
-    x509.UnsupportedGeneralNameType,
+_REQUEST = _X509Type(
+    re.compile("02 30 30 (?:a0 |$)"),
+    x509_schema.REQUEST_INFO,
+    re.compile("(?:NEW )?CERTIFICATE REQUEST"),
+    ("csr", say("certificate request")),
+    ("csr", say("certificate request that is to be signed")),
 )
-"""What the library raises for bytes that are no certificate, or one that it does not know."""
+_CRL = _X509Type(
+    re.compile("(?:02 )?30 30 1[78] "),
+    x509_schema.TBS_CERT_LIST,
+    re.compile("(?:X509 )?CRL"),
+    ("crl", say("list of revoked certificates")),
+    ("crl", say("list of revoked certificates")),
+)
+_TYPES = (_CERTIFICATE, _REQUEST, _CRL)
+_LENGTH = b"(?:[\0-\x80]|\x81.|\x82..|\x83...|\x84....)"
+_START = re.compile(b"0%b(?:0%b)?[\xa0\x02\x30]" % (_LENGTH, _LENGTH), re.DOTALL)
+_NAME_ATTRIBUTE = re.compile(b"1%b0%b\x06\x03U\x04" % (_LENGTH, _LENGTH), re.DOTALL)
+"""Together, these two recognise X.509 data that cannot be parsed."""
 
 
 def certificate(untrusted: bytes) -> PayloadPreview | None:
-    """Return what a file says that holds certificates and nothing else; None for others."""
+    """Preview a file that contains only certificates, CSRs or CRLs; return None for others.
+
+    Raises:
+        UnreadablePayloadError: The file is damaged or exceeds a limit.
+    """
     if untrusted[0] == SEQUENCE:
-        return _of_der(untrusted) if len(untrusted) <= MAX_BYTES else None
+        return _read_der(DerReader(_FORMAT), untrusted)
     try:
-        text = decode_text(untrusted[: MAX_BYTES + 1])
+        text = decode_text(untrusted)
     except ParseError:
         return None
-    if len(untrusted) > MAX_BYTES or _BLOCK.sub("", text).strip():
-        return None  # other text around it is signed, too, and must be seen
-    found = certificates_in(text)
-    if len(found) <= 1:
-        return found[0] if found else None
+    blocks = _pem_blocks(text)
+    # Any other text is signed too, so the text reader must show it.
+    remainder = len("".join(text.split())) - sum(block.visible_length for block in blocks)
+    if not blocks or remainder or not all(block.is_plain for block in blocks):
+        return None
+    previews, errors = _read_blocks(blocks)
+    if len(previews) < len(blocks):
+        if errors and not previews:
+            raise errors[0]
+        return None
+    if len(previews) == 1:
+        return previews[0]
     words = say("{count} certificates, the first is {first}")
-    return PayloadPreview(
-        say("certificates"),
-        words.put(count=len(found), first=found[0].summary),
-        tuple(part for one in found for part in _named(one)),
-        notes=tuple(dict.fromkeys(note for one in found for note in one.notes)),
-        traits=replace(found[0].traits, kind="certificates"),
+    certificates = tuple(facts for block in previews for facts in block.traits.certificates)
+    return replace(
+        previews[0],
+        kind=say("certificates"),
+        summary=words.put(count=len(previews), first=previews[0].summary),
+        parts=tuple(part for block in previews for part in block.parts),
+        notes=tuple(dict.fromkeys(note for block in previews for note in block.notes)),
+        doubts=tuple(doubt for block in previews for doubt in block.doubts),
+        checks=tuple(check for block in previews for check in block.checks),
+        traits=replace(previews[0].traits, kind="certificates", certificates=certificates),
     )
 
 
 def certificates_in(text: str) -> Sequence[PayloadPreview]:
-    """Return what the PEM blocks of a text say; none where one of them is something else."""
+    """Preview each certificate, CSR and CRL in a text. The first reports any damaged blocks.
+
+    Raises:
+        UnreadablePayloadError: The text exceeds a limit, or all its X.509 blocks are damaged.
+    """
+    previews, errors = _read_blocks(_pem_blocks(text))
+    if errors and not previews:
+        raise errors[0]
+    if errors:
+        words = say("{count} of the PEM blocks could not be checked: {reason}.")
+        skipped = not_checked("format", words.put(count=len(errors), reason=errors[0].reason))
+        previews[0] = replace(previews[0], checks=(*previews[0].checks, *skipped))
+    return previews
+
+
+# --- PEM ---
+
+_BOUNDARY = re.compile(r"-----(BEGIN|END) ([^\n-]{1,60})-----")
+_ESCAPED_NEWLINE = re.compile(r"(?:\\{1,4}r)?\\{1,4}n")
+_QUOTE_MARKS = " \t>\u00a0\ufeff"
+
+
+@dataclass(frozen=True, slots=True)
+class _Armour:
+    """A PEM block. Unlike ``incoming.pem``, this keeps headers and tolerates damage."""
+
+    label: str
+    headers: tuple[Field, ...] = ()
+    der: bytes = b""  # empty if the block is damaged
+    visible_length: int = 0  # the number of characters that are not whitespace
+    is_plain: bool = False  # whether the label, headers and DER are all that it contains
+
+
+def _pem_blocks(text: str) -> list[_Armour]:
+    blocks: list[_Armour] = []
+    begin: re.Match[str] | None = None
+    for boundary in _BOUNDARY.finditer(text):
+        if begin and (boundary[1], boundary[2]) == ("END", begin[2]):
+            blocks.append(_decode_block(text, begin, boundary))
+        elif begin:
+            blocks.append(_Armour(begin[2]))
+        begin = boundary if boundary[1] == "BEGIN" else None
+        if len(blocks) > MAX_BLOCKS:
+            reason = say("it has more than {limit} PEM blocks").put(limit=f"{MAX_BLOCKS:,}")
+            raise UnreadablePayloadError(_FORMAT, reason)
+    return [*blocks, _Armour(begin[2])] if begin else blocks
+
+
+def _decode_block(text: str, begin: re.Match[str], end: re.Match[str]) -> _Armour:
+    body = text[begin.end() : end.start()]
+    unescaped = _ESCAPED_NEWLINE.sub("\n", body) if body.startswith("\\") else body
+    lines = [line.strip(_QUOTE_MARKS) for line in unescaped.split("\n")]
+    headers = tuple(("PEM header", line) for line in lines if ":" in line)
     try:
-        blocks = pem.blocks(text)
-    except ParseError:
-        return ()
-    found = [_of_der(one.der) for one in blocks[:_MOST_BLOCKS]]
-    known = [one for one in found if one is not None]
-    return known if len(known) == len(blocks) else ()
+        der = base64_bytes("".join(line for line in lines if ":" not in line))
+    except ValueError:
+        der = b""
+    visible_length = len("".join(text[begin.start() : end.end()].split()))
+    is_plain = unescaped == body and body.isascii() and ">" not in body
+    return _Armour(begin[2], headers, der, visible_length, is_plain)
 
 
-def _named(one: PayloadPreview) -> Iterator[PreviewSection]:
-    for part in one.parts:
-        title = say("{part} of {subject}").put(part=part.title, subject=one.summary)
-        yield replace(part, title=title)
-
-
-def _of_der(data: bytes) -> PayloadPreview | None:
-    for read, kind, name in _READERS:
+def _read_blocks(
+    blocks: Sequence[_Armour],
+) -> tuple[list[PayloadPreview], list[UnreadablePayloadError]]:
+    """Preview the X.509 blocks. Other blocks, such as keys, are in neither list."""
+    reader = DerReader(_FORMAT)
+    previews, errors = [], []
+    for block in blocks:
         try:
-            return _drawn(read(data), kind, name)
-        except _TROUBLE:
+            preview = _read_der(reader, block.der, block, is_in_bundle=len(blocks) > 1)
+        except UnreadablePayloadError as error:
+            errors.append(error)
             continue
+        if preview:
+            previews.append(_with_owner_in_titles(preview) if len(blocks) > 1 else preview)
+        elif any(known.pem_label.fullmatch(block.label) for known in _TYPES):
+            reason = _DAMAGED if block.der else say("a PEM block is damaged or incomplete")
+            errors.append(UnreadablePayloadError(_FORMAT, reason))
+    return previews, errors
+
+
+def _with_owner_in_titles(preview: PayloadPreview) -> PayloadPreview:
+    title = say("{part} of {subject}").put(subject=preview.summary)
+    parts = (replace(part, title=title.put(part=part.title)) for part in preview.parts)
+    return replace(preview, parts=tuple(parts))
+
+
+# --- DER ---
+
+
+def _type_of(body: DerNode) -> _X509Type | None:
+    tags = "".join(f"{child.tag:02x} " for child in body.children[:7])
+    for known in _TYPES:
+        if body.tag == SEQUENCE and known.tags.match(tags):
+            # The tags of a CSR are common, so it must also contain a public key.
+            key_tags = [child.tag for child in body.children[2].children]
+            return (
+                known if known is not _REQUEST or key_tags == [SEQUENCE, BIT_STRING] else None
+            )
     return None
 
 
-def _whole(part: bytes, place_of_algorithm: Callable[[int], int]) -> bytes:
-    """Return the part that an issuer signs as the whole that would come of it.
-
-    The place of its algorithm among its elements depends on the tag of the first one.
-    """
-    ((_tag, inside, _all),) = whole_elements(part)
-    parts = [whole for _tag, _content, whole in whole_elements(inside)]
-    return sequence(part, parts[place_of_algorithm(parts[0][0])], _NO_SIGNATURE)
-
-
-def _certificate_of(part: bytes) -> x509.Certificate:
-    # Version 1 has no version.
-    whole = _whole(part, lambda first: 2 if first == _CONTEXT else 1)
-    return x509.load_der_x509_certificate(whole)
-
-
-def _request_of(part: bytes) -> x509.CertificateSigningRequest:
-    return x509.load_der_x509_csr(sequence(part, _WITH_RSA, _NO_SIGNATURE))
+def _parse(reader: DerReader, data: bytes) -> tuple[DerNode, DerNode, _X509Type] | None:
+    """Return the outer element, the signed part and its type, or None if it is not X.509."""
+    try:
+        outer = reader.parse(data)
+    except UnreadablePayloadError:
+        if _START.match(data):
+            raise
+        return None
+    except ValueError:
+        outer = DerNode(0, b"", b"")
+    for body in (outer, *outer.children[:1]) if outer.tag == SEQUENCE else ():
+        if known := _type_of(body):
+            return outer, body, known
+    if _START.match(data) and _NAME_ATTRIBUTE.search(data, 0, 1024):
+        raise UnreadablePayloadError(_FORMAT, _DAMAGED)
+    return None
 
 
-def _list_of(part: bytes) -> x509.CertificateRevocationList:
-    return x509.load_der_x509_crl(_whole(part, lambda first: int(first != SEQUENCE)))
+def _read_der(
+    reader: DerReader, data: bytes, armour: _Armour | None = None, *, is_in_bundle: bool = False
+) -> PayloadPreview | None:
+    parsed = _parse(reader, data)
+    if parsed is None:
+        return None
+    outer, body, known = parsed
+    is_signed = body is not outer
+    root = reader.build(outer, x509_schema.signed(known.schema) if is_signed else known.schema)
+    algorithms = [*body.select("signature"), *outer.select("signatureAlgorithm")]
+    if known is _CRL:
+        preview = _read_crl(body, algorithms)
+    else:
+        preview = _read_certificate(body, algorithms, is_in_bundle=is_in_bundle)
+    doubts = [*preview.doubts, *reader.doubts(tuple(_duplicate_extensions(body)))]
+    if len({algorithm.encoded for algorithm in algorithms}) > 1:
+        words = say("The signature algorithm in the signed part differs from the outer one.")
+        doubts.append(words)
+    rest = data[len(outer.header) + len(outer.content) :]
+    if armour:
+        for name, value in (("PEM label", armour.label), *armour.headers):
+            root.add(name, value)
+        if armour.label == "TRUSTED CERTIFICATE" and _is_trust_settings(rest):
+            root.add("OpenSSL trust settings", bytes_text(rest))
+            rest = b""
+        if any(other.pem_label.fullmatch(armour.label) for other in _TYPES if other != known):
+            words = say("A PEM block is labelled {label} but contains something else.")
+            doubts.append(words.put(label=armour.label))
+    doubts += trailing_bytes(root, rest)
+    stored_kind, kind = known.signed if is_signed else known.unsigned
+    traits = replace(preview.traits, kind=stored_kind)
+    return complete(replace(preview, kind=kind, traits=traits, doubts=tuple(doubts)), root)
 
 
-_Reader = Callable[[bytes], KnownOrList]
-_READERS: tuple[tuple[_Reader, Sentence, str], ...] = (
-    (x509.load_der_x509_csr, say("certificate request"), "csr"),
-    (x509.load_der_x509_certificate, say("certificate"), "certificate"),
-    (x509.load_der_x509_crl, say("list of revoked certificates"), "crl"),
-    (_certificate_of, say("certificate that is to be issued"), "tbs"),
-    (_request_of, say("certificate request that is to be signed"), "csr"),
-    (_list_of, say("list of revoked certificates"), "crl"),
-)
+def _is_trust_settings(data: bytes) -> bool:
+    """Return whether the data can be what ``openssl x509 -trustout`` appends."""
+    try:
+        node = DerReader(_FORMAT).parse(data)
+    except ValueError:
+        return False
+    has_signature = any(child.tag == BIT_STRING for child in node.children)
+    return node.tag == SEQUENCE and node.encoded == data and not has_signature
 
 
-def _drawn(found: KnownOrList, kind: Sentence, name: str) -> PayloadPreview:
-    if isinstance(found, x509.CertificateRevocationList):
-        return revoked(found, kind)
-    names = names_of(found)
-    whose = common_name(found.subject) or names.partition(",")[0]
-    words = say("a certificate for {subject}")
-    notes: tuple[Sentence, ...] = ()
-    if isinstance(found, x509.CertificateSigningRequest):
-        words = say("request for a certificate for {subject}")
-    if is_ca(found):
-        words = say("the certificate of a CA, {subject}")
-        notes = (say("Whoever holds its key can issue certificates in the issuer's name."),)
-    words = words.put(subject=cut(whose) or say("nobody"))
-    if names and names != whose:
-        words = say("{words} ({names})").put(words=words, names=cut(names))
-    return PayloadPreview(
-        kind,
-        words,
-        tuple(_parts(found, fields_of(found))),
-        notes=notes,
-        traits=ComparableFacts(name, tuple(facts_of(found))),
+def _extension_lists(body: DerNode) -> list[DerNode]:
+    """Return the lists of extensions that apply to the whole certificate, CSR or CRL."""
+    attributes = body.select("attributes", "attribute")
+    requests = (node for node in attributes if key_of(node) in x509_schema.EXTENSION_REQUESTS)
+    return [
+        *body.select("extensions", ""),
+        *body.select("crlExtensions", ""),
+        *(extensions for request in requests for extensions in request.select("", "")),
+    ]
+
+
+def _extensions_of(body: DerNode) -> list[X509Extension]:
+    lists = _extension_lists(body)
+    return read_extensions(node for parent in lists for node in parent.select("extension"))
+
+
+def _duplicate_extensions(body: DerNode) -> Iterator[str]:
+    entries = body.select("revokedCertificates", "entry", "crlEntryExtensions")
+    for parent in (*_extension_lists(body), *entries):
+        if len(parent.children) > 1:
+            counts = Counter(map(key_of, parent.children))
+            yield from (name for name, count in counts.items() if name and count > 1)
+    # A CSR may repeat an extension in Microsoft's attribute, but not with another value.
+    first: dict[str, bytes] = {}
+    for extension in _extensions_of(body):
+        if first.setdefault(extension.name, extension.octets) != extension.octets:
+            yield extension.name
+
+
+def _sections(
+    rows: Sequence[_Row], extensions: Sequence[X509Extension]
+) -> list[PreviewSection]:
+    sections = [PreviewSection(say("Fields"), tuple(rows))]
+    if extensions:
+        extension_rows = tuple(x509_extensions.extension_rows(extensions))
+        sections.append(PreviewSection(say("Extensions"), extension_rows))
+    return sections
+
+
+def _common_name(name: DerNode) -> str:
+    """Return a name's common names, or the whole name if it has none."""
+    values = (value for key, value in name_attributes(name) if key == "commonName")
+    return ", ".join(values) or distinguished_name(name)
+
+
+def _claim_name(name: DerNode) -> str:
+    return name.claim() or distinguished_name(name) or "-"
+
+
+def _claim_serial(nodes: Sequence[DerNode]) -> str:
+    if not nodes:
+        return "-"
+    if not nodes[0].text.startswith("#"):
+        nodes[0].claim()
+    return f"{int.from_bytes(nodes[0].content, signed=True):x}"
+
+
+def _claim_first_time(nodes: Sequence[DerNode]) -> datetime | None:
+    return claim_time(nodes[0]) if nodes else None
+
+
+def _time_cell(time: datetime | None) -> Value:
+    return say("{time}").put(time=time) if time else "-"
+
+
+def _nul_in_names(
+    names: Sequence[DerNode], extensions: Sequence[X509Extension]
+) -> tuple[Sentence, ...]:
+    lists = (*values_of(extensions, "subjectAltName"), *values_of(extensions, "issuerAltName"))
+    general = x509_extensions.general_names(lists)
+    directories = (
+        inner for name in general if name.name == "directoryName" for inner in name.children
     )
+    texts = [value for name in (*names, *directories) for _key, value in name_attributes(name)]
+    texts += map(x509_extensions.name_value, general)
+    words = say("The name {name} contains a NUL character. Some programs stop reading there.")
+    return tuple(words.put(name=text) for text in texts if "\0" in text)
+
+
+# --- Certificates and CSRs ---
+
+
+def _read_certificate(
+    body: DerNode, algorithms: Sequence[DerNode], *, is_in_bundle: bool
+) -> PayloadPreview:
+    (subject,), issuers = body.select("subject"), body.select("issuer")
+    (key_info,) = body.select("subjectPublicKeyInfo")
+    key, extensions = read_key(key_info), _extensions_of(body)
+    rows: list[_Row] = [(say("Subject"), _claim_name(subject))]
+    facts = [("subject", cut(distinguished_name(subject, is_dotted=True)))]
+    days = None
+    for issuer in issuers:
+        start = _claim_first_time(body.select("validity", "notBefore"))
+        end = _claim_first_time(body.select("validity", "notAfter"))
+        until = _time_cell(end)
+        facts.append(("issuer", cut(distinguished_name(issuer, is_dotted=True))))
+        if start and end:
+            days = round((end - start).total_seconds() / _SECONDS_PER_DAY)
+            until = say("{time}, after {count} days").put(time=end, count=days)
+            facts.append(("days", str(days)))
+        rows += [
+            (say("Issuer"), _claim_name(issuer)),
+            (say("Not Before"), _time_cell(start)),
+            (say("Not After"), until),
+            (say("Serial number"), _claim_serial(body.select("serialNumber"))),
+        ]
+    rows += _key_rows(key_info, key)
+    facts.append(("key", f"{key.kind} {key.identifier.hex()[:16]}"))
+    facts += x509_extensions.extension_facts(extensions)
+
+    granted = _certificate_facts(subject, extensions, days)
+    owner: Value = cut(_common_name(subject) or next(iter(granted.names), "")) or say("nobody")
+    is_self_issued = any(issuer.content == subject.content for issuer in issuers)
+    is_root = is_in_bundle and is_self_issued and len(algorithms) > 1
+    ca_note = say("Whoever holds its key can issue certificates in the issuer's name.")
+    return PayloadPreview(
+        say("certificate"),
+        _summary(owner, granted, is_request=not issuers),
+        tuple(_sections(rows, extensions)),
+        notes=(ca_note,) if granted.is_ca else (),
+        traits=ComparableFacts("certificate", tuple(facts), certificates=(granted,)),
+        doubts=_nul_in_names([subject, *issuers], extensions),
+        checks=check_strength(owner, key, algorithms, is_root=is_root),
+    )
+
+
+def _key_rows(key_info: DerNode, key: CertifiedKey) -> Iterator[_Row]:
+    yield say("Public key"), key.kind
+    if key.exponent not in (None, _USUAL_EXPONENT):
+        yield say("Public exponent"), f"{key.exponent:#x}"
+    digest = hashlib.sha256(key_info.encoded).digest()
+    yield say("SHA-256 of the public key"), digest.hex(" ", -2)
+    yield say("Key identifier"), key.identifier.hex(" ", -2)
+    if key.is_strong is not None:  # The digest stands for a key of a known type.
+        for bits in key_info.select("subjectPublicKey"):
+            bits.claim()
+
+
+def _certificate_facts(
+    subject: DerNode, extensions: Sequence[X509Extension], days: int | None
+) -> CertificateFacts:
+    """Return the most that any program could read from the extensions."""
+    constraints = values_of(extensions, "basicConstraints")
+    granting = [value for value in constraints if x509_extensions.is_true(value.select("cA"))]
+    lengths = [x509_extensions.path_length(value) for value in granting]
+    names = x509_extensions.general_names(values_of(extensions, "subjectAltName"))
+    usages = (
+        *map(x509_extensions.key_usages, values_of(extensions, "keyUsage")),
+        *map(x509_extensions.purposes, values_of(extensions, "extKeyUsage")),
+    )
+    return CertificateFacts(
+        distinguished_name(subject, is_dotted=True),
+        is_ca=bool(granting),
+        names=tuple(map(x509_extensions.name_value, names)),
+        usages=tuple(usage for group in usages for usage in group),
+        path_length=None if None in lengths else max((n or 0 for n in lengths), default=None),
+        days=days,
+    )
+
+
+def _summary(owner: Value, granted: CertificateFacts, *, is_request: bool) -> Sentence:
+    words = {
+        (False, False): say("a certificate for {subject}"),
+        (False, True): say("the certificate of a CA, {subject}"),
+        (True, False): say("request for a certificate for {subject}"),
+        (True, True): say("request for a CA certificate for {subject}"),
+    }[is_request, granted.is_ca].put(subject=owner)
+    names = ", ".join(granted.names)
+    if names and names != owner:
+        return say("{words} ({names})").put(words=words, names=names)
+    return words
+
+
+# --- CRLs ---
+
+
+def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
+    (issuer,), extensions = body.select("issuer"), _extensions_of(body)
+    rows: list[_Row] = [(say("Issuer"), _claim_name(issuer))]
+    for name, label in (("thisUpdate", say("This Update")), ("nextUpdate", say("Next Update"))):
+        rows += [(label, _time_cell(claim_time(node))) for node in body.select(name)]
+    entries = body.select("revokedCertificates", "entry")
+    lines = [_entry_cells(entry) for entry in entries]
+    table = record_table(
+        say("Revoked"),
+        (say("Serial number"), say("Revoked at"), say("Reason")),
+        zip((entry.record for entry in entries), lines, strict=True),
+        whole_columns=1,
+    )
+    place, owner = say("revoked certificate"), _common_name(issuer)
+    facts = (
+        ("issuer", cut(distinguished_name(issuer, is_dotted=True))),
+        ("lines", str(len(lines))),
+    )
+    checks = check_strength(owner, None, algorithms, is_root=False)
+    return PayloadPreview(
+        say("list of revoked certificates"),
+        say("{count} certificates revoked by {issuer}").put(count=len(lines), issuer=owner),
+        (*([table] if lines else []), *_sections(rows, extensions)),
+        notes=tuple(_scope_notes(extensions, lines)),
+        traits=ComparableFacts(
+            "crl", facts, compared(Item("", line[0], place) for line in lines)
+        ),
+        doubts=_nul_in_names([issuer], extensions),
+        checks=checks,
+    )
+
+
+def _entry_cells(entry: DerNode) -> tuple[str, Value, str]:
+    extensions = read_extensions(entry.select("crlEntryExtensions", "extension"))
+    codes = [value.claim() for value in values_of(extensions, "reasonCode")]
+    return (
+        _claim_serial(entry.select("userCertificate")),
+        _time_cell(_claim_first_time(entry.select("revocationDate"))),
+        ", ".join(x509_extensions.REASONS.get(code, code) for code in codes) or "-",
+    )
+
+
+def _scope_notes(
+    extensions: Sequence[X509Extension], lines: Sequence[tuple[str, Value, str]]
+) -> Iterator[Sentence]:
+    """Yield notes on what a CRL does not revoke, because those certificates stay trusted."""
+    names = {extension.name for extension in extensions}
+    if "deltaCRLIndicator" in names:
+        yield say("This is a delta CRL. It lists only the changes since an earlier CRL.")
+    if "issuingDistributionPoint" in names:
+        yield say("This CRL may cover only some certificates. See Issuing Distribution Point.")
+    restored = [serial for serial, _time, reason in lines if "removeFromCRL" in reason]
+    if restored:
+        shown: list[Value] = [*restored[:MOST_NAMED]]
+        if hidden := len(restored) - len(shown):
+            shown.append(say("and {count} more").put(count=hidden))
+        yield say("Certificates that are trusted again: {numbers}.").put(numbers=tuple(shown))
