@@ -85,6 +85,7 @@ class Problem(Enum):
     NOT_A_NUMBER = auto()
     AMBIGUOUS = auto()
     OTHER_SEPARATOR = auto()
+    SEPARATE_SCALE = auto()
 
 
 class ColumnAmounts(NamedTuple):
@@ -109,8 +110,7 @@ def total(amounts: Iterable[Decimal]) -> Decimal:
 def shown(value: Decimal, least_places: int = 2) -> str:
     """Return an amount with its thousands apart and all its decimal places."""
     places = max(least_places, -int(value.as_tuple().exponent))
-    with localcontext(prec=_EXACTLY):
-        return f"{value:,.{places}f}"
+    return f"{value:,.{places}f}"  # Formatting does not use the context's precision.
 
 
 def scaled(value: Decimal, places: int) -> Decimal:

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Chooses the reader for a payload and runs the checks that apply to every format.
 
-``_READERS`` is the only registry. The first reader that returns a preview wins.
+``_READERS`` is the only registry. The first reader that returns a preview wins. Each reader
+imports its module only if the payload may have its format, which keeps start-up fast.
 """
 
 from collections.abc import Callable, Iterator
@@ -12,9 +13,6 @@ from itertools import chain
 from approver_gui.incoming.file_types import SEQUENCE
 from approver_gui.incoming.text import plain_bytes
 from approver_gui.payloads import payments, plain_text
-from approver_gui.payloads.csv_tables import read_csv
-from approver_gui.payloads.firmware_images import IMAGE, TREE, firmware
-from approver_gui.payloads.json_documents import read_json, read_jwt
 from approver_gui.payloads.picture import (
     HEAD_BYTES,
     MAX_DRAWN_BYTES,
@@ -31,9 +29,6 @@ from approver_gui.payloads.picture import (
     not_checked,
     untrusted_texts,
 )
-from approver_gui.payloads.signed_data import attributes, signed_keys, zone_keys
-from approver_gui.payloads.software import HEADER, PACKAGE, package
-from approver_gui.payloads.xml_documents import read_xml
 from approver_gui.text import Sentence, grouped_hex, misleading, say
 
 _SHOWN_BYTES = 64
@@ -42,8 +37,8 @@ _MIB = 1024 * 1024
 
 _MAGIC: tuple[tuple[bytes, Sentence], ...] = (
     (b"%PDF-", say("PDF document")),
-    (PACKAGE, say("RPM package")),
-    (HEADER, say("header of an RPM package")),
+    (b"\xed\xab\xee\xdb", say("RPM package")),
+    (b"\x8e\xad\xe8\x01", say("header of an RPM package")),
     (b"!<arch>\n", say("Debian package or archive")),
     (b"PK\x03\x04", say("ZIP archive, or a document made of one")),
     (b"\x7fELF", say("Linux program")),
@@ -53,8 +48,8 @@ _MAGIC: tuple[tuple[bytes, Sentence], ...] = (
     (b"\x28\xb5\x2f\xfd", say("Zstandard archive")),
     (b"\x89PNG\r\n", say("PNG picture")),
     (b"\xff\xd8\xff", say("JPEG picture")),
-    (TREE, say("device tree or FIT image of firmware")),
-    (IMAGE, say("U-Boot image of firmware")),
+    (b"\xd0\x0d\xfe\xed", say("device tree or FIT image of firmware")),
+    (b"\x27\x05\x19\x56", say("U-Boot image of firmware")),
 )
 """Names for content that no reader can show, by its first bytes."""
 
@@ -87,6 +82,16 @@ class _Source:
         """The text with CRLF replaced by LF, or "" if the payload is not text."""
         return self.decoded.text.replace("\r\n", "\n") if self.decoded else ""
 
+    @property
+    def whole_data(self) -> bytes:
+        """All the bytes, or none if the payload is too large."""
+        return self.data if self.is_whole else b""
+
+    @property
+    def whole_text(self) -> str:
+        """All the text, or "" if the payload is too large or is not text."""
+        return self.text if self.is_whole else ""
+
 
 _Reader = Callable[[_Source], PayloadPreview | None]
 
@@ -112,58 +117,78 @@ def draw_large(head: bytes, size: int) -> PayloadPreview:
             unreadable = unreadable or error
             continue
         if preview:
-            return _checked(preview, source, unreadable)
+            return _checked(_with_certificates(preview, source), source, unreadable)
     return _checked(_opaque(source), source, unreadable)
 
 
 # --- Readers ---
 
 
-def _binary(read: Callable[[bytes], PayloadPreview | None]) -> _Reader:
-    """Adapt a reader that needs all the bytes."""
-    return lambda source: read(source.data) if source.is_whole else None
-
-
-def _text(read: Callable[[str], PayloadPreview | None]) -> _Reader:
-    """Adapt a reader that needs all the text."""
-    return lambda source: read(source.text) if source.is_whole and source.text else None
-
-
-def _certificate(untrusted: bytes) -> PayloadPreview | None:
-    if untrusted[0] != SEQUENCE and _PEM.encode() not in plain_bytes(untrusted):
+def _software(source: _Source) -> PayloadPreview | None:
+    if source.text:
         return None
-    # Few payloads are certificates, and importing their reader is slow.
-    from approver_gui.payloads.x509 import certificate  # noqa: PLC0415
+    from approver_gui.payloads.firmware_images import firmware
+    from approver_gui.payloads.software import package
 
-    return certificate(untrusted)
+    return package(source.data, source.size) or firmware(source.data, source.size)
 
 
-def _plain_text(text: str) -> PayloadPreview:
-    """Preview text, and also the certificates that appear between its lines."""
-    preview = plain_text.read_plain_text(text)
-    if _PEM not in text:
-        return preview
-    from approver_gui.payloads.x509 import certificates_in  # noqa: PLC0415
+def _certificate(source: _Source) -> PayloadPreview | None:
+    data = source.whole_data
+    if not data or (data[0] != SEQUENCE and _PEM.encode() not in plain_bytes(data)):
+        return None
+    from approver_gui.payloads.x509 import certificate
 
-    try:
-        inner = certificates_in(text)
-    except UnreadablePayloadError as error:
-        return replace(preview, checks=_format_not_checked(error))
-    if not inner:
-        return preview
-    certificates = tuple(facts for block in inner for facts in block.traits.certificates)
-    return replace(
-        preview,
-        summary=say("text with {what} in it").put(what=inner[0].summary),
-        parts=(*preview.parts, *(part for block in inner for part in block.parts)),
-        notes=(
-            say("What the lines around it say was not compared with it."),
-            *(note for block in inner for note in block.notes),
-        ),
-        doubts=tuple(doubt for block in inner for doubt in block.doubts),
-        checks=tuple(check for block in inner for check in block.checks),
-        traits=replace(preview.traits, certificates=certificates),
+    return certificate(data)
+
+
+def _signed_data(source: _Source) -> PayloadPreview | None:
+    # CMS attributes are a DER SET, and an RRSIG's data begins with a record type below 256.
+    if not source.whole_data.startswith((b"\x31", b"\0")):
+        return None
+    from approver_gui.payloads.signed_data import attributes, signed_keys
+
+    return attributes(source.data) or signed_keys(source.data)
+
+
+def _xml(source: _Source) -> PayloadPreview | None:
+    if "<" not in source.whole_text:
+        return None
+    from approver_gui.payloads.xml_documents import read_xml
+
+    return read_xml(source.text)
+
+
+def _json(source: _Source) -> PayloadPreview | None:
+    # A web token can be followed by bytes that are not text.
+    text = source.whole_text
+    if not text and not source.whole_data.startswith(b"e"):
+        return None
+    from approver_gui.payloads.json_documents import read_json, read_jwt
+
+    return (
+        (read_json(text) or read_jwt(text)) if text else read_jwt(source.data.decode("latin-1"))
     )
+
+
+def _zone_file(source: _Source) -> PayloadPreview | None:
+    if "DNSKEY" not in source.whole_text.upper():
+        return None
+    from approver_gui.payloads.signed_data import zone_keys
+
+    return zone_keys(source.text)
+
+
+def _csv(source: _Source) -> PayloadPreview | None:
+    if not source.whole_text:
+        return None
+    from approver_gui.payloads.csv_tables import read_csv
+
+    return read_csv(source.text)
+
+
+def _plain_text(source: _Source) -> PayloadPreview | None:
+    return plain_text.read_plain_text(source.text) if source.whole_text else None
 
 
 def _opaque(source: _Source) -> PayloadPreview:
@@ -185,22 +210,58 @@ def _opaque(source: _Source) -> PayloadPreview:
 
 
 _READERS: tuple[_Reader, ...] = (
-    lambda source: package(source.data, source.size),
-    lambda source: firmware(source.data, source.size),
-    _binary(_certificate),
-    _binary(attributes),
-    _binary(signed_keys),
-    _text(read_json),
-    _text(read_xml),
-    _text(zone_keys),
-    _text(read_jwt),
-    _binary(lambda data: read_jwt(data.decode("latin-1")) if data[:1] == b"e" else None),
-    _text(read_csv),
-    _text(_plain_text),
+    _software,
+    _certificate,
+    _signed_data,
+    _xml,
+    _json,
+    _zone_file,
+    _csv,
+    _plain_text,
 )
 
 
 # --- Checks for every format ---
+
+
+def _with_certificates(preview: PayloadPreview, source: _Source) -> PayloadPreview:
+    """Add the PEM certificates that appear inside text, a table, JSON or XML."""
+    if preview.traits.kind not in ("text", "csv", "json", "xml") or _PEM not in source.text:
+        return preview
+    from approver_gui.payloads.x509 import certificates_in
+
+    texts = (*(part.text for part in preview.parts), *_displayed_fields(preview))
+    values = [text for text in texts if _PEM in text]
+    try:
+        inner = certificates_in("\n".join(values))
+    except UnreadablePayloadError as error:
+        return replace(preview, checks=(*preview.checks, *_format_not_checked(error)))
+    if not inner:
+        return preview
+    certificates = tuple(facts for block in inner for facts in block.traits.certificates)
+    summary = say("text with {what} in it").put(what=inner[0].summary)
+    return replace(
+        preview,
+        summary=preview.summary if preview.traits.payees else summary,
+        parts=(*preview.parts, *(part for block in inner for part in block.parts)),
+        notes=(
+            *preview.notes,
+            say("What the lines around it say was not compared with it."),
+            *(note for block in inner for note in block.notes),
+        ),
+        doubts=(*preview.doubts, *(doubt for block in inner for doubt in block.doubts)),
+        checks=(*preview.checks, *(check for block in inner for check in block.checks)),
+        traits=replace(preview.traits, certificates=certificates),
+    )
+
+
+def _displayed_fields(preview: PayloadPreview) -> list[str]:
+    """Return each distinct string of the payload that appears in a cell."""
+    cells: dict[object, None] = {}
+    for part in preview.parts:
+        rows = (*part.rows, part.columns, *part.lines, *chain.from_iterable(part.other_fields))
+        cells |= dict.fromkeys(chain.from_iterable(rows))
+    return [*untrusted_texts(tuple(cells))]
 
 
 def _checked(
@@ -265,13 +326,8 @@ def _line_endings(preview: PayloadPreview, text: str) -> tuple[Sentence, ...]:
 
 def _check_text(preview: PayloadPreview) -> tuple[PayloadCheck, ...]:
     """Check all displayed text, after decoding, for characters and layout that can deceive."""
-    parts = preview.parts
-    cells: dict[object, None] = {}
-    for part in parts:
-        rows = (*part.rows, part.columns, *part.lines, *chain.from_iterable(part.other_fields))
-        cells |= dict.fromkeys(chain.from_iterable(rows))
-    fields = [*untrusted_texts(tuple(cells))]
-    texts = [part.text for part in parts if part.text]
+    fields = _displayed_fields(preview)
+    texts = [part.text for part in preview.parts if part.text]
 
     def failures() -> Iterator[Sentence]:
         findings = [*misleading("\n".join((*texts, *fields)))]
