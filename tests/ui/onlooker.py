@@ -11,7 +11,6 @@ from PySide6.QtCore import (
     QEvent,
     QMimeData,
     QObject,
-    QPoint,
     QPointF,
     Qt,
     QTimer,
@@ -142,7 +141,7 @@ def drop_on(page: QWidget, path: Path) -> bool:
     data.setUrls([QUrl.fromLocalFile(str(path))])
     both = Qt.DropAction.MoveAction | Qt.DropAction.CopyAction
     how = (both, data, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
-    entering = QDragEnterEvent(QPoint(5, 5), *how)
+    entering = QDragEnterEvent(QPointF(5, 5), *how)
     entering.ignore()
     page.dragEnterEvent(entering)
     if entering.isAccepted():

@@ -134,15 +134,15 @@ def test_files_are_dropped_as_copies_and_nothing_else_is_taken(show, qtbot):
     area, data, other = show(DropArea()), QMimeData(), QMimeData()
     data.setUrls([QUrl("file:///media/a.json"), QUrl("http://192.0.2.1/b"), QUrl("file:///c")])
     other.setUrls([QUrl("http://192.0.2.1/b.json")])
-    refused = QDragEnterEvent(QPoint(5, 5), MOVE, other, *WITH)
+    refused = QDragEnterEvent(QPointF(5, 5), MOVE, other, *WITH)
     refused.ignore()
     area.dragEnterEvent(refused)
     assert (refused.isAccepted(), area.property("hot")) == (False, False)
-    area.dragEnterEvent(QDragEnterEvent(QPoint(5, 5), MOVE, data, *WITH))
+    area.dragEnterEvent(QDragEnterEvent(QPointF(5, 5), MOVE, data, *WITH))
     assert area.property("hot") is True
     area.dragLeaveEvent(QDragLeaveEvent())
     assert area.property("hot") is False
-    entering = QDragEnterEvent(QPoint(5, 5), MOVE, data, *WITH)
+    entering = QDragEnterEvent(QPointF(5, 5), MOVE, data, *WITH)
     dropping = QDropEvent(QPointF(5, 5), MOVE | COPY, data, *WITH)
     area.dragEnterEvent(entering)
     assert entering.isAccepted()
