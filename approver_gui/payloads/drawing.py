@@ -33,6 +33,7 @@ from approver_gui.text import Sentence, grouped_hex, misleading, say
 
 _SHOWN_BYTES = 64
 _PEM = "-----BEGIN "
+_LAST_LATIN_LETTER = "\u024f"
 _MIB = 1024 * 1024
 
 _MAGIC: tuple[tuple[bytes, Sentence], ...] = (
@@ -333,7 +334,7 @@ def _check_text(preview: PayloadPreview) -> tuple[PayloadCheck, ...]:
         findings = [*misleading("\n".join((*texts, *fields)))]
         # A name is also judged on its own, because the other names may be in its alphabet.
         for name in {payee.name: None for payee in preview.traits.payees}:
-            if not name.isascii():
+            if max(name, default="") > _LAST_LATIN_LETTER:
                 findings += misleading(name)
         yield from {words.template: words for words in reversed(findings)}.values()
         yield from plain_text.hidden_by_whitespace(
