@@ -23,8 +23,8 @@ _GERMAN = ("**Gut:**", "**Zweifel:**", "**Stopp:**")
 _WHOLE, _GANZ = ("**Compared:**", "**What to do:**"), ("**Verglichen w", "**Was tun:**")
 # by page: the letters of its checks, what each section has once, and what it calls the verdicts
 LABELS = {
-    "checks.md": ("TS", _WHOLE, (*_ENGLISH, "**Note:**")),
-    "checks.de.md": ("TS", _GANZ, (*_GERMAN, "**Hinweis:**")),
+    "checks.md": ("TSX", _WHOLE, (*_ENGLISH, "**Note:**")),
+    "checks.de.md": ("TSX", _GANZ, (*_GERMAN, "**Hinweis:**")),
     "certificates.md": ("C", _WHOLE, _ENGLISH),
     "certificates.de.md": ("C", _GANZ, _GERMAN),
     "merging.md": ("M", _WHOLE[1:], _ENGLISH),
@@ -62,11 +62,11 @@ def explained(page: str) -> set[tuple[str, str]]:
 
 
 def test_each_check_gives_the_verdicts_that_the_page_explains():
-    made = in_the_program(r'Finding\(\s*"([TS]\d+)",\s*Verdict\.([A-Z]+)')
+    made = in_the_program(r'Finding\(\s*"([TSX]\d+)",\s*Verdict\.([A-Z]+)')
     short = {
         (check, word.upper())
-        for said in in_the_program(r'\b((?:good|note|doubt|stop)\b[\w ]*\)?\(\s*"[TS]\d+)"')
-        for *words, check in [re.findall(r"[TS]\d+|good|note|doubt|stop", said)]
+        for said in in_the_program(r'\b((?:good|note|doubt|stop)\b[\w ]*\)?\(\s*"[TSX]\d+)"')
+        for *words, check in [re.findall(r"[TSX]\d+|good|note|doubt|stop", said)]
         for word in words  # of "(good if ... else doubt)(" both
     }
     assert made | short == explained("checks.md")
@@ -78,7 +78,7 @@ def test_each_check_gives_the_verdicts_that_the_page_explains():
 @pytest.mark.parametrize("page", LABELS)
 def test_the_sections_stand_in_the_order_of_their_ids_and_are_whole(page):
     found = sections(page)
-    assert list(found) == sorted(found, key=lambda one: ("TSCM".index(one[0]), int(one[1:])))
+    assert list(found) == sorted(found, key=lambda one: ("TSXCM".index(one[0]), int(one[1:])))
     assert explained(page) == explained(page.replace(".de.", "."))
     for check_id, text in found.items():
         assert {text.count(label) for label in LABELS[page][1]} == {1}, check_id

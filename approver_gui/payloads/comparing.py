@@ -16,7 +16,9 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum
 from functools import cache
+from typing import Annotated
 
+from approver_gui.incoming.records import Form, exactly
 from approver_gui.payloads.picture import MOST_NAMED, ComparableFacts, Item, Payee, Value, cut
 from approver_gui.text import Sentence, in_latin, look_of, same_name, say
 
@@ -58,6 +60,16 @@ HASHED = "#"
 _DATE = "paid on"
 """A fact that earlier versions kept; it is another one each time."""
 _NOT_THERE, _OTHER, _WAS_THERE = say("not there"), say("something else"), say("was there")
+
+
+def _read_string_map(untrusted: object) -> object:
+    if not set(map(type, exactly(dict, untrusted).values())) <= {str}:
+        raise ValueError("a value is not a string")
+    return untrusted
+
+
+StringMap = Annotated[Mapping[str, str], Form(_read_string_map, dict)]
+"""A stored mapping that can be too large to be validated item by item."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,6 +23,7 @@ MAX_COLUMNS, MAX_CELLS = 200, 2_000_000
 _SEPARATORS = ";\t|,"
 _DECLARATION = re.compile(r'"?sep=([^\r\n])"?[;,\t]*[\r\n]', re.IGNORECASE)
 _MARKUP = re.compile(r'\s*(?:<[?!\w]|[\[\s]*\{\s*"|#!)')
+_DIGIT = re.compile(r"[0-9]")
 _YEAR = re.compile(r"(?:19|20)[0-9]{2}")
 _SAMPLE_CHARACTERS, _SAMPLE_LINES = 256 * 1024, 120
 _LONGEST_HEADING_WORDS, _FEWEST_COLUMNS = 8, 2
@@ -166,7 +167,7 @@ def _try(
         score == _PAYMENT_HEADINGS or not payments or scores.index(score) < payments[0]
     ):
         start = scores.index(score)
-        if any(line.filled > 1 for line in lines[start + 1 :]):
+        if any(x.filled > 1 and _DIGIT.search(x.text) for x in lines[start + 1 :]):
             evidence = max(score, _PAYMENT_HEADINGS * bool(payments))
             return _Candidate(evidence, regularity, separator, skipped + start, True)
     is_regular = regularity == 1 and len(lines) > 1

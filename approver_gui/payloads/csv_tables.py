@@ -58,7 +58,7 @@ from approver_gui.text import Sentence, say
 _ROW, _COLUMN = say("row {number}"), say("Column {number}")
 _MOST_COUNT_DIGITS = 3
 _DIGIT = re.compile(r"[0-9]")
-_MAY_BE_TOTAL = re.compile(r"tota|sum|somme|gesamt|betrag|bertrag", re.IGNORECASE)
+_MAY_BE_TOTAL = re.compile(r"tota|sum|somme|gesamt|betrag|bertrag")
 _LABELLED = re.compile(r"([^0-9]{3,40}?)[:;,|\t =\"]+([^;|\t\":]{0,6}[0-9][^;|\t\"]{0,40})")
 _AMOUNT_IN_TEXT = re.compile(
     r"(?<![0-9.,])[0-9][0-9.,']{0,30}[.,][0-9]{2}(?![.,]?[0-9])"
@@ -91,10 +91,14 @@ def read_csv(text: str) -> PayloadPreview | None:
         return None
     names = _padded(layout.heading.values if layout.heading else [], layout.width)
     body, rest = _first_table(layout)
-    sample = [_padded(line.values, layout.width) for line in body if not _has_total_label(line)]
-    columns = find_columns(
-        names, [row for row in sample if row.count("") + 1 < len(row)] or sample
-    )
+    sample: list[Row] = []
+    totals: list[Row] = []
+    for line in body:
+        (totals if _has_total_label(line) else sample).append(
+            _padded(line.values, layout.width)
+        )
+    sample = [row for row in sample if row.count("") + 1 < len(row)] or sample
+    columns = find_columns(names, sample, totals)
     rows = _sort_rows(layout, columns, body)
     rows.below += rest
     rows.second_table = rest[0] if rest else None
@@ -116,7 +120,7 @@ def _padded(cells: list[str], width: int) -> list[str]:
 
 
 def _has_total_label(line: Line) -> bool:
-    if not _MAY_BE_TOTAL.search(line.text) or any(map(is_iban, line.values)):
+    if not _MAY_BE_TOTAL.search(line.text.lower()) or any(map(is_iban, line.values)):
         return False
     return any(map(headings.is_total_label, line.values))
 
@@ -183,7 +187,7 @@ def _may_be_account(cell: str) -> bool:
 
 
 def _is_total(line: Line, row: Row, columns: Columns) -> bool:
-    if not columns.accounts and not _MAY_BE_TOTAL.search(line.text):
+    if not columns.accounts and not _MAY_BE_TOTAL.search(line.text.lower()):
         return False
     labels = [
         cell
@@ -352,7 +356,19 @@ def _ambiguities(layout: Layout, rows: _Rows) -> Iterator[Sentence]:
             break
 
 
-def _outside_table(layout: Layout, rows: _Rows) -> Iterator[PayloadCheck]:
+def _resembles_payment(text: str, *, has_accounts: bool) -> bool:
+    if (account := IBAN_IN_TEXT.search(text)) and is_iban(account[0]):
+        return bool(_AMOUNT_IN_TEXT.search(text))
+    cells = (
+        re.split(r"[;|\t]" if re.search(r"[;|\t]", text) else ",", text) if has_accounts else []
+    )
+    numbers = (cell for cell in cells if cell.isdigit() and not DATE.fullmatch(cell))
+    return any(map(is_account_number, numbers)) and any(map(amounts.has_money_format, cells))
+
+
+def _outside_table(
+    layout: Layout, rows: _Rows, *, has_accounts: bool
+) -> Iterator[PayloadCheck]:
     """Report payments that are shown, but are not among the table's data rows."""
     if rows.second_table:
         words = say(
@@ -361,11 +377,10 @@ def _outside_table(layout: Layout, rows: _Rows) -> Iterator[PayloadCheck]:
         yield from not_checked("payees", words.put(number=rows.second_table.number))
         return
     for line in chain(layout.above, rows.remarks, rows.totals, rows.below):
-        account = IBAN_IN_TEXT.search(line.text)
-        if account is None or not is_iban(account[0]):
-            continue
         is_above = line.number < rows.shown[0].number
-        if _AMOUNT_IN_TEXT.search(line.text) and not (is_above and _BALANCE.search(line.text)):
+        if _resembles_payment(line.text, has_accounts=has_accounts) and not (
+            is_above and _BALANCE.search(line.text)
+        ):
             words = say(
                 "Row {number} looks like a payment but does not fit the table. It was not"
                 " checked and is not included in the sum."
@@ -386,7 +401,7 @@ def _preview(layout: Layout, rows: _Rows, reading: ListReading) -> PayloadPrevie
     checks = [*stated.check.results(reading.unchecked)] if columns.summed else []
     notes = [*dict.fromkeys(stated.check.notes)]
     ambiguities = [*_ambiguities(layout, rows), *first_of_each_kind(reading.ambiguities)]
-    outside = [*_outside_table(layout, rows)]
+    outside = [*_outside_table(layout, rows, has_accounts=bool(payees))]
     is_payment_list = columns.is_payment_list
     if payees and not columns.amounts:
         is_payment_list = bool(columns.unidentified) and not layout.heading

@@ -27,6 +27,7 @@ class Role(Enum):
     BANK_CODE = auto()
     ROUTING = auto()  # an intermediary or ultimate party
     AMOUNT = auto()
+    SCALE = auto()  # an exponent or a fraction that is separate from the amount
     CURRENCY = auto()
     REFERENCE = auto()
     DUE = auto()
@@ -81,7 +82,9 @@ _NAME = _any(
     r"|supplier|vendor|employee|company|kreditor|lieferant|mitarbeiter|firma|mitglied"
     r"|fournisseur|leverancier|crediteur|proveedor|fornitore|ragione sociale|raison sociale"
 )
-_NOT_A_NAME = _any(r"bank|banque|banco|banca|institut|agent|<agt>|user|file|datei|product")
+_NOT_A_NAME = _any(
+    r"bank|banque|banco|banca|institut|agent|<agt>|user|file|datei|product|scheme"
+)
 _FIRST_NAME = _any(r"(?:first|given|fore) ?name|vorname|prenom|voornaam")
 _LAST_NAME = _any(
     r"(?:last|family|sur) ?name|nachname|familienname|nom de famille|achternaam|apellido"
@@ -102,7 +105,7 @@ LEDGER = _any(
 )
 _BANK_CODE = _any(
     r"<bic|swift|routing|sort ?code|bank ?code|branch ?code|blz|bankleit|<(?:aba|bsb|ifsc)>"
-    r"|clearing|transit|code banque"
+    r"|clearing|transit|code banque|creditor agent$"
 )
 _ROUTING = _any(r"intermedia|correspondent|korrespondenz|ultimate|<ultmt>|abweichend")
 _CURRENCY = _any(
@@ -128,7 +131,7 @@ _OTHER = _any(
     rf"<{_ID}$|(?:nummer|nr|code)>|<(?:zip|plz|cap|cp|tel|fax|year|jahr|month|monat|period)>"
     r"|postal|postleit|phone|telefon|mobil|mail|address|adress|street|strasse|version"
     r"|<(?:city|town|ort|country|land|type|typ|art|method|status|terms|count|anzahl)>"
-    r"|<(?:rate|kurs|percent|prozent|lat|lon|lng|latitude|longitude|ip|scale|precision)>"
+    r"|<(?:rate|kurs|percent|prozent|lat|lon|lng|latitude|longitude|ip)>"
     r"|satz>|kostenstelle|cost cent|mandat|birth|geburt"
 )
 _AMOUNT = _any(r"amount|<amt>|betrag|montant|bedrag|<import[eo]>|<monto>|umsatz|<kwota>")
@@ -216,6 +219,7 @@ def _role(words: str) -> Role:
     is_money = bool(_rank(words)) and not (is_other or is_dated)
     rules = (
         (_CURRENCY.search(last if is_amount else words) and " in " not in words, Role.CURRENCY),
+        (last in ("scale", "exponent", "decimals", "nanos"), Role.SCALE),
         (is_money and is_amount, Role.AMOUNT),
         (_ROUTING.search(words), Role.ROUTING),
         (_BANK_CODE.search(words) and "iban" not in words, Role.BANK_CODE),

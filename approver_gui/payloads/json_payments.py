@@ -20,6 +20,7 @@ from approver_gui.payloads.payment_columns import (
     IBAN_IN_TEXT,
     find_columns,
     has_iban_checksum,
+    is_account_number,
     is_iban,
     plain_account,
 )
@@ -50,6 +51,11 @@ _PAYMENT_LIST = re.compile(
     r"|betalingen|pagos|bonifici)$",
     re.IGNORECASE,
 )
+_OWN_ACCOUNT = re.compile(
+    r"(?:(?:header|meta|batch|company|firma|client|customer|initiator|bank|account|konto|iban"
+    r"|kontonummer|number|no|id)(?: |$))+"
+)
+"""How a batch names the paying account, if it does not call it the payer's."""
 _COUNT = re.compile(
     r"(?:(?:header|summary|meta|grp hdr|totals?) )?(?:(?:payments?|transactions?|transfers?) )?"
     r"(?:count|anzahl|nb of txs|(?:number of|num) (?:payments|transactions|transfers))"
@@ -58,7 +64,15 @@ _ACCOUNT, _PAYER_ACCOUNT, _AMOUNT, _TOTAL, _NAME, _HAS_PAYMENTS, _HAS_LIST = (
     1 << bit for bit in range(7)
 )
 _OWN_FLAGS = _HAS_PAYMENTS - 1
-_DECISIVE = (Role.ACCOUNT, Role.AMOUNT, Role.BANK_CODE, Role.CURRENCY, Role.NAME, Role.ROUTING)
+_DECISIVE = (
+    Role.ACCOUNT,
+    Role.AMOUNT,
+    Role.BANK_CODE,
+    Role.CURRENCY,
+    Role.NAME,
+    Role.ROUTING,
+    Role.SCALE,
+)
 
 
 @dataclass(slots=True)
@@ -100,7 +114,7 @@ def _key_flags(key: str, parent_key: str) -> int:
 def _flags(leaf: Leaf, parent: Container) -> int:
     key = leaf.key or ""
     flags = _key_flags(key[-100:], (parent.key or "")[-100:])
-    if leaf.is_string and leaf.text[2:4].isdigit() and is_iban(leaf.text):
+    if leaf.text[2:4].isdigit() and is_iban(leaf.text):
         if flags & (_ACCOUNT | _PAYER_ACCOUNT) or has_iban_checksum(leaf.text):
             outer = parent.parent.key if parent.parent and parent.key else ""
             is_payer = headings.classify(f"{outer or ''}.{parent.key or ''}.{key}").is_payer
@@ -233,8 +247,10 @@ class _Extractor:
             for at, heading in self._surroundings[container]:
                 leaf = self._leaves[at]
                 role = Role.ACCOUNT if is_iban(leaf.text) else heading.role
-                is_detail = role is Role.ACCOUNT and not re.search("[0-9]{4}", leaf.text)
-                if _value(leaf) and not is_detail and not heading.is_payee:
+                is_own = heading.is_payer or _OWN_ACCOUNT.fullmatch(heading.words)
+                if role is Role.ACCOUNT and not (is_own and is_account_number(leaf.text)):
+                    continue
+                if _value(leaf):
                     values.setdefault(role, set()).add(_value(leaf))
             accounts = values.get(Role.ACCOUNT, set())
             values[Role.ACCOUNT] = {*filter(is_iban, accounts)} or accounts

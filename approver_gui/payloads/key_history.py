@@ -14,7 +14,7 @@ from typing import Annotated
 
 from approver_gui.incoming.records import HEX
 from approver_gui.payloads import comparing, trust_history
-from approver_gui.payloads.comparing import EarlierPayees, StoredFacts, salted_hash
+from approver_gui.payloads.comparing import EarlierPayees, StoredFacts, StringMap, salted_hash
 from approver_gui.payloads.payment_history import (
     TRANSFER,
     PaymentHistory,
@@ -29,7 +29,9 @@ _MOST_DIGESTS = 1000
 _PAYMENTS, _CERTIFICATES, _OPAQUE = "payments", "certificates", "opaque"
 _FAMILIES = {
     **dict.fromkeys(("pain.001", "pain.008"), _PAYMENTS),
-    **dict.fromkeys(("certificate", "request", "csr", "tbs", "crl"), _CERTIFICATES),
+    **dict.fromkeys(
+        ("certificate", "certificates", "request", "csr", "tbs", "crl"), _CERTIFICATES
+    ),
     **dict.fromkeys(("magic", "u-boot", "fit", "data"), _OPAQUE),
 }
 """Kinds of payload that count as one. Any other kind is a family of its own."""
@@ -46,7 +48,7 @@ class KeyHistory:
     checks: frozenset[str] = frozenset()  # the names of the payload checks that ran
     digests: tuple[str, ...] = ()  # salted, of the most recent payloads
     payments: PaymentHistory = field(default_factory=PaymentHistory, repr=False)
-    subjects: Mapping[str, str] = field(default_factory=dict, repr=False)
+    subjects: StringMap = field(default_factory=dict, repr=False)
 
     def has_approved(self, sha256: bytes) -> bool:
         """Return whether the payload with this SHA-256 is among the most recent ones."""

@@ -16,6 +16,15 @@ IBAN_IN_TEXT = re.compile(
 )
 # Creditor references (ISO 11649) start with RF and also have the check digits of an IBAN.
 _IBAN = re.compile(r"(?!RF)[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}")
+_IBAN_COUNTRIES = frozenset(
+    re.findall(
+        r"\w+",
+        "AD AE AL AT AZ BA BE BG BH BR BY CH CR CY CZ DE DK DO EE EG ES FI FO FR GB GE GI GL GR"
+        " GT HR HU IE IL IQ IS IT JO KW KZ LB LC LI LT LU LV MC MD ME MK MR MT MU NL NO PK PL"
+        " PS PT QA RO RS RU SA SC SE SI SK SM ST SV TL TN TR UA VA VG XK",
+    )
+)
+"""IBANs of other countries are only recognised if their check digits are correct."""
 _HEX_DIGEST = re.compile(r"[A-F0-9]{32}")
 _BIC = re.compile(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
 _SORT_CODE = re.compile(r"[0-9]{2}-[0-9]{2}-[0-9]{2}")
@@ -35,18 +44,23 @@ def plain_account(cell: str) -> str:
     return "".join(cell.split()).strip("=\"'").upper()
 
 
+def has_iban_form(account: str) -> bool:
+    """Return whether a normalised account has the form of an IBAN of any country."""
+    return bool(_IBAN.fullmatch(account))
+
+
 def is_iban(cell: str) -> bool:
-    """Return whether a cell has the form of an IBAN. The check digits are not verified."""
+    """Return whether a cell is an IBAN, even a mistyped one, and not a serial number."""
+    if cell[:2].upper() not in _IBAN_COUNTRIES and cell[:1] not in ("=", '"', "'"):
+        return cell[2:4].isdigit() and cell[:2].isupper() and has_iban_checksum(cell)
     account = plain_account(cell)
-    if not _IBAN.fullmatch(account) or _HEX_DIGEST.fullmatch(account):
-        return False
-    return account[-6:].isdigit() or sum(map(str.isdigit, account)) > _ACCOUNT_DIGITS + 2
+    return bool(_IBAN.fullmatch(account)) and not _HEX_DIGEST.fullmatch(account)
 
 
 def has_iban_checksum(cell: str) -> bool:
     """Return whether a cell is an IBAN with correct check digits (ISO 13616)."""
     iban = plain_account(cell)
-    if not _IBAN.fullmatch(iban):
+    if not _IBAN.fullmatch(iban) or _HEX_DIGEST.fullmatch(iban):
         return False
     return int("".join(str(int(digit, 36)) for digit in iban[4:] + iban[:4])) % 97 == 1
 
@@ -70,6 +84,7 @@ class Columns:
     amounts: list[int] = field(default_factory=list)  # the candidates for the amount paid
     summed: list[int] = field(default_factory=list)  # every column of amounts
     currencies: list[int] = field(default_factory=list)
+    scales: list[int] = field(default_factory=list)
     references: list[int] = field(default_factory=list)
     due: list[int] = field(default_factory=list)
     row_ids: list[int] = field(default_factory=list)
@@ -93,13 +108,20 @@ class Columns:
         return not self.is_ledger and any(map(headings.EXPLICIT_PAYEE.search, words))
 
 
-def find_columns(titles: Row, rows: Sequence[Row]) -> Columns:
-    """Assign roles to columns. Each row has a cell for each title; titles may be empty."""
-    return _Finder(titles, rows).columns
+def find_columns(titles: Row, rows: Sequence[Row], totals: Sequence[Row] = ()) -> Columns:
+    """Assign roles to columns.
+
+    Args:
+        titles: The headings, which may be empty.
+        rows: The data rows, with a cell for each title.
+        totals: The rows that are labelled as totals.
+    """
+    return _Finder(titles, rows, totals).columns
 
 
 class _Finder:
-    def __init__(self, titles: Row, rows: Sequence[Row]) -> None:
+    def __init__(self, titles: Row, rows: Sequence[Row], totals: Sequence[Row]) -> None:
+        self.totals = totals
         self.headings = [headings.classify(title) for title in titles]
         self.has_headings = any(titles)
         self.rows = rows
@@ -118,7 +140,7 @@ class _Finder:
 
     def _mostly(self, index: int, test: Callable[[str], object]) -> bool:
         sample = self.samples[index]
-        return 2 * sum(bool(test(cell)) for cell in sample) >= len(sample) > 0
+        return 2 * sum(map(bool, map(test, sample))) >= len(sample) > 0
 
     def _with_role(self, *roles: Role) -> list[int]:
         return [index for index in self.free if self.headings[index].role in roles]
@@ -133,7 +155,8 @@ class _Finder:
         return [index for index in unknown if all(map(test, self.samples[index]))]
 
     def _is_constant(self, index: int) -> bool:
-        return len({plain_account(row[index]) for row in self.rows} - {""}) == 1
+        first = plain_account(self.samples[index][0])
+        return all(plain_account(row[index]) in (first, "") for row in self.rows)
 
     def _find_bank_codes(self) -> None:
         codes = [i for i in self._with_role(Role.BANK_CODE) if not self._mostly(i, is_iban)]
@@ -150,8 +173,9 @@ class _Finder:
                 is_valid = any(map(has_iban_checksum, self.samples[index]))
                 return is_valid or not self.has_headings or bool(self._with_role(Role.AMOUNT))
             if not self.has_headings and columns.bank_codes:
-                return abs(index - columns.bank_codes[0]) == 1
-            return self._mostly(index, has_iban_checksum)
+                return self._unknown(is_account_number)[:1] == [index]
+            is_amount = heading.role is Role.AMOUNT and self._mostly(index, amounts.parse)
+            return not is_amount and self._mostly(index, has_iban_checksum)
         if "iban" in heading.words or any(map(is_iban, self.samples[index])):
             return True
         if columns.bank_codes or heading.is_payee:
@@ -205,10 +229,13 @@ class _Finder:
     def _find_details(self) -> None:
         columns = self.columns
         named = [i for i in self._with_role(Role.CURRENCY) if not self._mostly(i, _has_digit)]
+        named = [i for i in named if self._mostly(i, amounts.currency_of)] or named
+        named = [i for i in named if not self.headings[i].is_payer] or named
         columns.currencies = self._take(
             named
             or self._unknown(lambda cell: not cell.islower() and amounts.currency_of(cell))
         )
+        columns.scales = self._take(self._with_role(Role.SCALE))
         columns.references = self._take(self._with_role(Role.REFERENCE))
         dates = self._take(self._unknown(DATE.fullmatch))
         columns.due = self._take(self._with_role(Role.DUE)) or dates[:1]
@@ -265,8 +292,11 @@ class _Finder:
             if self._mostly(index, amounts.parse)
             and not any(cell[0] == "0" and cell != "0" for cell in self.samples[index])
         ]
-        self.columns.unidentified = numbers
+        totalled = [i for i in numbers if any(amounts.parse(row[i]) for row in self.totals)]
+        if len(totalled) == 1:
+            return totalled
         plausible = [index for index in numbers if not self._resembles_code(index)]
+        self.columns.unidentified = plausible
         return plausible if len(plausible) == 1 and not self.has_headings else []
 
     def _resembles_code(self, index: int) -> bool:
@@ -302,11 +332,15 @@ class _Finder:
             columns.names.insert(explicit, person)
         texts = of_payee(Role.UNKNOWN)
         if not columns.names and texts and (columns.accounts or not self.has_headings):
-            # Names contain no digits and, unlike a record type or the payer, differ by row.
-            name = min(texts, key=lambda i: (self._mostly(i, _has_digit), self._is_constant(i)))
+            name = min(texts, key=self._unlike_a_name)
             columns.names = [(name,)]
             if not self.has_headings:
                 columns.references = [index for index in texts if index != name]
+
+    def _unlike_a_name(self, index: int) -> tuple[bool, bool, bool]:
+        """Return whether a column resembles a record type, a reference or the payer's name."""
+        is_code = self._mostly(index, lambda cell: cell.isascii() and not cell[2:])
+        return is_code, self._mostly(index, _has_digit), self._is_constant(index)
 
 
 def _has_digit(cell: str) -> bool:

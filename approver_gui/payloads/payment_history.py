@@ -6,18 +6,19 @@ stored under the hash of the payee's account.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import islice
 from typing import NamedTuple
 
 from approver_gui.payloads.comparing import (
     EarlierPayees,
     PayeeState,
+    StringMap,
     payee_warnings,
     salted_hash,
 )
@@ -52,10 +53,10 @@ class PaymentHistory:
     """The payments approved for one key. Each mapping lists its oldest entry first."""
 
     # by name: the accounts in the last file that paid this payee, separated by spaces
-    names: Mapping[str, str] = field(default_factory=dict)
-    accounts: Mapping[str, str] = field(default_factory=dict)  # see ``_Account``
+    names: StringMap = field(default_factory=dict)
+    accounts: StringMap = field(default_factory=dict)  # see ``_Account``
     # by account and identifier: the day and the amount, or "*" if it is known to recur
-    references: Mapping[str, str] = field(default_factory=dict)
+    references: StringMap = field(default_factory=dict)
     own_accounts: frozenset[str] = frozenset()
     directions: frozenset[str] = frozenset()
     # The kinds of payment file that an older version approved without recording the payees.
@@ -240,7 +241,11 @@ def _references(
 ) -> Iterator[tuple[ReferenceKind, str, Payment]]:
     for payment in payments:
         for kind, identifier in identifiers(payment.reference):
-            yield kind, salted_hash(salt, f"{account}\0{payment.is_debit}{identifier}"), payment
+            yield kind, salted_hash(salt, _reference_key(account, payment, identifier)), payment
+
+
+def _reference_key(account: str, payment: Payment, identifier: str) -> str:
+    return f"{account}\0{DEBIT if payment.is_debit else TRANSFER}{identifier}"
 
 
 # --- Comparing ---
@@ -303,6 +308,7 @@ class _PaymentComparison:
         self._has_older = any(history.has_older_payees for _salt, history in histories)
         self._is_unrecorded = any(kind in history.unrecorded for _salt, history in histories)
         self._looks_left = _MOST_LOOKS
+        self._routing_tag = cache(_routing_tag)
         self.directions = {way for _salt, history in histories for way in history.directions}
         self.warnings: list[Sentence] = []
         self.notes: list[Sentence] = []
@@ -314,6 +320,9 @@ class _PaymentComparison:
         states: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
         without_amounts = 0
         for account, group in _by_account(payments).items():
+            if len(group) == 1 and self._is_routine(account, group[0]):
+                self.known.add((group[0].payee.name, group[0].payee.whole))
+                continue
             keys = [salted_hash(salt, account) for salt, _history in self._histories]
             payees = [*{payment.payee.name: payment.payee for payment in group}.values()]
             is_known = False
@@ -342,6 +351,32 @@ class _PaymentComparison:
                 " for them: {count}."
             )
             self.notes.append(words.put(count=without_amounts))
+
+    def _is_routine(self, account: str, payment: Payment) -> bool:
+        """Return whether an account's only payment certainly raises no finding.
+
+        This is a shortcut for large files, in which almost every payment is routine.
+        """
+        salt, history = self._histories[0]
+        key = history.names.get(salted_hash(salt, same_name(payment.payee.name)))
+        if key != salted_hash(salt, account) or not payment.amount:
+            return False
+        _kind, _count, routing, totals = history.accounts.get(key, "|||").split("|")
+        series, _colon, last = totals[totals.rfind(" ", 0, -1) + 1 :].rpartition(":")
+        direction = DEBIT if payment.is_debit else TRANSFER
+        if series != f"{direction}:{currency_code(payment.currency)}":
+            return False
+        if _is_unusual(abs(payment.amount), Decimal(last)):
+            return False
+        for routing_field in payment.routing:
+            if self._routing_tag(salt, routing_field) not in routing:
+                return False
+        for _certainty, identifier in identifiers(payment.reference):
+            text = _reference_key(account, payment, identifier)
+            for salt, history in self._histories:
+                if salted_hash(salt, text) in history.references:
+                    return False
+        return True
 
     def _check_direction(self, payments: Sequence[Payment]) -> None:
         for direction in _directions(payments) - self.directions:

@@ -4,11 +4,19 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import lru_cache
 from typing import NamedTuple, assert_never
 
 from approver_gui.payloads import amounts
 from approver_gui.payloads.amounts import ColumnAmounts, Problem
-from approver_gui.payloads.payment_columns import Columns, Row, is_iban, plain_account
+from approver_gui.payloads.headings import AmountRank
+from approver_gui.payloads.payment_columns import (
+    Columns,
+    Row,
+    has_iban_form,
+    is_iban,
+    plain_account,
+)
 from approver_gui.payloads.payments import Sums, format_sums
 from approver_gui.payloads.picture import (
     Payee,
@@ -20,6 +28,7 @@ from approver_gui.payloads.picture import (
 )
 from approver_gui.text import Sentence, same_name, say
 
+MAX_CURRENCIES = 200
 NO_AMOUNTS = say("Totals were not checked: no amounts were recognised.")
 _MIXED_TOTAL = say("A stated total adds up amounts in different currencies: {total}.")
 
@@ -60,9 +69,11 @@ def first_cell(row: Row, indexes: Iterable[int]) -> str:
     return ""
 
 
+@lru_cache(maxsize=256)
 def currency_name(cell: str) -> str:
     """Return the currency in a currency column, even if it is not a known one."""
-    return amounts.currency_of(cell) or cell.upper()
+    name = same_name(cell).upper()
+    return amounts.currency_of(name) or amounts.currency_of(name.rstrip(".")) or name
 
 
 class ListReading:
@@ -106,26 +117,39 @@ class ListReading:
         default = symbols.pop() if len(symbols) == 1 and not currency_columns else ""
         for at, in_cell in enumerate(column.currencies):
             currency = in_cell or default
-            for other in (stated[at], heading.currency):
+            for other in filter(None, (stated[at], heading.currency)):
                 common = amounts.common_currency(currency, other)
                 if common is None and is_paid and cells[at]:
                     self._conflict(at, currency, other)
                 currency = common or currency
-            inherited = table.contexts[at].currency
-            currency = amounts.common_currency(currency, inherited) or currency
+            if inherited := table.contexts[at].currency:
+                currency = amounts.common_currency(currency, inherited) or currency
             column.currencies[at] = currency
             if heading.is_minor_unit and (value := column.values[at]) is not None:
                 column.values[at] = amounts.scaled(value, amounts.minor_places(currency))
+        self._report_problems(index, column)
+        return column
+
+    def _report_problems(self, index: int, column: ColumnAmounts) -> None:
+        table = self.table
+        columns, is_paid = table.columns, index in table.columns.amounts
+        if len({*column.currencies}) > MAX_CURRENCIES:
+            words = say("Totals were not checked: there are more than {limit} currencies.")
+            self.unchecked += not_checked("totals", words.put(limit=MAX_CURRENCIES))
+            self._unreadable.add(index)
+        for at, row in enumerate(table.rows if is_paid and columns.scales else ()):
+            if first_cell(row, columns.scales).strip("0"):
+                column.values[at], column.problems[at] = None, Problem.SEPARATE_SCALE
         needs_amount = is_paid and columns.is_payment_list
         for at, problem in column.problems.items():
+            cell = table.rows[at][index]
             is_missing = needs_amount and not first_cell(table.rows[at], columns.amounts)
-            if is_missing or cells[at].strip("-" if not needs_amount else ""):
+            if is_missing or cell.strip("-" if not needs_amount else ""):
                 self._unreadable.add(index)
                 if is_paid or not columns.amounts:
-                    words = _explain(problem).put(place=table.place(at), text=cells[at] or "-")
+                    words = _explain(problem).put(place=table.place(at), text=cell or "-")
                     self.unchecked += not_checked("totals", words)
                 break
-        return column
 
     def _currency_columns(self, index: int) -> list[int]:
         """Return the currency columns that apply to a column of amounts, the closest first."""
@@ -207,7 +231,7 @@ class ListReading:
         account, routing = self._account(at)
         route = ""
         if codes := [row[index] for index in columns.bank_codes if row[index]]:
-            if is_iban(account):
+            if has_iban_form(account):
                 routing.append(("bank", " ".join(map(plain_account, codes))))
             else:
                 route = " ".join(row[index] for index in columns.bank_codes).strip()
@@ -229,7 +253,9 @@ class ListReading:
         table = self.table
         columns = table.columns
         if not columns.accounts:
-            if columns.names:
+            # A sum or a total next to a name is more often a statistic than a payment.
+            is_statistic = columns.headings[columns.amounts[0]].rank is AmountRank.TOTAL
+            if columns.names and (columns.is_payment_list or not is_statistic):
                 words = say("Payees were not checked: no account numbers were recognised.")
                 self.unchecked += not_checked("payees", words)
             return
@@ -290,6 +316,11 @@ def _explain(problem: Problem) -> Sentence:
             return say(
                 "Totals were not checked: the amount in {place} has a different decimal"
                 " separator from the others ({text})."
+            )
+        case Problem.SEPARATE_SCALE:
+            return say(
+                "Totals were not checked: the amount in {place} has its scale or fraction in a"
+                " separate field ({text})."
             )
         case _:
             assert_never(problem)

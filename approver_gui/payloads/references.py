@@ -7,6 +7,7 @@ either. The keywords are English, German and a few common ones from neighbouring
 
 import re
 from enum import Enum, auto
+from functools import lru_cache
 
 from approver_gui.text import same_name
 
@@ -39,7 +40,8 @@ _PERIOD = re.compile(
 )
 _DIGIT, _DIGITS = re.compile("[0-9]"), re.compile("[0-9]{3}")
 _YEAR = re.compile(r"\b20[0-9]{2}\b")
-_LIST_SEPARATOR = re.compile("[,+&]| and | und ")
+_LISTED_NUMBER = re.compile(_NUMBER)
+_ZEROS = str.maketrans("123456789", "0" * 9)
 _PUNCTUATION = re.compile(r"[\W_]+")
 _PREFIX = re.compile(r"^(?:inv|re|rg)(?=[0-9])")
 
@@ -52,31 +54,49 @@ class ReferenceKind(Enum):
     UNLABELLED = auto()  # an invoice number, or a number that recurs
 
 
-def identifiers(reference: str) -> list[tuple[ReferenceKind, str]]:
+@lru_cache(maxsize=1024)
+def identifiers(reference: str) -> tuple[tuple[ReferenceKind, str], ...]:
     """Return the normalised identifiers in a reference, or none if it recurs by nature."""
     if not _DIGIT.search(reference):
-        return []
+        return ()
     text = same_name(reference[:_MOST_CHARACTERS])
-    if lists := _INVOICE.findall(text):
-        if _INSTALMENT.search(text):
-            return [(ReferenceKind.UNLABELLED, _PUNCTUATION.sub("", text))]
-        numbers = [
-            _PREFIX.sub("", _PUNCTUATION.sub("", number))
-            for listed in lists
-            for position, number in enumerate(_LIST_SEPARATOR.split(listed))
-            # After a comma there may be a date or an amount instead of another invoice.
-            if not position or (_DIGITS.search(number) and _is_like(number, listed))
-        ]
-        return [(ReferenceKind.INVOICE, number) for number in numbers]
+    invoices, is_instalment, is_regular = _layout(text.translate(_ZEROS))
+    if invoices and is_instalment:
+        return ((ReferenceKind.UNLABELLED, _plain(text)),)
+    if invoices:
+        return tuple([(ReferenceKind.INVOICE, _plain(text[span])) for span in invoices])
     rest = _DATE.sub(" ", _RECURRING.sub(" ", text))
     if _PERIOD.search(rest):
-        return [(ReferenceKind.DATED, _PUNCTUATION.sub("", text))]
-    if _DIGITS.search(_YEAR.sub("", rest)) and not _REGULAR.search(text):
-        return [(ReferenceKind.UNLABELLED, _PREFIX.sub("", _PUNCTUATION.sub("", text)))]
-    return []
+        return ((ReferenceKind.DATED, _plain(text)),)
+    if not is_regular and _DIGITS.search(_YEAR.sub("", rest)):
+        return ((ReferenceKind.UNLABELLED, _plain(text)),)
+    return ()
 
 
-def _is_like(number: str, listed: str) -> bool:
-    """Return whether a number has digits in the same places as the first one of a list."""
-    first = _LIST_SEPARATOR.split(listed, maxsplit=1)[0]
-    return _DIGIT.sub("0", first.strip()).endswith(_DIGIT.sub("0", number.strip()))
+def _plain(text: str) -> str:
+    if text.isdigit():
+        return text
+    text = _PUNCTUATION.sub("", text)
+    return text if text[:1].isdigit() else _PREFIX.sub("", text)
+
+
+@lru_cache(maxsize=1024)
+def _layout(pattern: str) -> tuple[tuple[slice, ...], bool, bool]:
+    """Locate the invoice numbers in a reference whose digits were replaced with zeros.
+
+    The references in a large file share a few patterns, which makes the cache effective.
+
+    Returns:
+        The positions, whether it names an instalment, and whether it names a regular payment.
+    """
+    spans = []
+    for listed in _INVOICE.finditer(pattern):
+        numbers = list(_LISTED_NUMBER.finditer(pattern, *listed.span(1)))
+        # After a comma there may be a date or an amount instead of another invoice.
+        spans += [
+            slice(*number.span())
+            for number in numbers
+            if number is numbers[0]
+            or ("000" in number[0] and numbers[0][0].endswith(number[0]))
+        ]
+    return tuple(spans), bool(_INSTALMENT.search(pattern)), bool(_REGULAR.search(pattern))

@@ -41,6 +41,9 @@ _QUALIFIER_AFTER = re.compile(
     r"|net|netto|gross|brutto|discount|contract|loan|last|were|are|was|have|changed|raised|removed"
     r"|added|corrected|new|neu|of|von|abroad)\b)"
 )
+_SERIAL_LABEL = re.compile(
+    r"\b(?:invoice|rechnung|order|auftrag|run|lauf|batch|week|kw|no|nr|ticket|account|konto)\W*$"
+)
 _APPROXIMATE = re.compile(r"(?:\b(?:about|around|approx\w*|roughly|ca|circa|etwa|rund)|~)\W*$")
 _NUMBER_WORDS = {
     word: number
@@ -101,9 +104,11 @@ def _amounts(text: str) -> Iterator[_StatedAmount]:
         is_plain = number.isdigit() and not match["scale"]
         if not currency and (not is_total or is_plain):
             continue
-        is_year = is_plain and int(number) in _YEARS and (match["before"] or "").isalpha()
+        if is_plain and not match["before"] and _SERIAL_LABEL.search(before):
+            continue  # "Batch 12 EUR payments"
+        is_year = is_plain and int(number) in _YEARS and currency.isalpha()
         if (is_year and not is_total) or _is_qualified(text, *match.span()):
-            continue  # "Salaries EUR 2026"
+            continue  # "Salaries 2026 EUR"
         *groups, last = re.split(r"\D", number)
         if groups and len(last) < _THOUSANDS_DIGITS:
             value, step = Decimal(f"{''.join(groups)}.{last}"), Decimal(10) ** -len(last)
@@ -158,7 +163,7 @@ def _check_amounts(
         codes = [currency_code(currency) for currency in sums]
         is_comparable = any(may_be_same_currency(amount.currency, code) for code in codes)
         is_converted = (len(sums) > 1 and amount.is_total) or not (
-            is_comparable or any(amount.matches(total, "") for total in sums.values())
+            is_comparable or amount.value in sums.values()
         )
         finding = words.put(stated=amount.text, total=format_sums(sums))
         yield finding, not (is_detail or is_converted)

@@ -66,7 +66,8 @@ def with_headings(headings):
         "other numbers": "Supplier no;Name;Postcode;Bank name;IBAN;Date;Amount\n"
         f"70001;Anna;10115;DKB;{A};04.01.2027;1200,00\n"
         f"70009;Bela;80331;ABN;{B};04.01.2027;34,5\n",
-        "net and gross": f"Name;IBAN;Net;VAT;Gross\nAnna;{A};1000;200;1200\nBela;{B};30;4,5;34,5\n",
+        "net and gross": "Name;IBAN;Net;VAT;Gross\n"
+        f"Anna;{A};1000;200;1200\nBela;{B};30;4,5;34,5\n",
         "discount": "Name;IBAN;Rechnungsbetrag;Skonto;Zahlbetrag\n"
         f"Anna;{A};1224,00;24,00;1200,00\nBela;{B};34,50;;34,50\n",
         "domestic number too": "Name;Kontonummer;IBAN;Betrag\n"
@@ -116,6 +117,12 @@ def test_payment_list_is_read_without_warnings(text):
         "more cells": (f"Name,IBAN,Amount\nAnna,{A},1,900\n", "Row 2 has more cells"),
         "payment above": (f"Cem;{OWN};900,00\n{HEAD}{ROWS}", "Row 1 looks like a payment"),
         "payment below": (f"{HEAD}{ROWS}Cem,{OWN},900\n", "Row 4 looks like a payment"),
+        "shifted cells": (f"{HEAD}Anna;{A};5,00\nCem;9000;{B}\n", "row 3 is not a number"),
+        "domestic payment below": (
+            "Name;Account number;Amount\nAnna;12345678;5,00\nCem,87654321,900.00\n",
+            "Row 3 looks like a payment",
+        ),
+        "unknown heading": (f"Name;IBAN;Maksu\nAnna;{A};900\nTotal;;90\n", "the sum is 900.00"),
         "duplicate": (f"{HEAD}{ROWS}{ROWS}", "Payments 1 and 3 are the same"),
         "duplicate with new ID": (f"ID;{HEAD}a7;Anna;{A};5,00\nb9;Anna;{A};5,00\n", "the same"),
     },
@@ -131,6 +138,8 @@ def test_misleading_payment_list_is_a_warning(text, expected):
         "ledger": ("Account no,Name,Balance\n100400,Cash,5.00\n", "one line, Balance 5.00"),
         "staff": (f"Name;IBAN;Room\nAnna;{A};12\nBela;{B};31\nCem;;4\n", "3 lines"),
         "IDs": ("ID,Zip,Phone,Version\n7,10115,301234,1.2\n9,80331,891234,1.4\n", "2 lines"),
+        "serial numbers": ("SN20240001234567,100\nSN20240001234568,200\n", "2 lines"),
+        "digests": (f"{'de12' * 8},100\n{'ab34' * 8},200\n", "2 lines"),
         "odd cell": ("Item,Amount\nA,1.50\nB,n/a\n", "2 lines"),
         "count": ("Who,Sum\nA,1.50\nB,1.00\nTotal lines,2\n", "2 lines, Sum 2.50"),
         "firm called Total": ("Who,Sum\nA,1.50\nTotal Energies,1.00\n", "2 lines, Sum 2.50"),
@@ -146,6 +155,7 @@ def test_other_table_is_not_a_payment_list(text, summary):
     {
         "letter": "Dear Anna,\n\nthe amount, as agreed, is due today.\nRegards\nBela\n",
         "invoice": f"Invoice 7\nPlease pay 12.50 EUR, by Friday, to {A}.\nThank you\n",
+        "prose": "Changes\n\nFixed the account page, and the amount\nAdded a, b\nDone\n",
         "script": "#!/bin/sh\ncd /tmp; ls | wc\nrm a; rm b\n",
         "ini": "[server]\nhosts = a, b\nport = 80\n",
         "log": "[1] started, pid 7\n[2] stopped\n",

@@ -109,6 +109,8 @@ def test_minor_units_follow_the_currency():
         "two amounts": ({**ANNA, "amount_cents": 9}, "Two amounts"),
         "two accounts": ({**ANNA, "payTo": B}, "Two accounts"),
         "account as key": ({"payments": [ANNA], "also": {B: 900}}, "was not checked"),
+        "unexplained account": ({"payments": [ANNA], "override": {"iban": B}}, "override.iban"),
+        "separate scale": ({**ANNA, "amount": {"value": 500, "scale": 2}}, "separate field"),
         "duplicate": ({"a": [ANNA], "b": [ANNA]}, "Payments 1 and 2 are the same"),
         "second document": (json.dumps(ANNA) + json.dumps(BELA), "after the end"),
         "trailing text": ('{"a": 1} pay more', "after the end"),

@@ -1,0 +1,254 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Each rule of the history raises its warning, and ordinary changes raise none."""
+
+import hashlib
+import json
+from base64 import urlsafe_b64encode
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+
+import pytest
+
+from approver_gui.incoming import records
+from approver_gui.payloads.drawing import draw
+from approver_gui.payloads.key_history import KeyHistory, compare_payload, record_payload
+from approver_gui.payloads.payment_history import MAX_PAYEES
+from approver_gui.payloads.picture import (
+    CertificateFacts,
+    ComparableFacts,
+    Payee,
+    PayloadPreview,
+    Payment,
+)
+from approver_gui.text import say
+from tests.payloads.real_life import (
+    KEY_SIGNING,
+    PDF,
+    ZONE_SIGNING,
+    a_request,
+    a_revocation_list,
+    dnskeys,
+    firmware,
+    rpm_header,
+    to_be_signed,
+)
+
+START = date(2026, 3, 1)
+ANNA = Payee("Anna Gruber", "AT611904300234573201")
+BEN = Payee("Ben Roth", "CH9300762011623852957")
+BIC = "CdtrAgt/FinInstnId/BICFI"
+
+
+def pay(amount="2000", payee=ANNA, **changes):
+    return replace(Payment(1, payee, Decimal(amount), "EUR", "Salary", "DE001"), **changes)
+
+
+def preview_of(traits):
+    return PayloadPreview(say("text"), None, (), traits=traits)
+
+
+def file(*payments, kind="pain.001"):
+    numbered = tuple(replace(payment, number=n) for n, payment in enumerate(payments, 1))
+    payees = tuple(dict.fromkeys(payment.payee for payment in payments))
+    return preview_of(ComparableFacts(kind, payees=payees, payments=numbered))
+
+
+def certificate(subject="CN=www.example.org", *, is_ca=False, **facts):
+    granted = CertificateFacts(subject, is_ca, **{"days": 90, **facts})
+    return preview_of(ComparableFacts("certificate", certificates=(granted,)))
+
+
+def token(subject, scope):
+    parts = (
+        {"alg": "RS256"},
+        {"iss": "https://id.example.org", "sub": subject, "scope": scope},
+    )
+    return b".".join(
+        urlsafe_b64encode(json.dumps(part).encode()).rstrip(b"=") for part in parts
+    )
+
+
+def history_of(*previews, days=1):
+    history = KeyHistory(bytes(16))
+    for number, preview in enumerate(previews):
+        digest = hashlib.sha256(bytes([number])).digest()
+        history = record_payload(history, preview, digest, START + timedelta(days * number))
+    return records.read(KeyHistory, json.loads(json.dumps(records.plain(history))))
+
+
+def findings(*payloads, days=1):
+    """Approve all payloads but the last, so many days apart, and compare the last one."""
+    *earlier, last = (draw(item) if isinstance(item, bytes) else item for item in payloads)
+    today = START + timedelta(days * len(earlier))
+    return compare_payload(last, b"new", [history_of(*earlier, days=days)], (), today)
+
+
+def paid_again(*references):
+    return [file(pay(reference=reference)) for reference in references]
+
+
+SERVER = ("digital signature", "serverAuth")
+WARNINGS = {
+    "Ben Roth is a new payee": (file(pay()), file(pay(), pay(payee=BEN))),
+    "3 new payees": (
+        file(pay()),
+        file(*(pay(payee=Payee(f"Mule {n}", f"LT{n}")) for n in range(3))),
+    ),
+    "Ghost is a new payee": (file(pay()), file(pay(), pay(payee=Payee("Ghost", ANNA.account)))),
+    "has another account": (file(pay()), file(pay(payee=Payee(ANNA.name, "LT1")), kind="csv")),
+    "another account than you approved before: 1 B": (
+        file(pay(payee=Payee("Cy", "1", "A"))),
+        file(pay(payee=Payee("Cy", "1", "B"))),
+    ),
+    "routing field: BIC REVOLT21": (
+        file(pay(routing=((BIC, "BKAUATWW"),))),
+        file(pay(routing=(("BIC", "REVOLT21"),)), kind="csv"),
+    ),
+    "routing field: UltmtCdtr/Nm": (
+        file(pay(), kind="csv"),
+        file(pay(routing=(("UltmtCdtr/Nm", "Mule"),))),
+    ),
+    "is 20,000.00 EUR. The highest recent one was 2,000.00": (file(pay()), file(pay("20000"))),
+    "amount for A. Roth": (file(pay()), file(pay("20000", Payee("A. Roth", ANNA.account)))),
+    "4 payments to Anna Gruber add up to 8,000.00": (file(pay()), file(*[pay()] * 4)),
+    "another currency": (file(pay()), file(pay(currency="KWD"))),
+    "paid from DE002": (file(pay()), file(pay(own_account="DE002"))),
+    "has direct debits": (file(pay()), file(pay(is_debit=True))),
+    "moves the other way": (file(pay(is_debit=True), pay(payee=BEN)), file(pay())),
+    "before: Inv. no. 2026/118 reminder": paid_again(
+        "Invoice 2026-118", "Invoice 2026-119", "Inv. no. 2026/118 reminder"
+    ),
+    "before: RE4712": paid_again("Kundennr. 88123 Rechnungen 4711, 4712", "RE4712"),
+    "before: Salary March 2026": paid_again("Salary March 2026", "Salary March 2026"),
+    "before: A-77120": paid_again("A-77120", "A-77120"),
+    "Gruber has another account than you approved before: LT601010012345678901": (
+        file(pay()),
+        b"Name;IBAN;Amount\nAnna Gruber;LT601010012345678901;2000.00\n",
+    ),
+    "is 30,000.00": (
+        b"Name;IBAN;Amount\nAnna Gruber;AT611904300234573201;2000.00\n",
+        b'[{"name": "Anna Gruber", "iban": "AT611904300234573201", "amount": 30000}]',
+    ),
+    "becomes a CA": (a_request(), a_revocation_list(7), to_be_signed(is_ca=True)),
+    "more levels": (certificate(is_ca=True, path_length=0), certificate(is_ca=True)),
+    "outside its domain: example.org.evil.com": (
+        certificate(),
+        certificate(names=("example.org.evil.com",)),
+    ),
+    "outside its domain: other.co.uk": (
+        certificate(names=("shop.co.uk",)),
+        certificate(names=("other.co.uk",)),
+    ),
+    "usage: codeSigning": (
+        certificate(usages=SERVER),
+        certificate(usages=(*SERVER, "codeSigning")),
+    ),
+    "loses its Extended": (certificate(usages=SERVER), certificate(usages=SERVER[:1])),
+    "cannot be shown": (b"Some text", PDF),
+    "this kind of file": (file(pay()), to_be_signed()),
+    "now has scripts": (rpm_header("1"), rpm_header("2", {1024: "reboot"})),
+    "gains a key-signing key": (dnskeys(), dnskeys([KEY_SIGNING, (257, bytes(64))])),
+    "permission: scope admin": (token("app", "read"), token("app", "read admin")),
+}
+
+
+@pytest.mark.parametrize("expected", WARNINGS)
+def test_unusual_change_raises_one_warning(expected):
+    (warning,) = findings(*WARNINGS[expected]).warnings
+    assert expected in str(warning)
+
+
+CALM = {
+    "first payments": (b"Some text", file(pay(), pay(payee=BEN))),
+    "reordered": (file(pay(), pay(payee=BEN)), file(pay(payee=BEN), pay())),
+    "pay rise": (file(pay()), file(pay("2400"))),
+    "13th salary": (file(pay()), file(pay("2100"), pay("2100", reference="13th salary"))),
+    "small amounts": (file(pay("20")), file(pay("95"))),
+    "other format and spelling": (
+        file(pay()),
+        file(
+            pay(payee=Payee("ANNA  GRUBER", "at61 1904 3002 3457 3201"), currency=""),
+            kind="csv",
+        ),
+    ),
+    "currency sign": (file(pay()), file(pay(currency="\u20ac"), kind="csv")),
+    "renamed": (file(pay()), file(pay(payee=Payee("Anna Roth", ANNA.account)))),
+    "BIC in a richer format": (
+        file(pay(), kind="csv"),
+        file(pay(routing=((BIC, "BKAUATWW"),))),
+    ),
+    "long BIC": (
+        file(pay(routing=((BIC, "BKAUATWW"),))),
+        file(pay()),
+        file(pay(routing=(("CdtrAgt/FinInstnId/BIC", "BKAUATWWXXX"),))),
+    ),
+    "next invoice": paid_again("Customer 88123 invoice 4711", "Customer 88123 invoice 4712"),
+    "next month": paid_again("Salary 03/2026", "Salary 04/2026"),
+    "instalments": paid_again("Invoice 4711 instalment 1", "Invoice 4711 instalment 2"),
+    "number approved as recurring": paid_again("77120", "77120", "77120"),
+    "same invoice number of another payee": (
+        file(pay(reference="Invoice 1001"), pay(payee=BEN)),
+        file(pay(payee=BEN, reference="Invoice 1001")),
+    ),
+    "CSR, CRL and certificate": (a_request(), a_revocation_list(7), to_be_signed()),
+    "new subject": (to_be_signed(), to_be_signed("Sub CA", "other.test", is_ca=True)),
+    "name in its domain": (certificate(), certificate(names=("api.eu.example.org",))),
+    "private address": (certificate(names=("10.0.0.1",)), certificate(names=("10.0.0.2",))),
+    "CSR without usages": (certificate(usages=SERVER), certificate(days=None)),
+    "never readable": (firmware(), PDF),
+    "unreadable before": (b"Some text", PDF, PDF + b" "),
+    "changed script": (rpm_header("1", {1024: "ldconfig"}), rpm_header("2", {1024: "sync"})),
+    "new zone-signing key": (dnskeys(), dnskeys([KEY_SIGNING, ZONE_SIGNING, (256, bytes(64))])),
+    "other token subject": (token("app", "read"), token("operator", "admin")),
+}
+
+
+@pytest.mark.parametrize("case", CALM)
+def test_ordinary_change_raises_no_warning(case):
+    assert findings(*CALM[case]).warnings == ()
+
+
+@pytest.mark.parametrize(
+    "reference",
+    [
+        *("Salary", "Rent", "Rent flat 12", "Salary 2026", "Customer no. 4711", "KD-123456"),
+        *("Vertragsnummer 2024-0815", "Miete Whg 104", "Policy 88/123456", "Lease of 1.3.2024"),
+    ],
+)
+def test_recurring_reference_raises_no_finding(reference):
+    result = findings(*paid_again(reference, reference))
+    assert (result.warnings, result.notes) == ((), ())
+
+
+def test_unlabelled_number_a_month_later_is_a_warning_only_if_the_numbers_vary():
+    assert not findings(*paid_again("77120", "77120"), days=30).warnings
+    assert findings(*paid_again("77120", "77121", "77120"), days=30).warnings
+
+
+def test_very_same_file_is_not_reported_as_paid_twice():
+    invoice = file(pay(reference="Invoice 4711"))
+    digest = hashlib.sha256(b"\0").digest()
+    assert not compare_payload(invoice, digest, [history_of(invoice)], (), START).warnings
+
+
+def test_warnings_of_one_kind_are_capped():
+    payees = [Payee(f"Person {n}", f"DE{n}") for n in range(20)]
+    files = (file(*(pay(amount, payee) for payee in payees)) for amount in ("2000", "20000"))
+    warnings = findings(*files).warnings
+    assert (len(warnings), str(warnings[-1])) == (6, "More warnings like these: 15.")
+
+
+def test_history_compares_the_most_payees_and_reports_its_limit():
+    payees = [Payee(f"P{n}", f"DE{n}") for n in range(MAX_PAYEES + 1)]
+    large = preview_of(ComparableFacts("csv", payees=tuple(payees)))
+    result = findings(large, file(pay(payee=Payee("P1", "LT1"))))
+    assert "P1 has another account" in str(result.warnings[0])
+    assert any("keeps only the last 50000" in str(note) for note in result.notes)
+
+
+def test_history_stores_no_names_accounts_or_references():
+    payment = pay(reference="Invoice X-4711", routing=((BIC, "BKAUATWW"),))
+    stored = json.dumps(records.plain(history_of(file(payment), certificate()))).upper()
+    for text in ("ANNA", ANNA.account, "X4711", "X-4711", "BKAU", 'DE001"', "EXAMPLE"):
+        assert text not in stored
