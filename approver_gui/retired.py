@@ -22,7 +22,12 @@ from approver_gui.journal.acts import Act
 from approver_gui.keys.store import KeyInfo
 from approver_gui.payloads import csv_tables, iso20022, json_documents
 from approver_gui.payloads.payment_columns import Row, find_columns
-from approver_gui.payloads.payment_lists import Context, ListReading, Table, distinct_payees
+from approver_gui.payloads.payment_lists import (
+    Context,
+    EntryTable,
+    ListReading,
+    distinct_payees,
+)
 from approver_gui.payloads.picture import (
     Payee,
     PayloadPreview,
@@ -30,7 +35,7 @@ from approver_gui.payloads.picture import (
     UnreadablePayloadError,
     Value,
 )
-from approver_gui.payloads.tree import Record
+from approver_gui.payloads.tree import FieldRecord
 from approver_gui.payloads.x509 import certificate
 from approver_gui.settings import Settings
 from approver_gui.signing import checks, token_file
@@ -218,8 +223,8 @@ def payments_from_rows(
 
     ``ends`` and ``blocks`` give the number of rows before the end of each payment and block.
     """
-    root, order = Record(), Record(_ORDER_PATH)
-    block, payment = Record("PmtInf"), Record(PAYMENT_ELEMENT)
+    root, order = FieldRecord(), FieldRecord(_ORDER_PATH)
+    block, payment = FieldRecord("PmtInf"), FieldRecord(PAYMENT_ELEMENT)
     root.children.append(order)
     payment_ends, block_ends = set(ends), set(blocks or (len(rows),))
     for number, (path, text) in enumerate(rows, 1):
@@ -228,10 +233,10 @@ def payments_from_rows(
         owner.add(path.removeprefix(f"{prefix}/"), text)
         if number in payment_ends:
             block.children.append(payment)
-            payment = Record(PAYMENT_ELEMENT)
+            payment = FieldRecord(PAYMENT_ELEMENT)
         if number in block_ends:
             order.children.append(block)
-            block = Record("PmtInf")
+            block = FieldRecord("PmtInf")
     return iso20022.read_order(root, ())
 
 
@@ -265,7 +270,7 @@ class RecordTable:
         self.heading, self.rows, self.totals = heading, rows, totals
         cells = [[cell.strip() for cell in row] for row in rows]
         columns = find_columns(heading, cells)
-        self._table = Table(heading, columns, cells, str, [Context()] * len(rows))
+        self._table = EntryTable(heading, columns, cells, str, [Context()] * len(rows))
         self.deciding: Sequence[int] = [*columns.leading]
 
     def column(self, at: int) -> Row:

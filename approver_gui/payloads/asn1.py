@@ -16,7 +16,7 @@ from functools import lru_cache
 
 from approver_gui.payloads.oids import OID_NAMES
 from approver_gui.payloads.picture import Field, UnreadablePayloadError, fields_twice
-from approver_gui.payloads.tree import MAX_ELEMENTS, Record
+from approver_gui.payloads.tree import MAX_ELEMENTS, FieldRecord
 from approver_gui.text import Sentence, say
 
 BOOLEAN, INTEGER, BIT_STRING, OCTET_STRING, NULL, OBJECT, ENUMERATED = 1, 2, 3, 4, 5, 6, 10
@@ -88,7 +88,7 @@ class DerNode:
     """
 
     __slots__ = ("children", "content", "header", "name", "path", "record", "tag", "text")
-    record: Record
+    record: FieldRecord
 
     def __init__(self, tag: int, header: bytes, content: bytes) -> None:
         self.tag, self.header, self.content = tag, header, content
@@ -167,9 +167,9 @@ class DerReader:
                 children.append(child)
         return node, end
 
-    def build(self, node: DerNode, schema: Asn1Member) -> Record:
+    def build(self, node: DerNode, schema: Asn1Member) -> FieldRecord:
         """Return a tree with all the fields of a parsed element."""
-        root = Record()
+        root = FieldRecord()
         self.irregular = []
         self._add(node, schema, root, "", is_strict=True)
         return root
@@ -181,10 +181,16 @@ class DerReader:
         return (*malformed, *fields_twice(duplicates))
 
     def _add(
-        self, node: DerNode, member: Asn1Member, record: Record, path: str, *, is_strict: bool
+        self,
+        node: DerNode,
+        member: Asn1Member,
+        record: FieldRecord,
+        path: str,
+        *,
+        is_strict: bool,
     ) -> None:
         if member.is_record:
-            record.children.append(Record(path))
+            record.children.append(FieldRecord(path))
             record, path = record.children[-1], ""
         node.record = record
         is_strict = is_strict and not member.is_lenient
@@ -438,7 +444,7 @@ def _primitive_text(tag: int, content: bytes) -> str:  # noqa: PLR0911  one for 
     return bytes_text(content)
 
 
-def trailing_bytes(root: Record, rest: bytes) -> tuple[Sentence, ...]:
+def trailing_bytes(root: FieldRecord, rest: bytes) -> tuple[Sentence, ...]:
     """Add the bytes after the end of a structure to its tree, and return a warning."""
     if not rest:
         return ()

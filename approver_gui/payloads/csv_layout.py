@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from approver_gui.payloads import amounts, headings
-from approver_gui.payloads.headings import AmountRank, Role
+from approver_gui.payloads.headings import AmountRank, ColumnRole
 from approver_gui.payloads.payment_columns import DATE, Row, is_iban
 from approver_gui.payloads.picture import UnreadablePayloadError
 from approver_gui.text import Sentence, say
@@ -46,7 +46,7 @@ class Line(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Layout:
+class CsvLayout:
     """A text split into a table and the lines above it. Empty rows are left out."""
 
     separator: str
@@ -65,7 +65,7 @@ class _Candidate(NamedTuple):
     has_heading: bool
 
 
-def find_layout(text: str) -> Layout | None:
+def find_layout(text: str) -> CsvLayout | None:
     """Return the layout of a table, or None if the text is not one.
 
     Raises:
@@ -101,7 +101,7 @@ def find_layout(text: str) -> Layout | None:
     width = min(width, max(len(line.values) for line in table))
     if width > MAX_COLUMNS or width * len(body) > MAX_CELLS:
         raise _too_large()
-    return Layout(best.separator, above, heading, body, width, ambiguities)
+    return CsvLayout(best.separator, above, heading, body, width, ambiguities)
 
 
 def _line_count(text: str) -> int:
@@ -222,10 +222,10 @@ def heading_score(values: Row) -> int:
     known = [
         meaning
         for meaning in meanings
-        if meaning.role is not Role.UNKNOWN
+        if meaning.role is not ColumnRole.UNKNOWN
         and meaning.words.count(" ") < _LONGEST_HEADING_WORDS
     ]
-    has_account = any(meaning.role is Role.ACCOUNT for meaning in known)
+    has_account = any(meaning.role is ColumnRole.ACCOUNT for meaning in known)
     has_amount = any(meaning.rank > AmountRank.SECONDARY for meaning in known)
     is_terse = all(len(meaning.words.split()) <= _FEWEST_REGULAR for meaning in meanings)
     if not (has_account and has_amount) and not (is_terse and len(known) > 1):

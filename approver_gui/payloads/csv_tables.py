@@ -15,7 +15,7 @@ from functools import cached_property
 from itertools import chain
 
 from approver_gui.payloads import amounts, headings
-from approver_gui.payloads.csv_layout import Layout, Line, find_layout, heading_score
+from approver_gui.payloads.csv_layout import CsvLayout, Line, find_layout, heading_score
 from approver_gui.payloads.payment_columns import (
     DATE,
     IBAN_IN_TEXT,
@@ -28,8 +28,8 @@ from approver_gui.payloads.payment_columns import (
 from approver_gui.payloads.payment_lists import (
     NO_AMOUNTS,
     Context,
+    EntryTable,
     ListReading,
-    Table,
     TotalsCheck,
     add_up,
     currency_name,
@@ -52,7 +52,7 @@ from approver_gui.payloads.picture import (
     fields_twice,
     not_checked,
 )
-from approver_gui.payloads.tree import Record, complete, record_table
+from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import Sentence, say
 
 _ROW, _COLUMN = say("row {number}"), say("Column {number}")
@@ -105,7 +105,7 @@ def read_csv(text: str) -> PayloadPreview | None:
     if not rows.data:
         return None
     titles = [name or _COLUMN.put(number=at) for at, name in enumerate(names, 1)]
-    table = Table(
+    table = EntryTable(
         titles,
         columns,
         [_padded(line.values, layout.width) for line in rows.data],
@@ -125,7 +125,7 @@ def _has_total_label(line: Line) -> bool:
     return any(map(headings.is_total_label, line.values))
 
 
-def _first_table(layout: Layout) -> tuple[Sequence[Line], Sequence[Line]]:
+def _first_table(layout: CsvLayout) -> tuple[Sequence[Line], Sequence[Line]]:
     """Split the rows where different headings start a second table."""
     own = layout.heading.values if layout.heading else []
     has_numbers = False
@@ -135,7 +135,7 @@ def _first_table(layout: Layout) -> tuple[Sequence[Line], Sequence[Line]]:
         elif has_numbers and line.values != own and heading_score(line.values):
             meanings = [headings.classify(cell).role for cell in line.values if cell]
             is_followed = any(_DIGIT.search(x.text) for x in layout.body[at + 1 : at + 3])
-            if is_followed and 2 * meanings.count(headings.Role.UNKNOWN) < len(meanings):
+            if is_followed and 2 * meanings.count(headings.ColumnRole.UNKNOWN) < len(meanings):
                 return layout.body[:at], layout.body[at:]
     return layout.body, ()
 
@@ -146,7 +146,8 @@ def _context(above: Sequence[Line]) -> Context:
     currencies = {
         amounts.currency_in(line.text)
         for line in above
-        if headings.classify(line.values[0].partition(":")[0]).role is headings.Role.CURRENCY
+        if headings.classify(line.values[0].partition(":")[0]).role
+        is headings.ColumnRole.CURRENCY
     }
     return Context(
         currencies.pop() if len(currencies) == 1 else "",
@@ -157,7 +158,7 @@ def _context(above: Sequence[Line]) -> Context:
 # --- Data rows, totals and remarks ---
 
 
-def _sort_rows(layout: Layout, columns: Columns, body: Sequence[Line]) -> _Rows:
+def _sort_rows(layout: CsvLayout, columns: Columns, body: Sequence[Line]) -> _Rows:
     rows = _Rows()
     for line in body:
         if layout.heading and line.values == layout.heading.values:
@@ -204,7 +205,9 @@ def _is_total(line: Line, row: Row, columns: Columns) -> bool:
     return any(headings.HAS_TOTAL_WORD.search(headings.words_of(label)) for label in labels)
 
 
-def _is_remark(line: Line, layout: Layout, columns: Columns, account: str, amount: str) -> bool:
+def _is_remark(
+    line: Line, layout: CsvLayout, columns: Columns, account: str, amount: str
+) -> bool:
     if amounts.parse(amount):
         return False
     is_short = len(line.cells) < layout.width
@@ -342,7 +345,7 @@ class _StatedTotals:
 # --- Findings ---
 
 
-def _ambiguities(layout: Layout, rows: _Rows) -> Iterator[Sentence]:
+def _ambiguities(layout: CsvLayout, rows: _Rows) -> Iterator[Sentence]:
     yield from layout.ambiguities
     named = len(layout.heading.values) if layout.heading else layout.width
     if layout.heading:
@@ -367,7 +370,7 @@ def _resembles_payment(text: str, *, has_accounts: bool) -> bool:
 
 
 def _outside_table(
-    layout: Layout, rows: _Rows, *, has_accounts: bool
+    layout: CsvLayout, rows: _Rows, *, has_accounts: bool
 ) -> Iterator[PayloadCheck]:
     """Report payments that are shown, but are not among the table's data rows."""
     if rows.second_table:
@@ -391,7 +394,7 @@ def _outside_table(
 # --- The preview ---
 
 
-def _preview(layout: Layout, rows: _Rows, reading: ListReading) -> PayloadPreview:
+def _preview(layout: CsvLayout, rows: _Rows, reading: ListReading) -> PayloadPreview:
     columns, titles = reading.table.columns, reading.table.titles
     stated = _StatedTotals(rows, reading)
     for line in chain(layout.above, rows.remarks, () if rows.second_table else rows.below):
@@ -415,7 +418,7 @@ def _preview(layout: Layout, rows: _Rows, reading: ListReading) -> PayloadPrevie
     sums = [
         (titles[i], format_sums(total)) for i in columns.summed if (total := reading.sums(i))
     ]
-    root = Record()
+    root = FieldRecord()
     parts = [_table_section(layout, rows, reading.table, root)]
     if sums:
         parts.insert(bool(payees), PreviewSection(say("Sums, computed here"), tuple(sums)))
@@ -444,16 +447,18 @@ def _preview(layout: Layout, rows: _Rows, reading: ListReading) -> PayloadPrevie
     return complete(preview, root)
 
 
-def _table_section(layout: Layout, rows: _Rows, table: Table, root: Record) -> PreviewSection:
+def _table_section(
+    layout: CsvLayout, rows: _Rows, table: EntryTable, root: FieldRecord
+) -> PreviewSection:
     """Build the table. Cells beyond its last column are listed as other fields."""
     leading = table.columns.leading
     order = (*leading, *(index for index in range(layout.width) if index not in leading))
     paths = [f"[{at}]" for at in range(1, max(len(line.values) for line in rows.shown) + 1)]
 
-    def records() -> Iterator[tuple[Record, tuple[Value, ...]]]:
+    def records() -> Iterator[tuple[FieldRecord, tuple[Value, ...]]]:
         claimed = paths[: layout.width]
         for line in rows.shown:
-            record = Record(f"[{line.number}]")
+            record = FieldRecord(f"[{line.number}]")
             record.fields.update(zip(paths, line.cells[: len(line.values)], strict=False))
             record.claim_exactly(claimed)
             root.children.append(record)
@@ -472,7 +477,7 @@ def _summary(count: int, sums: Sequence[tuple[Value, str]]) -> Sentence:
 
 
 def _facts(
-    layout: Layout, count: int, sums: Sequence[tuple[Value, str]]
+    layout: CsvLayout, count: int, sums: Sequence[tuple[Value, str]]
 ) -> tuple[tuple[str, str], ...]:
     names = layout.heading.cells if layout.heading else []
     return (
@@ -482,7 +487,7 @@ def _facts(
     )
 
 
-def _items(layout: Layout, rows: _Rows) -> Iterator[Item]:
+def _items(layout: CsvLayout, rows: _Rows) -> Iterator[Item]:
     # If the first column is unique, it identifies a row in another file.
     is_named = len({line.cells[0] for line in rows.data}) == len(rows.data)
     named, unnamed = say("line {number}: {name}"), say("line {number}")

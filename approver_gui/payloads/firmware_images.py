@@ -28,7 +28,7 @@ from approver_gui.payloads.picture import (
     moment,
     not_checked,
 )
-from approver_gui.payloads.tree import Record, complete, record_table
+from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import Sentence, say
 
 IMAGE, TREE = b"\x27\x05\x19\x56", b"\xd0\x0d\xfe\xed"
@@ -58,7 +58,7 @@ def firmware(head: bytes, size: int) -> PayloadPreview | None:
         raise UnreadablePayloadError("U-Boot", reason) from error
 
 
-def _with_other_fields(preview: PayloadPreview, root: Record) -> PayloadPreview:
+def _with_other_fields(preview: PayloadPreview, root: FieldRecord) -> PayloadPreview:
     return replace(complete(preview, root), coverage=Coverage.PARTIAL)
 
 
@@ -95,7 +95,7 @@ _CODE_NAMES = {
 def _read_legacy_image(head: bytes, size: int) -> PayloadPreview:
     _magic, *values, raw_name = _LEGACY.unpack_from(head)
     numbers: dict[str, int] = dict(zip(_LEGACY_FIELDS, values, strict=True))
-    root = Record()
+    root = FieldRecord()
     for label, number in numbers.items():
         if label not in _CODE_NAMES:
             root.add(label, f"{number:#010x}")
@@ -166,7 +166,7 @@ _IMAGE_ROLES = ("firmware", "kernel", "fdt", "ramdisk", "loadables", "fpga", "sc
 class _TreeNode:
     """A device tree node. Of two properties or children with one name, the first is used."""
 
-    record: Record
+    record: FieldRecord
     path: str
     properties: dict[str, bytes] = field(default_factory=dict)
     children: dict[str, "_TreeNode"] = field(default_factory=dict)
@@ -200,7 +200,7 @@ def _read_string(data: bytes, start: int) -> tuple[str, int]:
     return _decode(data[start:end]), end + 1
 
 
-def _parse_tree(data: bytes, root: Record) -> tuple[_TreeNode, list[str]]:
+def _parse_tree(data: bytes, root: FieldRecord) -> tuple[_TreeNode, list[str]]:
     """Add all nodes to the record. Return the root node and the paths that occur twice."""
     _magic, _size, position, strings = struct.unpack_from(">4I", data)
     stack = [_TreeNode(root, "")]
@@ -211,7 +211,7 @@ def _parse_tree(data: bytes, root: Record) -> tuple[_TreeNode, list[str]]:
         parent = stack[-1]
         if token == _BEGIN:
             name, position = _read_string(data, position)
-            node = _TreeNode(Record(name), f"{parent.path}/{name}")
+            node = _TreeNode(FieldRecord(name), f"{parent.path}/{name}")
             if len(node.path) > MAX_PATH_CHARACTERS:
                 raise ValueError("path too long")
             parent.record.children.append(node.record)
@@ -240,9 +240,9 @@ def _parse_tree(data: bytes, root: Record) -> tuple[_TreeNode, list[str]]:
     raise UnreadablePayloadError("FIT", reason)
 
 
-def _header_record(head: bytes) -> Record:
+def _header_record(head: bytes) -> FieldRecord:
     numbers = dict(zip(_TREE_FIELDS, _TREE_HEADER.unpack_from(head)[1:], strict=True))
-    record = Record("header", ((name, str(number)) for name, number in numbers.items()))
+    record = FieldRecord("header", ((name, str(number)) for name, number in numbers.items()))
     for position in range(numbers["off_mem_rsvmap"], numbers["off_dt_struct"] - 15, 16):
         address, length = struct.unpack_from(">2Q", head, position)
         if not address and not length:
@@ -252,7 +252,7 @@ def _header_record(head: bytes) -> Record:
 
 
 def _read_fit(head: bytes, size: int) -> PayloadPreview | None:
-    root = Record()
+    root = FieldRecord()
     if len(head) < min(size, int.from_bytes(head[4:8])):
         reason = say("its header extends beyond the part of a large file that is read")
         raise UnreadablePayloadError("FIT", reason)

@@ -16,7 +16,7 @@ from approver_gui.payloads import amounts
 _LONGEST_HEADING = 120
 
 
-class Role(Enum):
+class ColumnRole(Enum):
     """What a column contains, according to its heading."""
 
     UNKNOWN = auto()
@@ -47,11 +47,11 @@ class AmountRank(IntEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Heading:
+class ColumnHeading:
     """The meaning of a heading."""
 
     words: str
-    role: Role
+    role: ColumnRole
     rank: AmountRank = AmountRank.NONE
     is_payer: bool = False  # whether it names the paying side
     is_payee: bool = False  # whether it explicitly names the receiving side
@@ -172,7 +172,7 @@ _TOTAL_LABEL = _any(
 
 
 def words_of(text: str) -> str:
-    """Normalise a heading: ``Empfänger_IBAN`` and ``empfangerIban`` give the same words."""
+    """Normalise a heading: ``Payee_IBAN`` and ``payeeIban`` give the same words."""
     spaced = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", text[-_LONGEST_HEADING:]).replace("#", " no ")
     plain = re.sub("[\u0300-\u036f]", "", unicodedata.normalize("NFKD", spaced.casefold()))
     return " ".join(re.findall(r"[^\W_]+", plain))
@@ -185,31 +185,31 @@ def is_total_label(text: str) -> bool:
     return bool(_TOTAL_LABEL.fullmatch(label))
 
 
-def classify(text: str) -> Heading:
+def classify(text: str) -> ColumnHeading:
     """Return the meaning of a column heading or of a path of JSON keys."""
     return _classify(text[-_LONGEST_HEADING:])
 
 
 @lru_cache(maxsize=4096)
-def _classify(text: str) -> Heading:
+def _classify(text: str) -> ColumnHeading:
     words = words_of(text)
     role, rank = _role(words), AmountRank.NONE
     currency = amounts.currency_in(text)
     if "%" in text:
-        role = Role.OTHER
-    elif role is Role.AMOUNT:
+        role = ColumnRole.OTHER
+    elif role is ColumnRole.AMOUNT:
         rank = _rank(words)
-    elif role is Role.UNKNOWN and amounts.currency_of(text):
-        role, rank = Role.AMOUNT, AmountRank.PLAIN
+    elif role is ColumnRole.UNKNOWN and amounts.currency_of(text):
+        role, rank = ColumnRole.AMOUNT, AmountRank.PLAIN
     is_payee = bool(_PAYEE.search(words))
     is_payer = bool(_PAYER.search(words)) and not EXPLICIT_PAYEE.search(words)
     is_minor_unit = bool(_MINOR_UNIT.search(words))
-    return Heading(
+    return ColumnHeading(
         words, role, rank, is_payer, is_payee and not is_payer, currency, is_minor_unit
     )
 
 
-def _role(words: str) -> Role:
+def _role(words: str) -> ColumnRole:
     last = words.rpartition(" ")[2]
     is_amount = bool(_AMOUNT.search(words))
     is_dated = bool(_DATE.search(last) or re.match("date|fecha|data di|datum", words))
@@ -218,25 +218,28 @@ def _role(words: str) -> Role:
     is_party = _NAME.search(words) or _PAYEE.search(words) or _PAYER.fullmatch(words)
     is_money = bool(_rank(words)) and not (is_other or is_dated)
     rules = (
-        (_CURRENCY.search(last if is_amount else words) and " in " not in words, Role.CURRENCY),
-        (last in ("scale", "exponent", "decimals", "nanos"), Role.SCALE),
-        (is_money and is_amount, Role.AMOUNT),
-        (_ROUTING.search(words), Role.ROUTING),
-        (_BANK_CODE.search(words) and "iban" not in words, Role.BANK_CODE),
-        ("iban" in words, Role.ACCOUNT),
-        (is_money and (_SECONDARY.search(words) or _TOTAL.search(last)), Role.AMOUNT),
-        (is_account and not re.search(r"(?:type?|art|status|date)$", last), Role.ACCOUNT),
-        (_DUE.search(words) and not is_money, Role.DUE),
-        (is_dated, Role.OTHER),
-        (_ROW_ID.fullmatch(words), Role.ROW_ID),
-        (_REFERENCE.search(words) and not _rank(last), Role.REFERENCE),
-        (is_other, Role.OTHER),
-        (is_money, Role.AMOUNT),
-        (_FIRST_NAME.search(words) and not _LAST_NAME.search(words), Role.FIRST_NAME),
-        (_LAST_NAME.search(words), Role.LAST_NAME),
-        (is_party, Role.OTHER if _NOT_A_NAME.search(words) else Role.NAME),
+        (
+            _CURRENCY.search(last if is_amount else words) and " in " not in words,
+            ColumnRole.CURRENCY,
+        ),
+        (last in ("scale", "exponent", "decimals", "nanos"), ColumnRole.SCALE),
+        (is_money and is_amount, ColumnRole.AMOUNT),
+        (_ROUTING.search(words), ColumnRole.ROUTING),
+        (_BANK_CODE.search(words) and "iban" not in words, ColumnRole.BANK_CODE),
+        ("iban" in words, ColumnRole.ACCOUNT),
+        (is_money and (_SECONDARY.search(words) or _TOTAL.search(last)), ColumnRole.AMOUNT),
+        (is_account and not re.search(r"(?:type?|art|status|date)$", last), ColumnRole.ACCOUNT),
+        (_DUE.search(words) and not is_money, ColumnRole.DUE),
+        (is_dated, ColumnRole.OTHER),
+        (_ROW_ID.fullmatch(words), ColumnRole.ROW_ID),
+        (_REFERENCE.search(words) and not _rank(last), ColumnRole.REFERENCE),
+        (is_other, ColumnRole.OTHER),
+        (is_money, ColumnRole.AMOUNT),
+        (_FIRST_NAME.search(words) and not _LAST_NAME.search(words), ColumnRole.FIRST_NAME),
+        (_LAST_NAME.search(words), ColumnRole.LAST_NAME),
+        (is_party, ColumnRole.OTHER if _NOT_A_NAME.search(words) else ColumnRole.NAME),
     )
-    return next((role for applies, role in rules if applies), Role.UNKNOWN)
+    return next((role for applies, role in rules if applies), ColumnRole.UNKNOWN)
 
 
 def _rank(words: str) -> AmountRank:

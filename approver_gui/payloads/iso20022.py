@@ -28,7 +28,7 @@ from approver_gui.payloads.picture import (
     filled,
     not_checked,
 )
-from approver_gui.payloads.tree import Record, complete, record_table
+from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import Sentence, say
 
 
@@ -88,19 +88,21 @@ _STEP = re.compile(r"(?:[^/]*:)?([^/\[]*)(?:\[[0-9]+\])?")
 _AT_THE_TOP = re.compile(r"(?:[^/]*:)?Document/[^/\[]*")
 _IN_AN_ENVELOPE = re.compile(rf"[^/]*/{_AT_THE_TOP.pattern}")
 _ENVELOPE_FIELD = re.compile(r"[^/]*(?:/(?:[^/]*:)?(?:AppHdr\b.*|Document@[^/]*|#comment))?")
-_Row = tuple[Record, tuple[Value, ...]]
+_Row = tuple[FieldRecord, tuple[Value, ...]]
 
 
 @dataclass(frozen=True, slots=True)
 class _Block:
     """The payments that one account makes or collects on one day."""
 
-    record: Record
+    record: FieldRecord
     scheme: _Scheme
     payments: Sequence[Payment]
 
 
-def read_order(root: Record, irregular: Iterable[tuple[Record, str]]) -> PayloadPreview | None:
+def read_order(
+    root: FieldRecord, irregular: Iterable[tuple[FieldRecord, str]]
+) -> PayloadPreview | None:
     """Preview the payment orders in an XML document, or return None if it has none.
 
     Args:
@@ -160,13 +162,13 @@ def read_order(root: Record, irregular: Iterable[tuple[Record, str]]) -> Payload
     return complete(preview, root)
 
 
-def _name(record: Record) -> str:
+def _name(record: FieldRecord) -> str:
     """Return the local name of a record's element."""
     step = _STEP.match(record.path.rpartition("/")[2])
     return step[1] if step else ""
 
 
-def _children(record: Record, name: str) -> list[Record]:
+def _children(record: FieldRecord, name: str) -> list[FieldRecord]:
     return [
         child
         for child in record.children
@@ -174,12 +176,12 @@ def _children(record: Record, name: str) -> list[Record]:
     ]
 
 
-def _count_transactions(record: Record) -> int:
+def _count_transactions(record: FieldRecord) -> int:
     own = any(name in record.path for name in _TRANSACTIONS)
     return own + sum(map(_count_transactions, record.children))
 
 
-def _stands_alone(root: Record, orders: Sequence[Record]) -> bool:
+def _stands_alone(root: FieldRecord, orders: Sequence[FieldRecord]) -> bool:
     """Return whether the order is alone, apart from a Business Application Header."""
     if len(orders) > 1:
         return False
@@ -196,7 +198,7 @@ def _stands_alone(root: Record, orders: Sequence[Record]) -> bool:
 
 
 def _read(
-    record: Record, scheme: _Scheme, number: int, own_account: str, due: str
+    record: FieldRecord, scheme: _Scheme, number: int, own_account: str, due: str
 ) -> tuple[Payment, tuple[Value, ...]]:
     """Return a transaction's payment, and its cells for ``_payments_table``."""
     fields = record.fields
@@ -313,7 +315,7 @@ def _table(
     return record_table(title, [headings[column] for column in kept], narrowed, whole_columns)
 
 
-def _header(order: Record) -> PreviewSection:
+def _header(order: FieldRecord) -> PreviewSection:
     rows = filled(
         (say("Order made at"), order.claim("GrpHdr/CreDtTm")),
         (say("Who gives the order"), order.claim("GrpHdr/InitgPty/Nm")),
@@ -328,7 +330,7 @@ def _header(order: Record) -> PreviewSection:
 
 
 def _wrong_totals(
-    record: Record, prefix: str, payments: Sequence[Payment]
+    record: FieldRecord, prefix: str, payments: Sequence[Payment]
 ) -> Iterator[Sentence]:
     """Yield a warning for each stated total that differs from the computed one."""
     count, total = record.fields.get(f"{prefix}NbOfTxs"), record.fields.get(f"{prefix}CtrlSum")
@@ -352,7 +354,8 @@ def _check_totals(
     if unknown is None:
         return results
     words = say(
-        "Totals were not checked: the amount of payment {number} is not valid ({text})."
+        "Totals were not checked: the amount of payment {number} is not a number or is"
+        " negative ({text})."
     )
     text = rows[unknown.number - 1][1][_AMOUNT_COLUMN] or "-"
     skipped = not_checked("totals", words.put(number=unknown.number, text=text))
@@ -360,7 +363,9 @@ def _check_totals(
 
 
 def _ambiguities(
-    orders: Sequence[Record], blocks: Sequence[_Block], irregular: Iterable[tuple[Record, str]]
+    orders: Sequence[FieldRecord],
+    blocks: Sequence[_Block],
+    irregular: Iterable[tuple[FieldRecord, str]],
 ) -> Iterator[Sentence]:
     """Yield a warning for everything that two programs could read differently."""
     schemes = {order: _SCHEMES[_name(order)] for order in orders}

@@ -30,7 +30,7 @@ from approver_gui.payloads.picture import (
     compared,
     moment,
 )
-from approver_gui.payloads.tree import OTHER_FIELDS, Record, complete
+from approver_gui.payloads.tree import OTHER_FIELDS, FieldRecord, complete
 from approver_gui.text import Sentence, say
 
 _TOKEN = re.compile(
@@ -74,10 +74,10 @@ def _items(document: Document, prefix: str = "") -> Iterator[Item]:
         yield Item(INDEX.sub("[]", path), str(leaf.text), path)
 
 
-def _preview(document: Document) -> tuple[PayloadPreview, Record]:
+def _preview(document: Document) -> tuple[PayloadPreview, FieldRecord]:
     """Return a preview of a document's payments, and the tree with its remaining values."""
     extracted = find_payments(document)
-    root = Record()
+    root = FieldRecord()
     root.children = extracted.records
     for at, leaf in enumerate(document.leaves):
         if at not in extracted.listed:
@@ -179,7 +179,7 @@ def _decode(part: str) -> Document | None:
     return json_values.parse(text)
 
 
-def _registered_claims(root: Record) -> Iterator[tuple[Value, Value]]:
+def _registered_claims(root: FieldRecord) -> Iterator[tuple[Value, Value]]:
     for path, text in root.fields.items():
         name = path if path in _CLAIMS else "aud" if re.fullmatch(r"aud\[\d+\]", path) else ""
         if not name:

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from approver_gui.payloads import amounts, headings
-from approver_gui.payloads.headings import AmountRank, Heading, Role
+from approver_gui.payloads.headings import AmountRank, ColumnHeading, ColumnRole
 from approver_gui.payloads.json_values import Container, Document, Leaf
 from approver_gui.payloads.payment_columns import (
     IBAN_IN_TEXT,
@@ -27,8 +27,8 @@ from approver_gui.payloads.payment_columns import (
 from approver_gui.payloads.payment_lists import (
     NO_AMOUNTS,
     Context,
+    EntryTable,
     ListReading,
-    Table,
     TotalsCheck,
     currency_name,
 )
@@ -40,7 +40,7 @@ from approver_gui.payloads.picture import (
     UnreadablePayloadError,
     not_checked,
 )
-from approver_gui.payloads.tree import Record, record_table
+from approver_gui.payloads.tree import FieldRecord, record_table
 from approver_gui.text import Sentence, say
 
 MAX_LISTS, MAX_PAYMENT_KEYS = 1000, 100
@@ -65,13 +65,13 @@ _ACCOUNT, _PAYER_ACCOUNT, _AMOUNT, _TOTAL, _NAME, _HAS_PAYMENTS, _HAS_LIST = (
 )
 _OWN_FLAGS = _HAS_PAYMENTS - 1
 _DECISIVE = (
-    Role.ACCOUNT,
-    Role.AMOUNT,
-    Role.BANK_CODE,
-    Role.CURRENCY,
-    Role.NAME,
-    Role.ROUTING,
-    Role.SCALE,
+    ColumnRole.ACCOUNT,
+    ColumnRole.AMOUNT,
+    ColumnRole.BANK_CODE,
+    ColumnRole.CURRENCY,
+    ColumnRole.NAME,
+    ColumnRole.ROUTING,
+    ColumnRole.SCALE,
 )
 
 
@@ -80,7 +80,7 @@ class JsonPayments:
     """The payments of a document, their tables and the findings about them."""
 
     sections: list[PreviewSection] = field(default_factory=list)
-    records: list[Record] = field(default_factory=list)
+    records: list[FieldRecord] = field(default_factory=list)
     listed: set[int] = field(default_factory=set)  # the indexes of the leaves in the tables
     payments: list[Payment] = field(default_factory=list)  # from the tables with amounts
     accounts: list[Payment] = field(default_factory=list)  # from the tables without
@@ -104,11 +104,15 @@ def _key_flags(key: str, parent_key: str) -> int:
     own, both = headings.classify(key), headings.classify(f"{parent_key}.{key}")
     is_generic = own.words in ("id", "number", "no", "identification") or own.currency
     heading = both if is_generic else own
-    if heading.role is Role.ACCOUNT:
+    if heading.role is ColumnRole.ACCOUNT:
         return _PAYER_ACCOUNT if both.is_payer else _ACCOUNT
     if heading.rank > AmountRank.SECONDARY and both.rank is not AmountRank.SECONDARY:
         return _TOTAL if both.rank is AmountRank.TOTAL else _AMOUNT
-    return _NAME if own.role in (Role.NAME, Role.LAST_NAME) and not both.is_payer else 0
+    return (
+        _NAME
+        if own.role in (ColumnRole.NAME, ColumnRole.LAST_NAME) and not both.is_payer
+        else 0
+    )
 
 
 def _flags(leaf: Leaf, parent: Container) -> int:
@@ -224,9 +228,9 @@ class _Extractor:
 
     # --- What the objects around a payment state ---
 
-    def _find_surroundings(self) -> dict[Container, list[tuple[int, Heading]]]:
+    def _find_surroundings(self) -> dict[Container, list[tuple[int, ColumnHeading]]]:
         """Assign each value outside the payments to the closest container that has some."""
-        surroundings: dict[Container, list[tuple[int, Heading]]] = {}
+        surroundings: dict[Container, list[tuple[int, ColumnHeading]]] = {}
         for entry in self._entries:
             parent = entry.parent
             while parent and parent not in surroundings:
@@ -243,23 +247,23 @@ class _Extractor:
 
     def _context(self, container: Container | None) -> Context:
         if container and container not in self._contexts:
-            values: dict[Role, set[str]] = {}
+            values: dict[ColumnRole, set[str]] = {}
             for at, heading in self._surroundings[container]:
                 leaf = self._leaves[at]
-                role = Role.ACCOUNT if is_iban(leaf.text) else heading.role
+                role = ColumnRole.ACCOUNT if is_iban(leaf.text) else heading.role
                 is_own = heading.is_payer or _OWN_ACCOUNT.fullmatch(heading.words)
-                if role is Role.ACCOUNT and not (is_own and is_account_number(leaf.text)):
+                if role is ColumnRole.ACCOUNT and not (is_own and is_account_number(leaf.text)):
                     continue
                 if _value(leaf):
                     values.setdefault(role, set()).add(_value(leaf))
-            accounts = values.get(Role.ACCOUNT, set())
-            values[Role.ACCOUNT] = {*filter(is_iban, accounts)} or accounts
+            accounts = values.get(ColumnRole.ACCOUNT, set())
+            values[ColumnRole.ACCOUNT] = {*filter(is_iban, accounts)} or accounts
             only = {role: min(texts) for role, texts in values.items() if len(texts) == 1}
             outer = self._context(container.parent)
             self._contexts[container] = Context(
-                currency_name(only.get(Role.CURRENCY, "")) or outer.currency,
-                only.get(Role.ACCOUNT, outer.own_account),
-                only.get(Role.DUE, outer.due),
+                currency_name(only.get(ColumnRole.CURRENCY, "")) or outer.currency,
+                only.get(ColumnRole.ACCOUNT, outer.own_account),
+                only.get(ColumnRole.DUE, outer.due),
             )
         return self._contexts[container]
 
@@ -286,7 +290,9 @@ class _Extractor:
             raise UnreadablePayloadError("JSON", reason.put(limit=MAX_PAYMENT_KEYS))
         others = sorted((p for p in paths if p not in chosen), key=lambda p: -counts[p])
         known = [
-            p for p in others if headings.classify(p).role not in (Role.UNKNOWN, Role.OTHER)
+            p
+            for p in others
+            if headings.classify(p).role not in (ColumnRole.UNKNOWN, ColumnRole.OTHER)
         ]
         chosen.update(known[:_USUAL_COLUMNS], others[: max(0, _USUAL_COLUMNS - len(chosen))])
         return [path for path in paths if path in chosen]
@@ -304,7 +310,9 @@ class _Extractor:
         if not (columns.accounts or columns.is_payment_list or is_named_list):
             return
         contexts = [self._context(entry.parent) for entry in entries]
-        table = Table(paths, columns, rows, lambda at: entries[at].path or "JSON", contexts)
+        table = EntryTable(
+            paths, columns, rows, lambda at: entries[at].path or "JSON", contexts
+        )
         reading = ListReading(table, len(result.payments) + 1)
         shown = {*paths}
         extras = [
@@ -343,7 +351,7 @@ class _Extractor:
     ) -> None:
         rows = []
         for entry, row in zip(entries, fields, strict=True):
-            record = Record(entry.path)
+            record = FieldRecord(entry.path)
             record.fields.update({path: leaf.shown for path, leaf in row.items()})
             record.claim_exactly(paths)
             self.result.records.append(record)
@@ -383,7 +391,7 @@ class _Extractor:
             currencies = {
                 self._leaves[at].parent: currency_name(self._leaves[at].text)
                 for at, heading in values
-                if heading.role is Role.CURRENCY
+                if heading.role is ColumnRole.CURRENCY
             }
             for at, heading in values if payments else ():
                 leaf = self._leaves[at]
@@ -398,7 +406,9 @@ class _Extractor:
         self.result.checks += check.results(self._unchecked)
 
 
-def _is_stated_total(leaf: Leaf, heading: Heading, container: Container, count: int) -> bool:
+def _is_stated_total(
+    leaf: Leaf, heading: ColumnHeading, container: Container, count: int
+) -> bool:
     if heading.rank < AmountRank.TOTAL or not re.search("[0-9]", leaf.text):
         return False
     if leaf.text == str(count):  # "total" can also be the number of entries

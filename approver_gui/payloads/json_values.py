@@ -129,7 +129,9 @@ def parse(text: str) -> Document | None:
         )
         document.notes.append(words.put(count=len(values)))
     if constants:
-        words = say("{value} is not valid JSON. Some programs reject it or read another value.")
+        words = say(
+            "{value} is not allowed in JSON. Some programs reject it or read another value."
+        )
         document.notes.append(words.put(value=constants[0]))
     flattener = _Flattener(document)
     flattener.add(values if len(values) > 1 else values[0], "", None, None, 0)

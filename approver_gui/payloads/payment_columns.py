@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from itertools import islice, pairwise
 
 from approver_gui.payloads import amounts, headings
-from approver_gui.payloads.headings import AmountRank, Heading, Role
+from approver_gui.payloads.headings import AmountRank, ColumnHeading, ColumnRole
 
 Row = Sequence[str]
 
@@ -75,7 +75,7 @@ def is_account_number(cell: str) -> bool:
 class Columns:
     """The indexes of a table's columns by role. In each list, the most likely one is first."""
 
-    headings: Sequence[Heading]
+    headings: Sequence[ColumnHeading]
     names: list[tuple[int, ...]] = field(default_factory=list)  # a column, or first and last
     accounts: list[int] = field(default_factory=list)
     own_accounts: list[int] = field(default_factory=list)
@@ -142,7 +142,7 @@ class _Finder:
         sample = self.samples[index]
         return 2 * sum(map(bool, map(test, sample))) >= len(sample) > 0
 
-    def _with_role(self, *roles: Role) -> list[int]:
+    def _with_role(self, *roles: ColumnRole) -> list[int]:
         return [index for index in self.free if self.headings[index].role in roles]
 
     def _take(self, indexes: list[int]) -> list[int]:
@@ -151,7 +151,7 @@ class _Finder:
 
     def _unknown(self, test: Callable[[str], object]) -> list[int]:
         """Return the columns without a known heading in which every cell passes a test."""
-        unknown = self._with_role(Role.UNKNOWN)
+        unknown = self._with_role(ColumnRole.UNKNOWN)
         return [index for index in unknown if all(map(test, self.samples[index]))]
 
     def _is_constant(self, index: int) -> bool:
@@ -159,35 +159,47 @@ class _Finder:
         return all(plain_account(row[index]) in (first, "") for row in self.rows)
 
     def _find_bank_codes(self) -> None:
-        codes = [i for i in self._with_role(Role.BANK_CODE) if not self._mostly(i, is_iban)]
+        codes = [
+            i for i in self._with_role(ColumnRole.BANK_CODE) if not self._mostly(i, is_iban)
+        ]
         if not self.has_headings:
             codes = self._unknown(_is_bank_code)[:1]
         self._take(codes)
         self.columns.bank_codes = [i for i in codes if not self.headings[i].is_payer]
-        self.columns.routing = self._take(self._with_role(Role.ROUTING))
+        self.columns.routing = self._take(self._with_role(ColumnRole.ROUTING))
 
     def _is_account(self, index: int) -> bool:
         heading, columns = self.headings[index], self.columns
-        if heading.role is not Role.ACCOUNT:
-            if heading.role is Role.UNKNOWN and self._mostly(index, is_iban):
+        if heading.role is not ColumnRole.ACCOUNT:
+            if heading.role is ColumnRole.UNKNOWN and self._mostly(index, is_iban):
                 is_valid = any(map(has_iban_checksum, self.samples[index]))
-                return is_valid or not self.has_headings or bool(self._with_role(Role.AMOUNT))
+                return (
+                    is_valid
+                    or not self.has_headings
+                    or bool(self._with_role(ColumnRole.AMOUNT))
+                )
             if not self.has_headings and columns.bank_codes:
                 return self._unknown(is_account_number)[:1] == [index]
-            is_amount = heading.role is Role.AMOUNT and self._mostly(index, amounts.parse)
+            is_amount = heading.role is ColumnRole.AMOUNT and self._mostly(index, amounts.parse)
             return not is_amount and self._mostly(index, has_iban_checksum)
         if "iban" in heading.words or any(map(is_iban, self.samples[index])):
             return True
         if columns.bank_codes or heading.is_payee:
             return any(re.search("[0-9@]", cell) for cell in self.samples[index])
-        is_paid = self._with_role(Role.NAME, Role.LAST_NAME) and self._with_role(Role.AMOUNT)
+        is_paid = self._with_role(ColumnRole.NAME, ColumnRole.LAST_NAME) and self._with_role(
+            ColumnRole.AMOUNT
+        )
         is_bank_account = is_paid or headings.ACCOUNT_NUMBER.search(heading.words)
         is_long = self._mostly(index, is_account_number)
         return bool(is_bank_account) and is_long and not columns.is_ledger
 
     def _account_rank(self, index: int) -> tuple[bool, bool, bool]:
         heading = self.headings[index]
-        return heading.is_payee, self._mostly(index, is_iban), heading.role is Role.ACCOUNT
+        return (
+            heading.is_payee,
+            self._mostly(index, is_iban),
+            heading.role is ColumnRole.ACCOUNT,
+        )
 
     def _find_accounts(self) -> None:
         columns = self.columns
@@ -228,26 +240,32 @@ class _Finder:
 
     def _find_details(self) -> None:
         columns = self.columns
-        named = [i for i in self._with_role(Role.CURRENCY) if not self._mostly(i, _has_digit)]
+        named = [
+            i for i in self._with_role(ColumnRole.CURRENCY) if not self._mostly(i, _has_digit)
+        ]
         named = [i for i in named if self._mostly(i, amounts.currency_of)] or named
         named = [i for i in named if not self.headings[i].is_payer] or named
         columns.currencies = self._take(
             named
             or self._unknown(lambda cell: not cell.islower() and amounts.currency_of(cell))
         )
-        columns.scales = self._take(self._with_role(Role.SCALE))
-        columns.references = self._take(self._with_role(Role.REFERENCE))
+        columns.scales = self._take(self._with_role(ColumnRole.SCALE))
+        columns.references = self._take(self._with_role(ColumnRole.REFERENCE))
         dates = self._take(self._unknown(DATE.fullmatch))
-        columns.due = self._take(self._with_role(Role.DUE)) or dates[:1]
-        counters = [i for i in self._with_role(Role.UNKNOWN) if _counts_up(self.samples[i])]
-        columns.row_ids = self._take([*self._with_role(Role.ROW_ID), *counters])
+        columns.due = self._take(self._with_role(ColumnRole.DUE)) or dates[:1]
+        counters = [
+            i for i in self._with_role(ColumnRole.UNKNOWN) if _counts_up(self.samples[i])
+        ]
+        columns.row_ids = self._take([*self._with_role(ColumnRole.ROW_ID), *counters])
 
     def _find_amounts(self) -> None:
         columns = self.columns
-        named = [index for index in self._with_role(Role.AMOUNT) if self._is_amount(index)]
+        named = [
+            index for index in self._with_role(ColumnRole.AMOUNT) if self._is_amount(index)
+        ]
         unnamed = [
             index
-            for index in self._with_role(Role.UNKNOWN)
+            for index in self._with_role(ColumnRole.UNKNOWN)
             if self._mostly(index, amounts.parse)
             and any(map(amounts.has_money_format, self.samples[index]))
         ]
@@ -263,7 +281,9 @@ class _Finder:
     def _is_amount(self, index: int) -> bool:
         heading, columns = self.headings[index], self.columns
         if columns.accounts and heading.rank >= AmountRank.PLAIN:
-            return self._mostly(index, _has_digit) or self._with_role(Role.AMOUNT) == [index]
+            return self._mostly(index, _has_digit) or self._with_role(ColumnRole.AMOUNT) == [
+                index
+            ]
         if heading.words in ("value", "wert") and not (columns.accounts or columns.currencies):
             return amounts.column(self.samples[index]) is not None
         return self._mostly(index, amounts.parse)
@@ -288,7 +308,7 @@ class _Finder:
         """Return the only column of whole numbers in a payment list without headings."""
         numbers = [
             index
-            for index in self._with_role(Role.UNKNOWN)
+            for index in self._with_role(ColumnRole.UNKNOWN)
             if self._mostly(index, amounts.parse)
             and not any(cell[0] == "0" and cell != "0" for cell in self.samples[index])
         ]
@@ -310,7 +330,7 @@ class _Finder:
     def _find_names(self) -> None:
         columns = self.columns
 
-        def of_payee(*roles: Role) -> list[int]:
+        def of_payee(*roles: ColumnRole) -> list[int]:
             indexes = [i for i in self._with_role(*roles) if self._mostly(i, _has_letter)]
             return [i for i in indexes if columns.is_debit or not self.headings[i].is_payer]
 
@@ -319,8 +339,8 @@ class _Finder:
             is_party = heading.is_payer if columns.is_debit else heading.is_payee
             return not is_party, "name" not in heading.words
 
-        names = sorted(of_payee(Role.NAME), key=rank)
-        first, last = of_payee(Role.FIRST_NAME), of_payee(Role.LAST_NAME)
+        names = sorted(of_payee(ColumnRole.NAME), key=rank)
+        first, last = of_payee(ColumnRole.FIRST_NAME), of_payee(ColumnRole.LAST_NAME)
         if first and not last:  # as in "Vorname;Name"
             last = [i for i in names if self.headings[i].words in ("name", "nom", "naam")]
         elif last and not first:  # as in "Nombre;Apellidos"
@@ -330,7 +350,7 @@ class _Finder:
         if person:
             explicit = sum(not rank(name[0])[0] for name in columns.names)
             columns.names.insert(explicit, person)
-        texts = of_payee(Role.UNKNOWN)
+        texts = of_payee(ColumnRole.UNKNOWN)
         if not columns.names and texts and (columns.accounts or not self.has_headings):
             name = min(texts, key=self._unlike_a_name)
             columns.names = [(name,)]

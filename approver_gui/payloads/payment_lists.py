@@ -42,7 +42,7 @@ class Context(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Table:
+class EntryTable:
     """The data rows of a list, with a stripped cell for each column."""
 
     titles: Sequence[Value]
@@ -86,7 +86,7 @@ class ListReading:
         unchecked: The checks that could not run.
     """
 
-    def __init__(self, table: Table, first_number: int = 1) -> None:
+    def __init__(self, table: EntryTable, first_number: int = 1) -> None:
         self.table = table
         self.ambiguities: list[Sentence] = []
         self.unchecked: list[PayloadCheck] = []

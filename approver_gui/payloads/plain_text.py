@@ -15,7 +15,7 @@ from approver_gui.payloads.picture import (
     PreviewSection,
     compared,
 )
-from approver_gui.payloads.tree import Record, complete
+from approver_gui.payloads.tree import FieldRecord, complete
 from approver_gui.text import Sentence, say
 
 MOST_BLANKS_IN_TEXT, MOST_BLANKS_IN_FIELD, MOST_EMPTY_LINES = 120, 40, 40
@@ -129,4 +129,6 @@ def read_plain_text(text: str) -> PayloadPreview:
     items = (Item("", line, place.put(number=at)) for at, line in enumerate(lines, 1) if line)
     traits = ComparableFacts("text", (("lines", str(len(lines))),), compared(items))
     section = PreviewSection(say("Text"), text=content)
-    return complete(PayloadPreview(say("text"), summary, (section,), traits=traits), Record())
+    return complete(
+        PayloadPreview(say("text"), summary, (section,), traits=traits), FieldRecord()
+    )

@@ -30,7 +30,7 @@ from approver_gui.payloads.picture import (
     cut,
     moment,
 )
-from approver_gui.payloads.tree import Record, complete, record_table
+from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import say
 
 # --- Signed attributes ---
@@ -160,7 +160,7 @@ _LINE = re.compile(
 )
 _BLANKS = re.compile(r"[ \t]+")
 _LABEL_SPECIALS = re.compile(rb"[^!-~]|[.\\]")
-_Key = tuple[Record, bytes]
+_Key = tuple[FieldRecord, bytes]
 """A key's fields, and its data in wire format."""
 
 
@@ -183,7 +183,7 @@ def signed_keys(untrusted: bytes) -> PayloadPreview | None:
     if not keys:
         return None
     numbers = {"algorithm": algorithm, "labels": labels, "original TTL": ttl, "key tag": tag}
-    root = Record("", ((f"RRSIG/{name}", str(value)) for name, value in numbers.items()))
+    root = FieldRecord("", ((f"RRSIG/{name}", str(value)) for name, value in numbers.items()))
     rows = (
         (say("Zone"), zone),
         (say("Can be used from"), moment(since)),
@@ -222,7 +222,7 @@ def _read_record(data: bytes, start: int, zone: str) -> tuple[_Key, int]:
 
 def _key_record(fields: Sequence[Field], key: bytes) -> _Key:
     numbers = zip(("flags", "protocol", "algorithm"), _KEY.unpack_from(key), strict=True)
-    record = Record("DNSKEY", (*fields, *((name, str(value)) for name, value in numbers)))
+    record = FieldRecord("DNSKEY", (*fields, *((name, str(value)) for name, value in numbers)))
     record.add("public key", base64.b64encode(key[_KEY.size :]).decode("ascii"))
     return record, key
 
@@ -235,7 +235,7 @@ def zone_keys(text: str) -> PayloadPreview | None:
     """
     if "DNSKEY" not in text:
         return None
-    root, zone = Record(), ""
+    root, zone = FieldRecord(), ""
     keys: list[_Key] = []
     try:
         for number, entry, comments in _zone_entries(text):

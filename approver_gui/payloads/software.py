@@ -29,7 +29,7 @@ from approver_gui.payloads.picture import (
     moment,
     not_checked,
 )
-from approver_gui.payloads.tree import MAX_ELEMENTS, Record, complete, record_table
+from approver_gui.payloads.tree import MAX_ELEMENTS, FieldRecord, complete, record_table
 from approver_gui.text import Sentence, say
 
 PACKAGE, HEADER = b"\xed\xab\xee\xdb", b"\x8e\xad\xe8\x01"
@@ -163,9 +163,9 @@ class _Header:
             if content := content.strip(b"\0"):
                 self.record.add(name, bytes_text(content))
 
-    def _build_record(self, path: str) -> Record:
-        record = Record(path)
-        files = record.children = [Record() for _name in self.tags.get(_FILES, ())]
+    def _build_record(self, path: str) -> FieldRecord:
+        record = FieldRecord(path)
+        files = record.children = [FieldRecord() for _name in self.tags.get(_FILES, ())]
         for tag, values in self.tags.items():
             for position, value in enumerate(values):
                 if tag in _FILE_TAGS and position < len(files):
@@ -244,7 +244,7 @@ def _read_package(head: bytes, size: int) -> PayloadPreview:
     )
     root = header.record
     if signature:
-        lead = Record("lead")
+        lead = FieldRecord("lead")
         for name, value in zip(_LEAD_FIELDS, _LEAD.unpack_from(head), strict=True):
             lead.add(
                 name,

@@ -29,7 +29,7 @@ MAX_ELEMENTS = 1_000_000
 _INDEX = re.compile(r"\[[0-9]+\]")
 
 
-class Record:
+class FieldRecord:
     """A part of a payload that belongs together, such as a payment or a row, and its fields.
 
     Attributes:
@@ -45,7 +45,7 @@ class Record:
         self.path = path
         self.fields: dict[str, str] = {}
         self.repeated: dict[str, int] = {}
-        self.children: list[Record] = []
+        self.children: list[FieldRecord] = []
         self._claimed: set[str] = set()
         self._is_listed = False
         for name, value in fields:
@@ -102,7 +102,7 @@ class Record:
 def record_table(
     title: Sentence,
     columns: Sequence[Value],
-    rows: Iterable[tuple[Record, tuple[Value, ...]]],
+    rows: Iterable[tuple[FieldRecord, tuple[Value, ...]]],
     whole_columns: int = 0,
 ) -> PreviewSection:
     """Build a table in which each row also lists its record's unclaimed fields.
@@ -126,7 +126,7 @@ def record_table(
     )
 
 
-def outline(format_name: str, kind: Sentence, root: Record) -> PayloadPreview:
+def outline(format_name: str, kind: Sentence, root: FieldRecord) -> PayloadPreview:
     """Preview a document of no known type as a list of all its fields."""
     fields = root.take_unclaimed()
     words = say("{format} with {count} values")
@@ -144,7 +144,7 @@ def outline(format_name: str, kind: Sentence, root: Record) -> PayloadPreview:
 
 
 def complete(
-    preview: PayloadPreview, root: Record, title: Sentence = OTHER_FIELDS
+    preview: PayloadPreview, root: FieldRecord, title: Sentence = OTHER_FIELDS
 ) -> PayloadPreview:
     """Append every field that is not shown yet, and mark the preview as complete."""
     rest = root.take_unclaimed()

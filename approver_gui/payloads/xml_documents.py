@@ -13,7 +13,7 @@ from xml.parsers import expat
 
 from approver_gui.payloads import iso20022
 from approver_gui.payloads.picture import Field, PayloadPreview, UnreadablePayloadError
-from approver_gui.payloads.tree import MAX_DEPTH, MAX_ELEMENTS, Record, outline
+from approver_gui.payloads.tree import MAX_DEPTH, MAX_ELEMENTS, FieldRecord, outline
 from approver_gui.text import Sentence, say
 
 _BLANKS = " \t\r\n"
@@ -40,7 +40,7 @@ def read_xml(text: str) -> PayloadPreview | None:
     if not _START.match(text):
         return None
     declaration = _DECLARATION.match(text)
-    root = Record()
+    root = FieldRecord()
     if declaration:
         root.add("?xml", declaration[1])
         # The text is decoded already. Keep the line numbers for error messages.
@@ -102,13 +102,13 @@ class _Walker:
 
     record_names: Container[str]  # elements with these local names become records
     # Elements that change the namespace or mix text with elements, and their records.
-    irregular: list[tuple[Record, str]] = field(default_factory=list)
+    irregular: list[tuple[FieldRecord, str]] = field(default_factory=list)
     split: list[str] = field(default_factory=list)  # values with a comment in the middle
 
-    def add_children(  # noqa: PLR0917  One loop, because it runs for every element.
+    def add_children(  # noqa: PLR0912, PLR0917  One loop, for speed.
         self,
         parent: Element,
-        record: Record,
+        record: FieldRecord,
         prefix: str,
         scope: _Scope,
         namespace: str | None,
@@ -143,7 +143,7 @@ class _Walker:
             if own_namespace != namespace:
                 self.irregular.append((record, path))
             if local in self.record_names:
-                child = Record(path, ((f"@{key}", value) for key, value in attributes))
+                child = FieldRecord(path, ((f"@{key}", value) for key, value in attributes))
                 record.children.append(child)
                 self.add_children(element, child, "", own_scope, own_namespace, depth + 1)
                 if not (child.fields or child.children):
@@ -160,7 +160,7 @@ class _Walker:
         if has_text:
             self._add_text(parent, record, prefix.removesuffix("/"))
 
-    def _add_text(self, element: Element, record: Record, path: str) -> None:
+    def _add_text(self, element: Element, record: FieldRecord, path: str) -> None:
         """Add the text between an element's children."""
         pieces = [element.text or "", *[child.tail or "" for child in element]]
         record.fields[path or "#text"] = "".join(pieces).strip(_BLANKS)

@@ -74,7 +74,7 @@ def told(payload: bytes) -> list[str]:
         ),
         "tbs of a CA": (
             to_be_signed(is_ca=True),
-            "the certificate of a CA, Web server 7 | unlimited path length | can issue certificates",
+            "the certificate of a CA, Web server 7 | unlimited path length | can issue",
         ),
         "json": (
             b'{"pay": {"to": "Firm", "amount": 42.10}, "list": [1, null]}',
@@ -116,8 +116,7 @@ def told(payload: bytes) -> list[str]:
             a_revocation_list(
                 7, extensions=[x509.CRLNumber(4711), x509.DeltaCRLIndicator(4700)]
             ),
-            "CRL Number\n4711 | only the changes since"
-            " | Delta CRL Indicator\n4700",
+            "CRL Number\n4711 | only the changes since | Delta CRL Indicator\n4700",
         ),
         "crl for some": (
             a_revocation_list(7, extensions=[PLACE]),

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who gets the money in the end, exact sums, and what a file says wrongly of itself."""
 
-
 import pytest
 
 from approver_gui.payloads.drawing import draw
@@ -102,7 +101,7 @@ def test_an_amount_that_is_no_number_is_said_and_hides_no_payment(strange):
     other = payment(amount=f'<InstdAmt Ccy="EUR">{strange}</InstdAmt>')
     picture = draw(order(payer() + payment() + other))
     assert str(picture.summary) == "2 payments of unknown amounts"
-    assert f"payment 2 is not valid ({strange} EUR)" in doubts(picture)[0]
+    assert f"payment 2 is not a number or is negative ({strange} EUR)" in doubts(picture)[0]
     assert len(picture.parts[0].lines) == 2
 
 
