@@ -2,8 +2,8 @@
 """The receipt of an operation: its sheet, the approvals and the cluster's answer in one file.
 
 It is checked with the approvers' public keys alone, and proves something only by its
-signatures: whose keys count, and how many are needed, comes from whoever checks it. It is
-saved beside the signature, or where somebody wants it, and never over another file.
+signatures: whose keys count, and how many are needed, comes from whoever checks it. The
+approver's process imports this module, so it must not import ``hsm`` or ``flows.ceremony``.
 """
 
 import base64
@@ -17,31 +17,36 @@ from pathlib import Path
 from typing import Annotated, NoReturn, assert_never
 
 from approver_gui.errors import KeyStoreError, TokenFileError
-from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
-from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.ceremony.payload import sent_digest
-from approver_gui.flows.ceremony.signatures import payload_name
-from approver_gui.flows.files import free_name, read_file, read_in_pieces, write_and_record
+from approver_gui.flows.files import read_file, read_in_pieces
 from approver_gui.incoming import records
 from approver_gui.incoming.json_text import strict_json
-from approver_gui.incoming.records import HEX, Form, Named, RecordError, exactly
+from approver_gui.incoming.records import (
+    HEX,
+    Form,
+    Most,
+    Named,
+    Omitted,
+    RecordError,
+    Text,
+    exactly,
+)
 from approver_gui.incoming.text import ParseError, base64_bytes
-from approver_gui.journal import Act, Journal
 from approver_gui.keys.algorithms import Hash, Mechanism
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.pem import public_der
 from approver_gui.keys.roster import Roster
-from approver_gui.keys.signatures import digester, verifies
+from approver_gui.keys.signatures import digester, sent_digest, verifies
 from approver_gui.signing.checks import Finding, Verdict, note, service_of, worst_verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import codec, operation_file
-from approver_gui.tokens.approval_count import ApprovalCount, count, merged
+from approver_gui.tokens.approval_count import ApprovalCount, count
 from approver_gui.tokens.sheet import SignedOperationRequest
 
 FORMAT = "approver-gui/receipt/1"
 MAX_FILE_BYTES = 4 * 1024 * 1024
 MAX_TEXT_CHARACTERS = 16 * 1024
+MAX_REJECTIONS = 256
 
 
 def _token_in(untrusted: object) -> ServiceToken:
@@ -62,7 +67,7 @@ _PEM = Form(lambda untrusted: exactly(str, untrusted).encode("ascii"), bytes.dec
 
 @dataclass(frozen=True, slots=True)
 class ReceiptFile:
-    """What a receipt holds; the last three are empty where no signature was made."""
+    """What a receipt holds; ``signature``, ``public_pem`` and ``digest`` may be empty."""
 
     sheet: Annotated[SignedOperationRequest, _SHEET]  # the operation, with the approvals of it
     token: Annotated[ServiceToken, _TOKEN]  # with the approvals of it
@@ -71,25 +76,9 @@ class ReceiptFile:
     signature: bytes = field(default=b"", repr=False)
     public_pem: Annotated[bytes, Named("public_key"), _PEM] = field(default=b"", repr=False)
     digest: Annotated[bytes, HEX] = b""  # of the payload, by the signature's hash function
-
-
-def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
-    """Return the receipt of what was done; None where it has no sheet, or was not done."""
-    if not isinstance(deed, Ceremony) or not isinstance(deed.stage, Executed):
-        return None
-    if deed.sheet is None:
-        return None
-    came, operation = deed.stage.receipt, deed.operation
-    receipt = ReceiptFile(
-        sheet=deed.sheet,
-        token=merged(deed.tally, at_most_needed=False, is_partial=True),
-        done_at=came.at.replace(microsecond=0),
-        result=str(came.words)[:MAX_TEXT_CHARACTERS],
-    )
-    if came.forms is None or not isinstance(operation, SignPayload):
-        return receipt
-    pem, digest = deed.public_pem or b"", operation.payload.digest
-    return replace(receipt, signature=came.forms.raw, public_pem=pem, digest=digest)
+    # The next two are written only if they are set, so that older versions read other receipts.
+    rejections: Annotated[tuple[bytes, ...], Most(MAX_REJECTIONS), Omitted([])] = ()
+    override_reason: Annotated[str, Text(MAX_TEXT_CHARACTERS), Omitted("")] = ""  # not signed
 
 
 def dump(receipt: ReceiptFile) -> bytes:
@@ -370,39 +359,3 @@ def _verifies(receipt: ReceiptFile, seen: SeenPayload | None) -> bool | None:
         )
     except (KeyStoreError, ValueError):
         return False
-
-
-# --- Saving it ---
-
-ENDING = ".receipt.json"
-
-
-def propose_name(deed: Ceremony | DirectOperation) -> str:
-    """Return the name of a receipt that lies beside no signature."""
-    return f"{deed.operation.kind}-{deed.id}{ENDING}"
-
-
-def save_beside(deed: Ceremony | DirectOperation, file: Path, journal: Journal) -> Path | None:
-    """Write the receipt of what was done beside a file, such as its signature.
-
-    Returns where it is, None where nothing was approved. Raises FileAccessError where it cannot
-    be written or no name is free, and JournalError; then the file is there all the same.
-    """
-    receipt = receipt_of(deed)
-    return save_receipt_beside(dump(receipt), file, journal, deed.id) if receipt else None
-
-
-def save_receipt_beside(receipt: bytes, file: Path, journal: Journal, ident: str) -> Path:
-    """Write a receipt beside a file, as :func:`save_beside` does; return where it is."""
-    stem = payload_name(file.name) or file.name
-    path = free_name(file.parent, stem, ENDING)
-    write_and_record(path, receipt, journal, Act.RECEIPT_SAVED, ceremony=ident)
-    return path
-
-
-def save(deed: Ceremony | DirectOperation, path: Path, journal: Journal) -> None:
-    """Write the receipt of what was done to a new file; raises as :func:`save_beside`."""
-    receipt = receipt_of(deed)
-    if receipt is None:
-        raise ValueError("only what was approved and executed has a receipt")
-    write_and_record(path, dump(receipt), journal, Act.RECEIPT_SAVED, ceremony=deed.id)

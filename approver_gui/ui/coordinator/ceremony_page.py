@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
 from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.flows.ceremony import receipts
 from approver_gui.flows.ceremony.batch import (
     Batch,
     BatchStatus,
@@ -40,7 +41,6 @@ from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.sheets import HandedOutToken, answer_files, answered
 from approver_gui.flows.ceremony.signatures import propose_name, save
 from approver_gui.flows.code_exchange import CodeContent
-from approver_gui.flows.evidence import receipt
 from approver_gui.flows.files import media
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text, say
@@ -668,7 +668,7 @@ class CeremonyPage(FileDropPage):
             save(forms, form, path, journal, ident)
             if made is not None:
                 made.saved(ident)
-            return receipt.save_beside(deed, path, journal)
+            return receipts.save_beside(deed, path, journal)
 
         def done(beside: Path | None) -> None:
             self._saved.add(ident)
@@ -698,11 +698,11 @@ class CeremonyPage(FileDropPage):
         deed, journal = self.board.deed, self._context.journal
         if deed is None:
             return
-        path = self._new_file(tr("Where the receipt goes"), receipt.propose_name(deed))
+        path = self._new_file(tr("Where the receipt goes"), receipts.propose_name(deed))
         if path:
             words = say("The receipt is in {path}, read back and compared.").put(path=str(path))
             self._context.worker.run(
-                lambda: receipt.save(deed, path, journal),
+                lambda: receipts.save(deed, path, journal),
                 lambda _none: self._tell(deed.id, Verdict.GOOD, words),
                 self._fail,
             )

@@ -38,7 +38,7 @@ from approver_gui.flows.ceremony.operations import (
     OutputForm,
     SignPayload,
 )
-from approver_gui.flows.evidence.receipt import receipt_of
+from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.watched_folder import FolderContent, FolderState
 from approver_gui.text import Sentence, grouped_hex, safe_text, say
 from approver_gui.tokens.approval_count import ApprovalState, ApproverStatus

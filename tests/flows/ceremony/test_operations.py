@@ -32,8 +32,9 @@ from approver_gui.flows.ceremony.operations import (
     usual_hash,
 )
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, of_data, payload_of, read_source
+from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.evidence.receipt import check_receipt, read_signed_file, receipt_of
+from approver_gui.flows.evidence.receipt import check_receipt, read_signed_file
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import HsmInfo
 from approver_gui.hsm.requests import GenerateToken, Sign

@@ -18,6 +18,7 @@ from cryptography.hazmat.primitives.hashes import SHA512
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from approver_gui.errors import TokenFileError
+from approver_gui.flows.ceremony.receipts import save_receipt_beside
 from approver_gui.flows.evidence.receipt import (
     CheckedReceipt,
     ReceiptFile,
@@ -25,7 +26,6 @@ from approver_gui.flows.evidence.receipt import (
     dump,
     parse,
     read_signed_file,
-    save_receipt_beside,
 )
 from approver_gui.headless.roster_command import read_roster
 from approver_gui.journal import Journal
