@@ -14,7 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from pathlib import Path
-from typing import Annotated, NoReturn, assert_never
+from typing import Annotated, NoReturn, assert_never, cast
 
 from approver_gui.errors import KeyStoreError, TokenFileError
 from approver_gui.flows.files import read_file, read_in_pieces
@@ -63,6 +63,11 @@ _SHEET = Form(
 _TOKEN = Form(_token_in, lambda token: base64.b64encode(codec.dump(token)).decode("ascii"))
 _RESULT = Form(lambda untrusted: exactly(str, untrusted)[:MAX_TEXT_CHARACTERS])
 _PEM = Form(lambda untrusted: exactly(str, untrusted).encode("ascii"), bytes.decode)
+_FILES = Annotated[tuple[bytes, ...], Most(MAX_REJECTIONS)]
+_REJECTIONS = Form(  # Omitted needs a hashable value, so this form uses tuples for JSON lists
+    lambda untrusted: () if untrusted == () else records.read(cast("type", _FILES), untrusted),
+    lambda files: tuple(map(records.plain, files)),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +82,7 @@ class ReceiptFile:
     public_pem: Annotated[bytes, Named("public_key"), _PEM] = field(default=b"", repr=False)
     digest: Annotated[bytes, HEX] = b""  # of the payload, by the signature's hash function
     # The next two are written only if they are set, so that older versions read other receipts.
-    rejections: Annotated[tuple[bytes, ...], Most(MAX_REJECTIONS), Omitted([])] = ()
+    rejections: Annotated[tuple[bytes, ...], _REJECTIONS, Omitted(())] = ()
     override_reason: Annotated[str, Text(MAX_TEXT_CHARACTERS), Omitted("")] = ""  # not signed
 
 
