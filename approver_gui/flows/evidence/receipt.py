@@ -9,14 +9,15 @@ approver's process imports this module, so it must not import ``hsm`` or ``flows
 import base64
 import hashlib
 import json
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Annotated, NoReturn, assert_never, cast
 
-from approver_gui.errors import KeyStoreError, TokenFileError
+from approver_gui.errors import KeyStoreError, RefusedError, TokenFileError
 from approver_gui.flows.files import read_file, read_in_pieces
 from approver_gui.incoming import records
 from approver_gui.incoming.json_text import strict_json
@@ -34,14 +35,36 @@ from approver_gui.incoming.text import ParseError, base64_bytes
 from approver_gui.keys.algorithms import Hash, Mechanism
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.pem import public_der
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.signatures import digester, sent_digest, verifies
-from approver_gui.signing.checks import Finding, Verdict, note, service_of, worst_verdict
+from approver_gui.signing.checks import (
+    SERVICE_CODES,
+    TOKEN_LIFE,
+    Finding,
+    Verdict,
+    check,
+    doubt,
+    good,
+    issued_at,
+    note,
+    read_records,
+    stop,
+    worst_verdict,
+)
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.approval_count import ApprovalCount, count
-from approver_gui.tokens.sheet import SignedOperationRequest
+from approver_gui.tokens.findings import LabelledValue
+from approver_gui.tokens.rejection import parse_rejection
+from approver_gui.tokens.sheet import (
+    LONGEST_LIFE,
+    SERVICES,
+    OperationRequest,
+    PayloadFacts,
+    SignedOperationRequest,
+    check_sheet,
+)
 
 FORMAT = "approver-gui/receipt/1"
 MAX_FILE_BYTES = 4 * 1024 * 1024
@@ -121,6 +144,9 @@ def _refuse(what: Sentence, cause: Exception | None = None) -> NoReturn:
 # --- What it proves ---
 
 PIECE_BYTES = 1024 * 1024
+CLOCK_TOLERANCE = timedelta(minutes=2)
+"""Allowance for a slow response from the cluster, or a clock that was adjusted meanwhile."""
+_BAD_SIGNATURE_CHECKS = ("M11", "M12", "M13", "M14")
 _GOOD, _DOUBT, _STOP = Verdict.GOOD, Verdict.DOUBT, Verdict.STOP
 
 
@@ -140,22 +166,27 @@ _QUESTIONS = {
     "Q2": say("Is this the token that the sheet names, and was it approved?"),
     "Q3": say("Is the file the one that was approved?"),
     "Q4": say("Did the approved key sign the approved file?"),
+    "Q5": say("Is it the HSM key that you expect?"),
+    "Q6": say("Was the token still usable at the claimed time?"),
+    "Q7": say("Did anyone reject the operation?"),
 }
 
 
 @dataclass(frozen=True, slots=True)
 class CheckedReceipt:
-    """What was found."""
+    """The result of verifying a receipt."""
 
-    sheet_approvers: tuple[str, ...]  # user names; each key counts once
+    sheet_approvers: tuple[str, ...]  # users who signed both sheet and token, and who count
     token_approvers: tuple[str, ...]  # user names
     needed: int
     findings: tuple[Finding, ...]
     is_signed: bool = True
+    meets_rules: bool = True  # whether the approvers include the required people and roles
+    rejections: tuple[tuple[str, str], ...] = ()  # user name and reason; verified ones only
 
     @property
     def is_approved(self) -> bool:
-        return len(self.sheet_approvers) >= self.needed
+        return self.meets_rules and len(self.sheet_approvers) >= self.needed
 
     @property
     def verdict(self) -> Verdict:
@@ -188,25 +219,71 @@ class CheckedReceipt:
 
 
 def verify(
-    file: Path, roster: Roster, *, need: int | None = None, payload: Path | None = None
+    file: Path,
+    roster: Roster,
+    *,
+    need: int | None = None,
+    payload: Path | None = None,
+    hsm_key: bytes | None = None,
 ) -> tuple[ReceiptFile, CheckedReceipt]:
-    """Return a receipt and what it proves, read from files alone.
+    """Read a receipt file and verify it.
 
-    ``need`` is how many approvals are needed, where the roster does not say it; ``payload`` is
-    the file that should have been signed. Raises FileAccessError, TokenFileError.
+    Args:
+        file: The receipt.
+        roster: The trusted public keys and the approval rules.
+        need: The number of approvals required, if the roster does not specify it.
+        payload: The file that should have been signed.
+        hsm_key: The expected fingerprint of the HSM key.
+
+    Raises:
+        FileAccessError: A file cannot be read.
+        TokenFileError: The file is not a receipt.
     """
     receipt = parse(read_file(file, MAX_FILE_BYTES))
     seen = read_signed_file(payload, receipt) if payload else None
-    return receipt, check_receipt(receipt, roster, need=need, payload=seen)
+    return receipt, check_receipt(receipt, roster, need=need, payload=seen, hsm_key=hsm_key)
+
+
+def key_fingerprint(public_pem: bytes) -> bytes:
+    """Return the SHA-256 of a public key's DER encoding. Raises KeyStoreError."""
+    return hashlib.sha256(public_der(public_pem)).digest()
+
+
+def parse_fingerprint(text: str) -> bytes:
+    """Parse a SHA-256 fingerprint, ignoring spaces and colons. Raises RefusedError."""
+    digits = re.sub(r"[\s:]", "", text)
+    if not re.fullmatch("[0-9A-Fa-f]{64}", digits):
+        raise RefusedError(
+            say("Cannot read the key fingerprint"),
+            say("A key fingerprint has 64 hexadecimal digits."),
+            say("Enter the SHA-256 of the HSM's public key in DER format."),
+        )
+    return bytes.fromhex(digits)
+
+
+def claims_of(receipt: ReceiptFile) -> tuple[LabelledValue, ...]:
+    """Return the fields of a receipt that no signature covers."""
+    claims = [
+        LabelledValue(say("done at"), (say("{time}").put(time=receipt.done_at),)),
+        LabelledValue(say("result"), (receipt.result,)),
+    ]
+    if receipt.override_reason:
+        claims.append(LabelledValue(say("override reason"), (receipt.override_reason,)))
+    return tuple(claims)
 
 
 def read_signed_file(path: Path, receipt: ReceiptFile) -> SeenPayload:
     """Return what a file is, read in pieces; raises FileAccessError."""
+    return hash_payload(read_in_pieces(path, PIECE_BYTES), receipt)
+
+
+def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
+    """Compute the digests that are needed to compare a payload with a receipt."""
     how, covered = _how(receipt), None
     with suppress(KeyStoreError):  # the signature's finding will tell
         covered = digester(receipt.public_pem, *how) if how else None
     sha256, size, data = hashlib.sha256(), 0, b""
-    for piece in read_in_pieces(path, PIECE_BYTES):
+    for piece in pieces:
         size += len(piece)
         sha256.update(piece)
         if covered:
@@ -222,56 +299,165 @@ def check_receipt(
     *,
     need: int | None = None,
     payload: SeenPayload | None = None,
+    hsm_key: bytes | None = None,
 ) -> CheckedReceipt:
-    """Return what an untrusted receipt proves; the arguments are those of :func:`verify`."""
+    """Verify an untrusted receipt. The arguments are those of :func:`verify`."""
     sheet, token = receipt.sheet.sheet, receipt.token
-    service = service_of(token)
-    known = roster.needed(need)
-    needed = max(known or sheet.needed, 1)
-    approvers = votes(receipt.sheet, roster.signers(service)).approvers
-    names = tuple(one.username for one in approvers)
-    tally = count(
-        replace(token, approvals=()),
-        [("token", token)],
-        roster.voters(service, token.key_reference),
-        replace(roster.policy, needed=needed, requires_sheet=False),
-        roster.diagnose,
-    )
+    # Service and key are taken from the sheet: the labels in the token file are not signed.
+    service = SERVICES[sheet.operation]
+    voters = roster.voters(service, sheet.key.reference if sheet.key else None)
+    users = roster.signers(service)
+    required = roster.needed(need)
+    needed = max(required or sheet.needed, 1)
+    policy = replace(roster.policy, needed=needed, requires_sheet=False)
+
+    def count_approvals(signed: ServiceToken) -> ApprovalCount:
+        unsigned = replace(token, approvals=())
+        return count(unsigned, [("token", signed)], voters, policy, roster.diagnose)
+
+    sheet_keys = {user.key for user in votes(receipt.sheet, users).approvers}
+    sheet_signers = {user.username for user in users if user.key in sheet_keys}
+    approvals = (item for item in token.approvals if item.username.lower() in sheet_signers)
+    on_token = count_approvals(token)
+    on_both = count_approvals(replace(token, approvals=tuple(approvals)))
+    rejections = [_rejection(data, sheet, users) for data in receipt.rejections]
     findings = (
-        _sheet(names, needed, is_known=known is not None, roster=roster),
-        Finding("Q2", *_token(receipt, tally)),
+        _quorum(on_both, is_known=bool(required), requires_sheet=roster.policy.requires_sheet),
+        _token(receipt, on_token),
         *_payload(receipt, payload),
         _signature(receipt, payload),
+        *_pinned_key(sheet, hsm_key),
+        *_claimed_time(receipt),
+        *dict.fromkeys(finding for finding, _ in rejections),
     )
-    token_names = tuple(one.voter.username for one in tally.votes)
-    return CheckedReceipt(names, token_names, needed, findings, sheet.payload is not None)
+    return CheckedReceipt(
+        _usernames(on_both),
+        _usernames(on_token),
+        needed,
+        findings,
+        is_signed=sheet.payload is not None,
+        meets_rules=on_both.is_complete,
+        rejections=tuple(dict.fromkeys(verified for _, verified in rejections if verified)),
+    )
 
 
-def _sheet(names: tuple[str, ...], needed: int, *, is_known: bool, roster: Roster) -> Finding:
-    values = {"count": len(names), "needed": needed, "names": ", ".join(names) or say("nobody")}
-    if len(names) < needed:
-        words = say("{count} of {needed} needed approved the whole operation: {names}.")
-        is_required = roster.policy.requires_sheet
-        return Finding("Q1", _STOP if is_required else _DOUBT, words.put(**values))
-    if not is_known:
-        words = say(
-            "{count} approved the whole operation: {names}. The sheet itself asks for {needed};"
-            " your roster does not say how many are needed."
-        )
-        return note("Q1", words.put(**values))
+def _usernames(tally: ApprovalCount) -> tuple[str, ...]:
+    return tuple(vote.voter.username for vote in tally.votes)
+
+
+def _unmet_rule(tally: ApprovalCount) -> Sentence | None:
+    """Return the required people or roles that are missing despite enough approvals."""
+    return next((item.words for item in tally.findings if item.check_id == "M19"), None)
+
+
+def _quorum(tally: ApprovalCount, *, is_known: bool, requires_sheet: bool) -> Finding:
+    names = _usernames(tally)
+    verdict = _GOOD
     words = say("{count} approved the whole operation, {needed} are needed: {names}.")
-    return Finding("Q1", _GOOD, words.put(**values))
+    if not tally.is_complete:
+        verdict = _STOP if requires_sheet else _DOUBT
+        words = say("{count} of {needed} needed approved the whole operation: {names}.")
+    elif not is_known:
+        verdict = _DOUBT
+        words = say(
+            "{count} approved the whole operation: {names}. Only the receipt itself says that"
+            " the quorum is {needed}, so one approver could have forged it. Specify the number"
+            " of approvals needed (--need), or use a roster that contains it."
+        )
+    listed = ", ".join(names) or say("nobody")
+    words = words.put(count=len(names), needed=tally.needed, names=listed)
+    return Finding("Q1", verdict, _unmet_rule(tally) or words)
 
 
-def _token(receipt: ReceiptFile, tally: ApprovalCount) -> tuple[Verdict, Sentence]:
-    digest = hashlib.sha256(receipt.token.approval_data).digest()
-    if digest != receipt.sheet.sheet.token:
-        return _STOP, say("The token in it is not the one that the sheet names.")
-    verdict = _GOOD if tally.is_complete else _STOP
-    words = say("The token is the one that the sheet names, and {count} approvals of it count.")
+def _token(receipt: ReceiptFile, tally: ApprovalCount) -> Finding:
+    sheet, token = receipt.sheet.sheet, receipt.token
+    if hashlib.sha256(token.approval_data).digest() != sheet.token:
+        return stop("Q2", say("The token in it is not the one that the sheet names."))
+    if token.digest != sheet.token:
+        return stop("Q2", say("The approvals in the receipt belong to another token."))
+    problems = [item for item in _token_findings(receipt, tally) if item.verdict is not _GOOD]
+    counts = {"count": len(tally.votes), "needed": tally.needed}
     if not tally.is_complete:
         words = say("Only {count} approvals of the token count by your roster, not {needed}.")
-    return verdict, words.put(count=len(tally.votes), needed=tally.needed)
+        problems.append(stop("Q2", _unmet_rule(tally) or words.put(**counts)))
+    if problems:
+        worst = next((item for item in problems if item.verdict is _STOP), problems[0])
+        return Finding("Q2", worst.verdict, worst.words)
+    words = say("The token is the one that the sheet names, and {count} approvals of it count.")
+    return good("Q2", words, **counts)
+
+
+def _token_findings(receipt: ReceiptFile, tally: ApprovalCount) -> Iterator[Finding]:
+    """Repeat the approvers' comparisons of the token with its labels and with the sheet."""
+    sheet, token = receipt.sheet.sheet, receipt.token
+    for finding in check_sheet(sheet, token, sheet.made_at, PayloadFacts.NONE):
+        if finding.check_id == "S2":
+            yield finding
+    # An unpublished service code is a doubt before signing, but is normal in a receipt.
+    is_published = all(
+        record.service_code in SERVICE_CODES for record in read_records(token.approval_data)
+    )
+    for finding in check(token, sheet.made_at, lambda _digest, _signature: None):
+        if finding.check_id in ("T3", "T4", "T5") and (
+            is_published or finding.verdict is _STOP
+        ):
+            yield finding
+    for approval in tally.findings:
+        if approval.check_id in _BAD_SIGNATURE_CHECKS:
+            words = say("The key of {name} in your roster does not verify their approval.")
+            yield doubt("Q2", words, name=approval.username)
+
+
+def _pinned_key(sheet: OperationRequest, expected: bytes | None) -> Iterator[Finding]:
+    """Compare the approved key with the expected one. Q4 ties the signature to that key."""
+    if expected is None:
+        return
+    if sheet.key is None or sheet.key.fingerprint is None:
+        yield stop("Q5", say("The sheet contains no key fingerprint to compare with yours."))
+    elif sheet.key.fingerprint != expected:
+        yield stop("Q5", say("The approved key does not have the fingerprint that you gave."))
+    else:
+        yield good("Q5", say("The approved key has the fingerprint that you gave."))
+
+
+def _claimed_time(receipt: ReceiptFile) -> Iterator[Finding]:
+    """Report a ``done_at`` outside the token's life.
+
+    The token was issued by the HSM's clock, while ``made_at`` and ``done_at`` use the
+    coordinator's. Either start is accepted; Q2 limits the difference between the two.
+    """
+    sheet = receipt.sheet.sheet
+    issued = [issued_at(record) for record in read_records(receipt.token.approval_data)]
+    start = next(filter(None, issued), sheet.made_at)
+    life = min(max(sheet.valid_until - sheet.made_at, TOKEN_LIFE), LONGEST_LIFE)
+    ages = (receipt.done_at - start, receipt.done_at - sheet.made_at)
+    if not any(-CLOCK_TOLERANCE <= age <= life + CLOCK_TOLERANCE for age in ages):
+        words = say(
+            "The receipt claims that the operation was done at {time}, but the token was issued"
+            " at {issued} and could be used for {minutes} minutes. Either the receipt was"
+            " changed or a clock was wrong."
+        )
+        minutes = life // timedelta(minutes=1)
+        yield doubt("Q6", words, time=receipt.done_at, issued=start, minutes=minutes)
+
+
+def _rejection(
+    untrusted: bytes, sheet: OperationRequest, users: Sequence[RosterUser]
+) -> tuple[Finding, tuple[str, str] | None]:
+    """Return the finding for a rejection file and, if it verifies, its user and reason."""
+    try:
+        file = parse_rejection(untrusted)
+    except TokenFileError:
+        return doubt("Q7", say("The receipt contains a rejection that cannot be read.")), None
+    name, reason = file.rejection.username.lower(), file.rejection.reason
+    if file.rejection.token != sheet.token:
+        return doubt("Q7", say("The receipt contains a rejection of another token.")), None
+    key = next((user.key for user in users if user.username == name), None)
+    if key is None or not key.verify_sheet(file.encoding, file.signature):
+        words = say("Your roster does not verify the rejection in the name of {name}.")
+        return doubt("Q7", words, name=name), None
+    words = say("{name} rejected the operation, and it was executed anyway. Reason: {reason}")
+    return doubt("Q7", words, name=name, reason=reason), (name, reason)
 
 
 def _payload(receipt: ReceiptFile, seen: SeenPayload | None) -> Iterator[Finding]:
@@ -293,10 +479,13 @@ def _payload(receipt: ReceiptFile, seen: SeenPayload | None) -> Iterator[Finding
 def _signature(receipt: ReceiptFile, seen: SeenPayload | None) -> Finding:
     if wanted := receipt.sheet.sheet.payload:
         return Finding("Q4", *_signed(receipt, wanted.sha256, seen))
+    if receipt.signature or receipt.public_pem or receipt.digest:
+        words = say("The receipt contains signature data, but the operation signs nothing.")
+        return stop("Q4", words)
     words = say(
-        "No signature proves what the cluster did. Look for it in the HSM's log: {result}"
+        "No signature proves what the cluster did. Look for the claimed result in the HSM's log."
     )
-    return note("Q4", words.put(result=receipt.result))
+    return note("Q4", words)
 
 
 def _signed(
@@ -304,16 +493,18 @@ def _signed(
 ) -> tuple[Verdict, Sentence]:
     """Return whether the approved key signed the file with this SHA-256."""
     sheet, is_right = receipt.sheet.sheet, _verifies(receipt, seen)
-    if is_right is None:
-        return _DOUBT, say(
-            "Only the signed file itself shows whether the signature is right: give it."
-        )
-    if not is_right:
+    fingerprint = None
+    with suppress(KeyStoreError):
+        fingerprint = key_fingerprint(receipt.public_pem)
+    if is_right is False or fingerprint is None:
         return _STOP, say("The key in the receipt does not verify the cluster's signature.")
-    fingerprint = hashlib.sha256(public_der(receipt.public_pem)).digest()
     if sheet.key is None or sheet.key.fingerprint != fingerprint:
         return _STOP, say(
             "The signature was made by another key than the one that was approved."
+        )
+    if is_right is None:
+        return _DOUBT, say(
+            "Only the signed file itself shows whether the signature is right: give it."
         )
     if sheet.argument("sent_as") == "digest":
         is_approved = hashlib.sha256(receipt.digest).digest() == wanted

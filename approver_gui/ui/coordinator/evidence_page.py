@@ -21,7 +21,14 @@ from PySide6.QtGui import (
     QTextDocument,
 )
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter
-from PySide6.QtWidgets import QButtonGroup, QHeaderView, QLineEdit, QTextBrowser, QWidget
+from PySide6.QtWidgets import (
+    QButtonGroup,
+    QHeaderView,
+    QLineEdit,
+    QSpinBox,
+    QTextBrowser,
+    QWidget,
+)
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn
@@ -38,7 +45,10 @@ from approver_gui.flows.evidence.hsm_log import save_report
 from approver_gui.flows.evidence.receipt import (
     CheckedReceipt,
     ReceiptFile,
+    SeenPayload,
     check_receipt,
+    claims_of,
+    parse_fingerprint,
     read_signed_file,
     verify,
 )
@@ -46,6 +56,7 @@ from approver_gui.flows.evidence.report import Report, ReportContext, report_of
 from approver_gui.flows.evidence.report import report_html as page_of
 from approver_gui.journal import LogTail
 from approver_gui.keys.roster import Roster
+from approver_gui.signing.token_file import MAX_USERS
 from approver_gui.text import Sentence, local_time
 from approver_gui.tokens.findings import VERDICT_WORDS
 from approver_gui.tokens.statements import headline, sheet_statements
@@ -214,12 +225,21 @@ class ReceiptDialog(TaskDialog):
         super().__init__(title, tr("Compare the signed file..."), parent)
         self._opened, self._roster, self._worker = opened, roster, worker
         sheet = opened.receipt.sheet.sheet
-        result = (tr("result"), opened.receipt.result)
+        self._payload: SeenPayload | None = None
         operation = TokenFactsPanel("read", tr("The operation"))
-        facts = [one for one in facts_of(sheet_statements(sheet)) if one[1]]
-        operation.show_facts(translate(headline(sheet)), [*facts, result])
+        facts = [fact for fact in facts_of(sheet_statements(sheet)) if fact[1]]
+        operation.show_facts(translate(headline(sheet)), facts)
+        self.claims = TokenFactsPanel("claimed", tr("Merely claimed"))
+        note = tr("No signature covers these fields of the receipt.")
+        self.claims.show_facts(note, facts_of(claims_of(opened.receipt)))
+        self.need = QSpinBox(maximum=MAX_USERS, specialValueText=tr("As in the roster"))
+        self.field(tr("Approvals needed"), self.need, optional=True)
+        self.hsm_key = QLineEdit(placeholderText=tr("optional"))
+        self.field(tr("Expected key fingerprint"), self.hsm_key, optional=True)
+        self.need.valueChanged.connect(lambda _value: self._verify())
+        self.hsm_key.textChanged.connect(lambda _text: self._verify())
         self._findings = vbox(spacing=8)
-        self.put_above(self._findings, operation)
+        self.put_below(self._findings, operation, self.claims)
         self.cancel.setText(tr("Close"))
         self.primary.setVisible(sheet.payload is not None)
         self._show(opened.judged)
@@ -242,13 +262,30 @@ class ReceiptDialog(TaskDialog):
             self.go_on()
 
     def compare(self, path: Path) -> None:
-        """Judge the receipt again, with the file that should have been signed."""
-        receipt, roster = self._opened.receipt, self._roster
-        self._worker.run(
-            lambda: check_receipt(receipt, roster, payload=read_signed_file(path, receipt)),
-            self._show,
-            self.fail,
-        )
+        """Verify the receipt again, with the file that should have been signed."""
+
+        def keep(payload: SeenPayload) -> None:
+            self._payload = payload
+            self._verify()
+
+        self._worker.run(partial(read_signed_file, path, self._opened.receipt), keep, self.fail)
+
+    def _verify(self) -> None:
+        receipt, roster, payload = self._opened.receipt, self._roster, self._payload
+        need, pinned = self.need.value() or None, self.hsm_key.text().strip()
+
+        def check() -> CheckedReceipt:
+            hsm_key = parse_fingerprint(pinned) if pinned else None
+            return check_receipt(receipt, roster, need=need, payload=payload, hsm_key=hsm_key)
+
+        self._worker.run(check, self._show, self._show_error)
+
+    def _show_error(self, error: ApproverError) -> None:
+        """Replace the verdict, so that it cannot be mistaken for a match of the fingerprint."""
+        self.go_on()
+        clear(self._findings)
+        words = f"{translate(error.detail)} {translate(error.hint)}"
+        self._findings.addWidget(MessagePanel("doubt", translate(error.title), words))
 
 
 # --- How a ceremony ended, of which nobody knew ---
