@@ -483,7 +483,7 @@ def _signature(receipt: ReceiptFile, seen: SeenPayload | None) -> Finding:
         words = say("The receipt contains signature data, but the operation signs nothing.")
         return stop("Q4", words)
     words = say(
-        "No signature proves what the cluster did. Look for the claimed result in the HSM's log."
+        "No signature proves what the cluster did. Look for the operation in the HSM's log."
     )
     return note("Q4", words)
 

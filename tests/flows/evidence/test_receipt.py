@@ -56,7 +56,7 @@ def test_the_sample_is_good_in_every_check():
     assert dump(RECEIPT) == FILE
     assert judged(RECEIPT) == dict.fromkeys(("Q1", "Q2", "Q3", "Q4"), "good")
     alone = marks(check_receipt(RECEIPT, ROSTER))
-    assert alone == {"Q1": "note", "Q2": "good", "Q3": "note", "Q4": "good"}
+    assert alone == {"Q1": "doubt", "Q2": "good", "Q3": "note", "Q4": "good"}
 
 
 def test_too_few_approvals_are_told_first():

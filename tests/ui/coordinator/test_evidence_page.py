@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 from PySide6.QtCore import QUrl
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter
-from PySide6.QtWidgets import QFileDialog
+from PySide6.QtWidgets import QFileDialog, QLabel
 
 from approver_gui.flows.cluster_connection import Local
 from approver_gui.flows.evidence.report import Report, Section
@@ -23,9 +23,11 @@ from approver_gui.ui.coordinator.evidence_page import (
     RecordOutcomeDialog,
     ReportView,
     as_pdf,
+    open_receipt,
 )
 from approver_gui.ui.journal_words import act_words
 from approver_gui.ui.worker import Worker
+from approver_gui.verify import load_roster
 from tests.flows.cluster_desk import after, unknown
 from tests.flows.evidence.test_receipt import SAMPLES
 from tests.ui.coordinator.stage import CoordinatorStage
@@ -258,4 +260,27 @@ def test_the_signed_file_is_looked_for_where_the_receipt_lies(page, office):
     office.when_modal(QFileDialog, look)
     dialog.primary.click()
     assert found == [str(SAMPLES)]
+    dialog.leave()
+
+
+def test_receipt_dialog_takes_a_quorum_and_a_key_fingerprint(page, office):
+    roster = load_roster(SAMPLES / "roster.json")
+    opened = open_receipt(SAMPLES / "receipt.json", roster)
+    dialog = ReceiptDialog(opened, roster, page.worker, page)
+    dialog.open()
+
+    def wait_for(text: str) -> None:
+        office.bot.waitUntil(lambda: any(text in x.text() for x in dialog.findChildren(QLabel)))
+
+    wait_for("--need")
+    wait_for("3260 2960")
+    assert "was signed with key" in dialog.claims.accessibleDescription()
+    dialog.need.setValue(2)
+    wait_for("user2, user3 approved it")
+    dialog.hsm_key.setText("3260")
+    wait_for("64 hexadecimal digits")
+    dialog.hsm_key.setText("0" * 64)
+    wait_for("does not have the fingerprint")
+    dialog.hsm_key.setText(opened.receipt.sheet.sheet.key.fingerprint.hex(" ", 2))
+    wait_for("key has the fingerprint")
     dialog.leave()

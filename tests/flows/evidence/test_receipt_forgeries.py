@@ -1,0 +1,234 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A changed receipt is never good, unless the changed field is shown as a claim."""
+
+import base64
+import json
+from dataclasses import replace
+from datetime import timedelta
+from functools import cache
+from hashlib import sha256
+from random import Random
+
+import pytest
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.evidence.receipt import (
+    ReceiptFile,
+    check_receipt,
+    claims_of,
+    dump,
+    parse,
+)
+from approver_gui.keys.operation_approvals import signature_of, signature_over
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.rsa_key import PrivateKey
+from approver_gui.text import utc
+from approver_gui.tokens import rejection
+from approver_gui.tokens.operation_file import new
+from approver_gui.tokens.sheet import SheetKey, SheetPayload
+from approver_gui.tokens.voters import Policy
+from tests.builders import KEY_REFERENCE, a_service_token, an_approval
+from tests.flows.evidence.test_receipt import RECEIPT, marks
+from tests.hsm.embedded.owned import a_key
+
+NOW = RECEIPT.done_at
+PEOPLE = {"user1": "Ann", "user2": "Bob", "user3": "Carol", "user4": "Bob"}
+BOTH = ("user2", "user3")
+
+
+@cache
+def key(name):
+    return PrivateKey(a_key(name))
+
+
+def roster(**rules):
+    users = (
+        RosterUser(name, "crypto-user", who, key(name).public) for name, who in PEOPLE.items()
+    )
+    return Roster(tuple(users), policy=Policy(**{"needed": 2, **rules}))
+
+
+def a_signed_sheet(signers, **fields):
+    sheet = new(replace(RECEIPT.sheet.sheet, **fields))
+    return sheet.signed(*(signature_of(key(name), sheet) for name in signers))
+
+
+def a_receipt(payload=b"pay 10", *, on_sheet=BOTH, on_token=BOTH, hsm="hsm", at=NOW, **fields):
+    token = a_service_token(service="key-usage", requester="user1", issued_at=at)
+    approvals = (an_approval(name, signature=key(name).sign(token.digest)) for name in on_token)
+    digest, public = sha256(payload).digest(), key(hsm).public
+    arguments = {**dict(RECEIPT.sheet.sheet.arguments), "mechanism": "rsa-pkcs"}
+    fields = {
+        "arguments": tuple(arguments.items()),
+        "key": SheetKey(hex(int(KEY_REFERENCE, 16)), "key", sha256(public.spki()).digest()),
+        "payload": SheetPayload("pay.txt", len(payload), digest),
+        "token": token.digest,
+        **fields,
+    }
+    sheet = a_signed_sheet(on_sheet, **fields)
+    token = replace(token, approvals=tuple(approvals))
+    signature = key(hsm).sign(digest)
+    return ReceiptFile(sheet, token, NOW, f"Done: {payload}", signature, public.pem(), digest)
+
+
+def a_user_receipt():
+    token = a_service_token(service="user", requester="user1", issued_at=NOW)
+    approvals = tuple(an_approval(name, "admin", key(name).sign(token.digest)) for name in BOTH)
+    sheet = a_signed_sheet(
+        BOTH,
+        service="user",
+        operation="delete-user",
+        arguments=(("username", "user9"), ("role", "admin")),
+        key=None,
+        payload=None,
+        token=token.digest,
+    )
+    return ReceiptFile(sheet, replace(token, approvals=approvals), NOW, "Deleted")
+
+
+def a_rejection(token_digest, signer="user1"):
+    body = rejection.body_of(rejection.Rejection(token_digest, "user1", "Wrong account", NOW))
+    return rejection.dump(body, signature_over(key(signer), rejection.signed_bytes(body)))
+
+
+@pytest.mark.parametrize(
+    "fields", [{"requester": "user4"}, {"key": SheetKey("0x999")}, {"service": "user"}]
+)
+def test_token_for_another_requester_key_or_service_is_a_stop(fields):
+    assert marks(check_receipt(a_receipt(**fields), roster()))["Q2"] == "stop"
+
+
+def test_approvals_of_another_token_are_a_stop():
+    receipt, other = a_receipt(), a_receipt(at=NOW + timedelta(seconds=1)).token
+    token = replace(receipt.token, digest=other.digest, approvals=other.approvals)
+    assert marks(check_receipt(replace(receipt, token=token), roster()))["Q2"] == "stop"
+
+
+@pytest.mark.parametrize("requires_sheet", [False, True])
+@pytest.mark.parametrize(
+    ("on_sheet", "on_token", "rules"),
+    [
+        (("user1", "user4"), BOTH, {}),
+        (("user1", "user2"), PEOPLE, {"excludes_requester": True}),
+        (("user2", "user4"), PEOPLE, {"one_vote_a_person": True}),
+        (("user1", "user2"), PEOPLE, {"required_persons": frozenset({"Carol"})}),
+    ],
+)
+def test_people_who_signed_both_must_satisfy_the_rules(
+    on_sheet, on_token, rules, requires_sheet
+):
+    receipt = a_receipt(on_sheet=on_sheet, on_token=on_token)
+    checked = check_receipt(receipt, roster(requires_sheet=requires_sheet, **rules))
+    assert not checked.is_approved
+    assert marks(checked)["Q1"] == ("stop" if requires_sheet else "doubt")
+
+
+def test_person_with_two_users_counts_through_the_one_that_signed_both():
+    receipt = a_receipt(on_sheet=("user3", "user4"), on_token=PEOPLE)
+    assert check_receipt(receipt, roster(one_vote_a_person=True)).verdict is Verdict.GOOD
+
+
+def test_quorum_stated_only_by_the_receipt_is_a_doubt():
+    forged = a_receipt(on_sheet=["user2"], on_token=["user2"], needed=1)
+    checked = check_receipt(forged, roster(needed=None))
+    assert (checked.verdict, checked.is_approved) == (Verdict.DOUBT, True)
+    assert "--need" in str(checked.words())
+
+
+@pytest.mark.parametrize(
+    ("hsm_skew", "minutes", "is_good"),
+    [(0, -3, False), (0, -1, True), (0, 11, True), (0, 13, False), (9, 0, True), (-9, 9, True)],
+)
+def test_done_at_must_be_within_the_life_of_the_token(hsm_skew, minutes, is_good):
+    receipt = a_receipt(at=NOW + timedelta(minutes=hsm_skew))
+    checked = check_receipt(
+        replace(receipt, done_at=NOW + timedelta(minutes=minutes)), roster()
+    )
+    assert checked.verdict is (Verdict.GOOD if is_good else Verdict.DOUBT)
+
+
+def test_rejections_are_verified_and_never_good():
+    receipt = a_receipt()
+    genuine = a_rejection(receipt.token.digest)
+    for data in (
+        genuine,
+        a_rejection(bytes(32)),
+        a_rejection(receipt.token.digest, "user2"),
+        b"?",
+    ):
+        rejected = replace(receipt, rejections=(data,), override_reason="Agreed by phone")
+        assert parse(dump(rejected)) == rejected
+        checked = check_receipt(rejected, roster())
+        assert checked.verdict is Verdict.DOUBT
+        assert checked.rejections == ((("user1", "Wrong account"),) if data == genuine else ())
+
+
+# --- Change any one field ---
+
+CLAIMS = {"done_at", "result", "override_reason"}
+UNUSED = {"keyid", "version"}  # never shown or relied on
+ENCODED = {("token",), ("sheet", "payload")}  # JSON inside base64
+
+
+def decoded(path, value):
+    return json.loads(base64.b64decode(value)) if path in ENCODED else value
+
+
+def parts(value, path=()):
+    """Yield the path and value of every part of a receipt, at every depth."""
+    yield path, value
+    value = decoded(path, value)
+    if isinstance(value, dict | list):
+        for name in value if isinstance(value, dict) else range(len(value)):
+            yield from parts(value[name], (*path, name))
+
+
+def replaced(value, target, new_value, path=()):
+    if path == target:
+        return new_value
+    value, name = decoded(path, value).copy(), target[len(path)]
+    value[name] = replaced(value[name], target, new_value, (*path, name))
+    return base64.b64encode(json.dumps(value).encode()).decode() if path in ENCODED else value
+
+
+def variants(value, generator):
+    yield from (None, 7, "x", ["AAAA"], {})
+    if isinstance(value, str) and value:
+        for _ in range(8):
+            at = generator.randrange(len(value))
+            yield value[:at] + generator.choice("0123456789abcdef") + value[at + 1 :]
+
+
+@pytest.mark.parametrize("signs", [True, False])
+def test_changed_or_swapped_field_is_never_good_unless_shown_as_a_claim(signs):
+    receipt = a_receipt() if signs else a_user_receipt()
+    other = a_receipt(b"pay 900000", hsm="other hsm", at=NOW + timedelta(seconds=1))
+    other = replace(
+        other, rejections=(a_rejection(other.token.digest),), override_reason="Urgent"
+    )
+    trusted, generator, tried = roster(), Random(41), 0
+    if not signs:
+        admins = tuple(replace(user, role="admin") for user in trusted.members)
+        trusted = replace(trusted, members=admins)
+    expected = check_receipt(receipt, trusted)
+    assert expected.verdict is Verdict.GOOD
+    original = {"rejections": [], "override_reason": "", **json.loads(dump(receipt))}
+    foreign = dict(parts(json.loads(dump(other))))
+    for path, value in list(parts(original))[1:]:
+        for new_value in (foreign.get(path), *variants(value, generator)):
+            tried += 1
+            try:
+                changed = parse(json.dumps(replaced(original, path, new_value)).encode())
+                checked = check_receipt(changed, trusted)
+            except ApproverError:
+                continue
+            if new_value == value or changed == receipt or checked.verdict is not Verdict.GOOD:
+                continue
+            assert checked == expected, (path, new_value)
+            if path[0] in CLAIMS:
+                shown = [str(claim.values[0]) for claim in claims_of(changed)]
+                assert (utc(changed.done_at) if path[0] == "done_at" else new_value) in shown
+            else:
+                assert path[-1] in UNUSED, (path, new_value)
+    assert tried > 500

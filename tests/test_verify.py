@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The typed public interface, used from outside the package."""
+
+import os
+import subprocess
+import sys
+
+import pytest
+
+from approver_gui import signing, verify
+from approver_gui.tokens.statements import requester_statements
+from tests.flows.evidence.test_receipt import FILE, PAYLOAD, RECEIPT, ROOT, SAMPLES
+from tests.test_help_signing import PYTHON, code_in, sections
+
+EXAMPLE = code_in(sections("python.md")[-1])
+ROSTER = verify.load_roster(SAMPLES / "roster.json")
+
+
+def python(*arguments, cwd):
+    return subprocess.run(
+        [sys.executable, *arguments],
+        cwd=cwd,
+        env=os.environ | {"PYTHONPATH": str(ROOT)},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+
+def test_example_verifies_the_sample_without_loading_qt_or_the_hsm_driver():
+    run = python("-c", f"{EXAMPLE}\nprint(*sys.modules)", cwd=SAMPLES)
+    output, modules = run.stdout.splitlines()
+    assert output == "Approved by user2, user3"
+    unwanted = ("approver_gui.hsm", "approver_gui.flows.ceremony", "PySide6", "socket")
+    assert [name for name in modules.split() if name.startswith(unwanted)] == []
+
+
+def test_example_passes_strict_mypy_and_misspelt_names_fail(tmp_path):
+    pytest.importorskip("mypy")
+    names = ", ".join(f"signing.{name}" for name in signing.__all__)
+    programs = {
+        "example.py": EXAMPLE,
+        "names.py": f"from approver_gui import signing\nprint({names})",
+        "typo1.py": EXAMPLE.replace("verify_receipt", "verify_reciept"),
+        "typo2.py": "from approver_gui import signing\nsigning.aprove",
+        "typo3.py": "from approver_gui.signing import aprove",
+        "typo4.py": "from approver_gui import singing",
+    }
+    for name, source in programs.items():
+        (tmp_path / name).write_text(source)
+    # On PYTHONPATH, mypy treats the package as installed, and so requires py.typed.
+    run = python("-m", "mypy", "--strict", "--disallow-any-expr", *programs, cwd=tmp_path)
+    failed = {line.split(":")[0] for line in run.stdout.splitlines() if ": error:" in line}
+    assert failed == {name for name in programs if name.startswith("typo")}, run.stdout
+
+
+@pytest.mark.parametrize("page", PYTHON)
+def test_guide_has_the_example_and_names_every_export(page):
+    section = sections(page)[-1]
+    assert code_in(section).split() == EXAMPLE.split()
+    undocumented = {name for name in verify.__all__ if f"`{name}" not in section}
+    assert undocumented <= set(signing.__all__)
+
+
+def test_dir_lists_the_public_names_of_signing():
+    assert len(signing.__all__) == 19
+    assert set(signing.__all__) <= set(dir(signing))
+
+
+def test_result_is_true_only_if_the_verdict_is_good():
+    fingerprint = verify.key_fingerprint(RECEIPT.public_pem)
+    payload = PAYLOAD.read_bytes()
+    assert verify.verify_receipt(FILE, ROSTER, need=2, payload=payload, hsm_key=fingerprint)
+    assert not verify.verify_receipt(FILE, ROSTER)
+    assert not verify.verify_receipt(FILE, ROSTER, need=2, payload=b"")
+    assert not verify.verify_receipt(FILE, ROSTER, need=2, hsm_key="0" * 64)
+
+
+def test_unusable_arguments_raise_instead_of_disabling_a_check():
+    with pytest.raises(ValueError, match="at least 1"):
+        verify.verify_receipt(FILE, ROSTER, need=0)
+    with pytest.raises(verify.ApproverError):
+        verify.verify_receipt(FILE, ROSTER, need=2, hsm_key="")
+
+
+def test_approvers_see_the_fingerprint_that_verifiers_pin():
+    sheet = verify.read_sheet((SAMPLES / "token.sheet.json").read_bytes())
+    shown = {str(row.label): row.values for row in requester_statements(sheet)}
+    digits = "".join(shown["key fingerprint"]).replace(" ", "")
+    assert digits == verify.key_fingerprint(RECEIPT.public_pem)
