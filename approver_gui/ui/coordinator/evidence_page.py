@@ -25,7 +25,6 @@ from PySide6.QtWidgets import (
     QButtonGroup,
     QHeaderView,
     QLineEdit,
-    QSpinBox,
     QTextBrowser,
     QWidget,
 )
@@ -64,7 +63,7 @@ from approver_gui.ui.approver.review import TokenFactsPanel, facts_of
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.hsm_log_page import TimelinePage
 from approver_gui.ui.dialogs import TaskDialog, ask_file, ask_new_file
-from approver_gui.ui.fields import RadioButton
+from approver_gui.ui.fields import NumberField, RadioButton
 from approver_gui.ui.journal_page import JournalPage
 from approver_gui.ui.layouts import FlowLayout, TurningSplitter, clear, vbox
 from approver_gui.ui.page_stack import PageStack
@@ -232,7 +231,8 @@ class ReceiptDialog(TaskDialog):
         self.claims = TokenFactsPanel("claimed", tr("Merely claimed"))
         note = tr("No signature covers these fields of the receipt.")
         self.claims.show_facts(note, facts_of(claims_of(opened.receipt)))
-        self.need = QSpinBox(maximum=MAX_USERS, specialValueText=tr("As in the roster"))
+        self.need = NumberField(0, MAX_USERS, 0)
+        self.need.setSpecialValueText(tr("As in the roster"))
         self.field(tr("Approvals needed"), self.need, optional=True)
         self.hsm_key = QLineEdit(placeholderText=tr("optional"))
         self.field(tr("Expected key fingerprint"), self.hsm_key, optional=True)

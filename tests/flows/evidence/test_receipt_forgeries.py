@@ -61,7 +61,7 @@ def a_receipt(payload=b"pay 10", *, on_sheet=BOTH, on_token=BOTH, hsm="hsm", at=
     arguments = {**dict(RECEIPT.sheet.sheet.arguments), "mechanism": "rsa-pkcs"}
     fields = {
         "arguments": tuple(arguments.items()),
-        "key": SheetKey(hex(int(KEY_REFERENCE, 16)), "key", sha256(public.spki()).digest()),
+        "key": SheetKey(hex(int(KEY_REFERENCE, 16)), "key", sha256(public.spki).digest()),
         "payload": SheetPayload("pay.txt", len(payload), digest),
         "token": token.digest,
         **fields,
