@@ -19,7 +19,7 @@ from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.files import make_private_folder
 from approver_gui.flows.approving.sheet import SHEET_ENDING
 from approver_gui.flows.approving.token_queue import with_folders
-from approver_gui.flows.files import name_on_medium, unreadable, write_private_file
+from approver_gui.flows.files import name_on_medium, read_file, unreadable, write_private_file
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.signing.token_file import Approval, LoginToken, ServiceToken, dump
 from approver_gui.text import Sentence, say
@@ -193,6 +193,11 @@ def last_answer(token: ServiceToken, sheet: SignedOperationRequest | None) -> by
     named = token.digest[: parcel.NAMED_BY]
     signatures = (ours.signature, *over_sheet)
     return parcel.pack_answer(SignedAnswer(named, ours.username, ours.role or "", signatures))
+
+
+def rejection_parcel(path: Path) -> bytes:
+    """Pack a signed rejection as an ordinary file parcel, which released versions can read."""
+    return pack_files({path.name: read_file(path, MAX_BYTES)})
 
 
 def keep_received(content: CodeContent, folder: Path, at: datetime) -> tuple[Path, ...]:

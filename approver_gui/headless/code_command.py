@@ -25,6 +25,7 @@ from approver_gui.flows.code_exchange import (
     last_answer,
     left_out_words,
     pack_with_payloads,
+    rejection_parcel,
     signed_files,
 )
 from approver_gui.flows.files import read_file, write_file
@@ -33,6 +34,7 @@ from approver_gui.headless.terminal import Terminal
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken, parse
 from approver_gui.text import safe_text, say
 from approver_gui.tokens.operation_file import parse_operation
+from approver_gui.tokens.rejection import is_rejection
 
 FORMAT = "approver-gui/code/1"
 
@@ -118,6 +120,8 @@ def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
 
 
 def _answer(path: Path) -> CodeSeries:
+    if is_rejection(read_file(path, MAX_FILE_BYTES)):
+        return split(rejection_parcel(path))
     token, beside = _service_token(path), sheet_beside(path)
     sheet = parse_operation(read_file(beside, MAX_FILE_BYTES)) if beside.exists() else None
     if answer := last_answer(token, sheet):

@@ -44,9 +44,9 @@ from approver_gui.flows.code_exchange import CodeContent, content_of
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.system import IS_LINUX
 from approver_gui.text import say
-from approver_gui.ui.dialogs import TaskDialog, ask_new_file
+from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_new_file
 from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, clear, reading_order, vbox
+from approver_gui.ui.layouts import FlowLayout, clear, hbox, reading_order, vbox
 from approver_gui.ui.page_stack import room_for, scaled
 from approver_gui.ui.panels import (
     MessagePanel,
@@ -282,6 +282,18 @@ class CameraView(QWidget):
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor("black"))
             painter.drawPixmap(left, top, size.width(), size.height(), self._seen)
+
+
+class RejectionCodeDialog(PlainDialog):
+    """Shows a signed rejection as a QR code."""
+
+    def __init__(self, content: bytes, parent: QWidget | None) -> None:
+        super().__init__(tr("Your signed rejection"), parent)
+        words = tr("Show this code to the coordinator. It contains your signed rejection.")
+        self.code = CodePanel("rejection")
+        close = hbox(None, button(tr("Close"), self.reject))
+        vbox(self, Label(words, wrap=True), self.code, close, spacing=12, margin=24, grows=1)
+        self.code.show_content(content)
 
 
 class ReadCodeDialog(TaskDialog):

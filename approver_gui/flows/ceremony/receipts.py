@@ -7,7 +7,12 @@ from pathlib import Path
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import payload_name
-from approver_gui.flows.evidence.receipt import MAX_TEXT_CHARACTERS, ReceiptFile, dump
+from approver_gui.flows.evidence.receipt import (
+    MAX_REJECTIONS,
+    MAX_TEXT_CHARACTERS,
+    ReceiptFile,
+    dump,
+)
 from approver_gui.flows.files import free_name, write_and_record
 from approver_gui.journal import Act, Journal
 from approver_gui.tokens.approval_count import merged
@@ -27,11 +32,21 @@ def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
         token=merged(deed.tally, at_most_needed=False, is_partial=True),
         done_at=came.at.replace(microsecond=0),
         result=str(came.words)[:MAX_TEXT_CHARACTERS],
+        rejections=_rejection_files(deed),
+        override_reason=deed.override_reason or "",
     )
     if came.forms is None or not isinstance(operation, SignPayload):
         return receipt
     pem, digest = deed.public_pem or b"", operation.payload.digest
     return replace(receipt, signature=came.forms.raw, public_pem=pem, digest=digest)
+
+
+def _rejection_files(ceremony: Ceremony) -> tuple[bytes, ...]:
+    """Return the signed rejections that fit a receipt, starting with each user's first."""
+    files = ceremony.verified_rejections
+    firsts = {file.rejection.username.lower(): file for file in reversed(files)}
+    ordered = dict.fromkeys((*reversed(firsts.values()), *files))
+    return tuple(file.data for file in ordered)[:MAX_REJECTIONS]
 
 
 def propose_name(deed: Ceremony | DirectOperation) -> str:

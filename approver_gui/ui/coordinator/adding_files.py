@@ -33,6 +33,7 @@ from approver_gui.tokens.findings import VERDICT_WORDS
 from approver_gui.tokens.operation_file import is_sheet
 from approver_gui.tokens.operation_file import parse_operation as parse_sheet
 from approver_gui.tokens.policy import is_policy
+from approver_gui.tokens.rejection import is_rejection, parse_rejection
 from approver_gui.ui.coordinator.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.layouts import vbox
@@ -255,7 +256,9 @@ def _add(
         is_together = asked not in known
         try:
             data = read_file(one, MAX_FILE_BYTES) if isinstance(one, Path) else one[1]
-            if is_together and is_token_like(name, data):  # else it is judged with the others
+            if is_together and is_rejection(data):
+                parse_rejection(data)
+            elif is_together and is_token_like(name, data):  # else it is judged with the others
                 parse_sheet(data) if is_sheet(data) and not is_policy(data) else parse(data)
         except (FileAccessError, TokenFileError) as error:
             troubles[asked].append(of_trouble(name, error, now))

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QFont
-from PySide6.QtWidgets import QCheckBox, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.ceremony.batch import (
@@ -17,6 +17,7 @@ from approver_gui.flows.ceremony.batch import (
     save_together,
 )
 from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.flows.ceremony.objections import Acknowledgement, acknowledge
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import PayloadSource
 from approver_gui.flows.ceremony.sheets import (
@@ -28,7 +29,9 @@ from approver_gui.flows.ceremony.sheets import (
 from approver_gui.flows.ceremony.signatures import propose_name
 from approver_gui.flows.code_exchange import left_out_words
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
+from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.codes import LARGE_PX, CodePanel
+from approver_gui.ui.coordinator.ceremony_view import ObjectionPanels
 from approver_gui.ui.coordinator.ceremony_words import clock_face
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.operation_forms import OutputChoice
@@ -111,6 +114,43 @@ def _large(font: QFont, scale: float) -> QFont:
     larger = QFont(font)
     larger.setPointSizeF(font.pointSizeF() * scale)
     return larger
+
+
+class ConfirmExecutionDialog(TaskDialog):
+    """Asks before executing despite a rejection, or with approvals of the token only."""
+
+    def __init__(
+        self,
+        ceremonies: Sequence[Ceremony],
+        execute: Callable[[Acknowledgement], None],
+        parent: QWidget | None,
+    ) -> None:
+        is_rejected = any(ceremony.verified_rejections for ceremony in ceremonies)
+        question = tr("Execute with approvals of the token only?")
+        if is_rejected:
+            question = tr("Execute despite the rejection?")
+        super().__init__(question, tr("Execute anyway"), parent, role="")
+        self._ceremonies, self._execute = ceremonies, execute
+        if len(ceremonies) == 1:
+            self.note(translate(ceremonies[0].operation.sentence()))
+        objections = ObjectionPanels()
+        self.put_above(objections)
+        objections.show_ceremonies(ceremonies, with_titles=len(ceremonies) > 1)
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        if is_rejected:
+            self.note(
+                tr("The journal, report and receipt record the rejection and your reason.")
+            )
+            self.field(tr("Reason for executing anyway"), self.reason)
+        (self.reason if is_rejected else self.cancel).setFocus()
+
+    def is_complete(self) -> bool:
+        return self.is_filled_in()
+
+    def act(self) -> None:
+        acknowledged = acknowledge(self._ceremonies, self.reason.text())
+        self.succeed()
+        self._execute(acknowledged)
 
 
 # --- Copying to a medium ---

@@ -8,6 +8,7 @@ one. Files that are signed together are asked for and executed one after the oth
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from functools import partial
 from itertools import count
 from pathlib import Path
 
@@ -37,6 +38,7 @@ from approver_gui.flows.ceremony.ceremony import (
 from approver_gui.flows.ceremony.checks import key_caution
 from approver_gui.flows.ceremony.cluster_state import Drill
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.sheets import HandedOutToken, answer_files, answered
 from approver_gui.flows.ceremony.signatures import propose_name, save
@@ -55,6 +57,7 @@ from approver_gui.ui.coordinator.adding_files import (
     of_trouble,
 )
 from approver_gui.ui.coordinator.ceremony_dialogs import (
+    ConfirmExecutionDialog,
     HandOutBatchDialog,
     HandOutDialog,
     ReadAloudDialog,
@@ -166,6 +169,11 @@ class CeremonyPageState:
         if isinstance(before, Ceremony) and isinstance(deed, Ceremony):
             chronicle = chronicle.of_recount(before.tally, deed.tally, now)
         return chronicle.of_stage(before.stage, deed.stage, now)
+
+    def newly_rejected(self, before: "CeremonyPageState") -> tuple[Ceremony, ...]:
+        """Return the live ceremonies that have received a verified rejection since."""
+        known = {file for ceremony in before.live for file in ceremony.verified_rejections}
+        return tuple(c for c in self.live if not known.issuperset(c.verified_rejections))
 
     def grown_ready(self, before: "CeremonyPageState") -> tuple[Ceremony, ...]:
         """Return the ceremonies whose last missing approval came in since."""
@@ -330,7 +338,8 @@ class CeremonyPage(FileDropPage):
         for one in before.live:
             if self._handing and one.id not in live:
                 self._handing.end(one.id)
-        for words in dict.fromkeys(map(self._headline, self.board.grown_ready(before))):
+        changed = (*self.board.newly_rejected(before), *self.board.grown_ready(before))
+        for words in dict.fromkeys(map(self._headline, changed)):
             alert_user(self, words)
             self.said.emit(words)
 
@@ -442,6 +451,24 @@ class CeremonyPage(FileDropPage):
         ceremony = self.board.ceremony
         if ceremony is None or self.board.acting:
             return
+        self._confirm([ceremony], partial(self._execute, ceremony))
+
+    def _confirm(
+        self, ceremonies: Sequence[Ceremony], execute: Callable[[Acknowledgement], None]
+    ) -> None:
+        """Ask first if there are objections. The flow refuses any that arrive later."""
+        ready = [
+            ceremony
+            for ceremony in ceremonies
+            if isinstance(ceremony.stage, ReadyToExecute)
+            and not isinstance(ceremony.operation, Drill)
+        ]
+        if any(ceremony.verified_rejections or ceremony.token_only for ceremony in ready):
+            ConfirmExecutionDialog(ready, execute, self).open()
+        else:
+            execute(Acknowledgement())
+
+    def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
         ident, is_drill = ceremony.id, isinstance(ceremony.operation, Drill)
         self._lay(replace(self.board, acting=ident, trouble=None))
 
@@ -453,8 +480,12 @@ class CeremonyPage(FileDropPage):
                 self.said.emit(translate(headline(deed)))
                 self.outcome.headline.setFocus()
 
-        step = CoordinateFlow.finish_drill if is_drill else CoordinateFlow.execute
-        self._context.do(lambda flow: step(flow, ident), done, self._fail)
+        def step(flow: CoordinateFlow) -> object:
+            if is_drill:
+                return flow.finish_drill(ident)
+            return flow.execute(ident, acknowledged=acknowledged)
+
+        self._context.do(step, done, self._fail)
 
     def _step(self, step: Callable[[CoordinateFlow], object]) -> None:
         self._lay(replace(self.board, trouble=None))
@@ -481,15 +512,22 @@ class CeremonyPage(FileDropPage):
 
     def _on_act_together(self) -> None:
         if found := self._together():
-            self._begin_steps(found.batch, found.ready)
+            self._confirm(found.live, partial(self._begin_steps, found.batch, found.ready))
 
-    def _begin_steps(self, batch: Batch, ready: Sequence[int] | None = None) -> None:
+    def _begin_steps(
+        self,
+        batch: Batch,
+        ready: Sequence[int] | None = None,
+        acknowledged: Acknowledgement | None = None,
+    ) -> None:
         self._stopped.discard(batch.id)
         board = self.board.with_batch(batch)
         self._lay(replace(board, stepping=board.stepping | {batch.id}, trouble=None))
-        self._take_step(batch.id, ready)
+        self._take_step(batch.id, ready, acknowledged)
 
-    def _take_step(self, ident: str, ready: Sequence[int] | None) -> None:
+    def _take_step(
+        self, ident: str, ready: Sequence[int] | None, acknowledged: Acknowledgement | None
+    ) -> None:
         """Ask for the next file, or have the first of the ready ones signed; and so on."""
         batch = self._batch(ident)
         is_over = batch.next is None if ready is None else not ready
@@ -498,14 +536,16 @@ class CeremonyPage(FileDropPage):
             return
 
         def step(flow: CoordinateFlow) -> BatchStep:
-            return execute_one(flow, batch, ready[0]) if ready else ask_next(flow, batch)
+            if ready:
+                return execute_one(flow, batch, ready[0], acknowledged=acknowledged)
+            return ask_next(flow, batch)
 
         def done(taken: BatchStep) -> None:
             self._lay(self.board.with_batch(self._batch(ident).after(taken)))
             if taken.halt:
                 self._end_steps(ident, taken.halt)
             else:
-                self._take_step(ident, None if ready is None else ready[1:])
+                self._take_step(ident, None if ready is None else ready[1:], acknowledged)
 
         self._context.do(step, done, lambda error: self._end_steps(ident, error))
 

@@ -32,6 +32,11 @@ from approver_gui.flows.ceremony.ceremony import (
     status_of,
 )
 from approver_gui.flows.ceremony.cluster_state import Drill
+from approver_gui.flows.ceremony.objections import (
+    override_words,
+    rejection_words,
+    token_only_words,
+)
 from approver_gui.flows.ceremony.operations import (
     ChangePasswordOperation,
     CreateUserOperation,
@@ -225,12 +230,44 @@ class Footer(EdgeFrame):
         self.lines = vbox(self, self.waiting, margin=(MARGIN, 12, MARGIN, 12))
 
 
+class ObjectionPanels(QWidget):
+    """Shows rejections and token-only approvals; hidden if there are none."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._layout = vbox(self)
+        self._shown: list[tuple[str, str, str]] = []
+        self.hide()
+
+    def show_ceremonies(
+        self, ceremonies: Sequence[Ceremony], *, with_titles: bool = False
+    ) -> None:
+        panels: list[tuple[str, str, str]] = []
+        for ceremony in ceremonies:
+            title = translate(ceremony.operation.title()) if with_titles else ""
+            sentences = [rejection_words(file) for file in ceremony.verified_rejections]
+            if ceremony.override_reason is not None:
+                sentences.append(override_words(ceremony.override_reason))
+            panels += [("stop", title, translate(words)) for words in sentences]
+        if names := sorted({name for ceremony in ceremonies for name in ceremony.token_only}):
+            titles = (translate(c.operation.title()) for c in ceremonies if c.token_only)
+            title = ", ".join(titles) if with_titles else ""
+            panels.append(("doubt", title, translate(token_only_words(names))))
+        if panels != self._shown:
+            self._shown = panels
+            clear(self._layout)
+            for panel in panels:
+                self._layout.addWidget(MessagePanel(*panel))
+        self.setVisible(bool(panels))
+
+
 class ScrolledView(QWidget):
     """Content that scrolls above a footer; its first line says what it is about."""
 
     def __init__(self) -> None:
         super().__init__()
         self.headline, self.happenings = Heading(), EventTable()
+        self.objections = ObjectionPanels()
         self._ident, self._name = Label(role="strong"), ElidedLabel(role="muted")
         self._facts = Label(role="muted", wrap=True)
 
@@ -249,6 +286,7 @@ class ScrolledView(QWidget):
         self._name.show_text(translate(deed.operation.title()))
         self.headline.show_text(translate(headline(deed)))
         self._facts.show_text(in_line(facts(deed.operation)))
+        self.objections.show_ceremonies([deed] if isinstance(deed, Ceremony) else [])
 
 
 def in_line(facts: Iterable[Sentence]) -> str:
@@ -389,7 +427,7 @@ def _words(seat: ApproverStatus, ceremony: Ceremony, approved_at: datetime | Non
 
 def _lacks_sheet(seat: ApproverStatus, ceremony: Ceremony) -> bool:
     """Return whether somebody approved the token, and not the sheet that went with it."""
-    return ceremony.sheet is not None and seat.voter.name not in ceremony.tally.sheet.names
+    return seat.voter.username in ceremony.token_only
 
 
 def _waiting(seat: ApproverStatus, ceremony: Ceremony) -> str:
@@ -456,7 +494,8 @@ class CeremonyButtons(Footer):
         # One next step at a time: first the token has to reach people.
         is_first = not ceremony.files and not is_ready
         set_property(self.hand_out, "role", "primary" if is_first else "")
-        set_property(self.act, "role", "" if is_drill and not is_ready else "primary")
+        is_plain = (is_drill and not is_ready) or bool(ceremony.verified_rejections)
+        set_property(self.act, "role", "" if is_plain else "primary")
         for way in (self.hand_out, self.show_code):
             way.setEnabled(not is_acting)
 
@@ -472,7 +511,7 @@ class CeremonyView(LiveView):
         self.act, self.missing = self.bar.act, self.bar.missing
         self.hand_out, self.read_aloud = self.bar.hand_out, self.bar.read_aloud
         who = vbox(None, self.counted, self._demand, self.seats)
-        parts = (*self.above, self.time_bar, self.caution, who, self.box)
+        parts = (*self.above, self.time_bar, self.objections, self.caution, who, self.box)
         self.lay_out(*parts, footer=self.bar)
 
     def show_scene(self, ceremony: Ceremony, scene: CeremonyViewState, now: datetime) -> None:
@@ -649,6 +688,7 @@ class OutcomeView(ScrolledView):
         self.lay_out(
             hbox(self._ident, self._name, spacing=12, grows=1),
             vbox(None, title, self._facts, self.by, spacing=4),
+            self.objections,
             self.panel,
             self._made_signature_panel(),
             vbox(None, self._checks_title, self._checks),

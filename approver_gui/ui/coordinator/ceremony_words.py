@@ -26,6 +26,7 @@ from approver_gui.flows.ceremony.ceremony import (
     status_of,
 )
 from approver_gui.flows.ceremony.cluster_state import Drill
+from approver_gui.flows.ceremony.objections import rejected_by
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import PayloadSource
 from approver_gui.signing.checks import Verdict
@@ -33,6 +34,7 @@ from approver_gui.text import Sentence, grouped_hex, local_time, say, to_pgp_wor
 
 HURRY = timedelta(minutes=2)
 """From here on the countdown has a mark beside it."""
+HEADLINE_REASON_CHARACTERS = 80
 
 
 def headline(deed: Deed) -> Sentence:
@@ -40,6 +42,15 @@ def headline(deed: Deed) -> Sentence:
     operation = deed.operation
     if isinstance(operation, Drill):
         return _drill_headline(deed)
+    if names := _live_rejected_by(deed):
+        reason = (
+            deed.verified_rejections[0].rejection.reason if isinstance(deed, Ceremony) else ""
+        )
+        if len(reason) > HEADLINE_REASON_CHARACTERS:  # the panel below has all of it
+            reason = f"{reason[:HEADLINE_REASON_CHARACTERS]}..."
+        if "," in names:
+            return say("Rejected by {names}").put(names=names)
+        return say("Rejected by {name}: {reason}").put(name=names, reason=reason)
     match deed.stage:
         case Collecting():
             one = say("1 more approval, then {act}")
@@ -57,6 +68,10 @@ def headline(deed: Deed) -> Sentence:
         case _:
             assert_never(deed.stage)
     return words.put(act=operation.act(), name=operation.title())
+
+
+def _live_rejected_by(deed: Deed) -> str:
+    return rejected_by([deed]) if isinstance(deed, Ceremony) and deed.is_live else ""
 
 
 def _wanting(deed: Deed, one: Sentence, more: Sentence) -> Sentence:
@@ -159,6 +174,8 @@ def standing(deed: Deed, now: datetime) -> Sentence:
     if not isinstance(deed, Ceremony) or not deed.is_live:
         return short
     left = clock_face(deed.left(now))
+    if deed.verified_rejections:
+        return say("rejected, {left} left").put(left=left)
     if isinstance(deed.stage, ReadyToExecute):
         return say("{ready}, {left} left").put(ready=short, left=left)
     words = say("{counted} of {needed}, {left} left")
@@ -188,6 +205,10 @@ def headline_of(found: BatchStatus, *, is_acting: bool) -> Sentence:
     if is_acting and found.batch.next is not None:
         words = say("Asking for tokens: {done} of {count}")
         return words.put(done=found.batch.next, count=count)
+    if names := rejected_by(found.live):
+        rejected = sum(bool(ceremony.verified_rejections) for ceremony in found.live)
+        words = say("Rejected by {names}: {rejected} of {count} files")
+        return words.put(names=names, rejected=rejected, count=live)
     if live and ready == live:
         return say("Enough approvals: now sign {count} files").put(count=ready)
     if live and found.signed:
@@ -212,7 +233,7 @@ def standing_of(found: BatchStatus, now: datetime) -> Sentence:
 def verdict_of(found: BatchStatus) -> Verdict | None:
     """Return how good it is; None while there are valid tokens."""
     if found.live:
-        return None
+        return Verdict.STOP if rejected_by(found.live) else None
     every = {one.verdict for one in found.places}
     if Verdict.STOP in every:
         return Verdict.STOP
@@ -237,4 +258,5 @@ def row_of(
     if isinstance(one, Batch):
         found = overview(one, deeds)
         return name_of_batch(found), standing_of(found, now), verdict_of(found)
-    return one.operation.title(), standing(one, now), status_of(one.stage).verdict
+    verdict = Verdict.STOP if _live_rejected_by(one) else status_of(one.stage).verdict
+    return one.operation.title(), standing(one, now), verdict

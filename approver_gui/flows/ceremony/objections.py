@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Rejections and token-only approvals, which the coordinator must see before executing."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.journal import Fact
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.rejection import RejectionFile
+from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+
+
+@dataclass(frozen=True, slots=True)
+class Acknowledgement:
+    """The objections that were shown to the coordinator, and the reason to execute anyway."""
+
+    rejections: frozenset[RejectionFile] = frozenset()
+    token_only: frozenset[tuple[str, str]] = frozenset()  # ceremony ID and user name
+    reason: str = ""
+    is_unattended: bool = False  # scripts may omit the reason
+
+
+def acknowledge(
+    ceremonies: Iterable[Ceremony], reason: str = "", *, is_unattended: bool = False
+) -> Acknowledgement:
+    """Acknowledge the objections that these ceremonies have now, but no later ones."""
+    shown = tuple(ceremonies)
+    return Acknowledgement(
+        frozenset(file for ceremony in shown for file in ceremony.verified_rejections),
+        frozenset((ceremony.id, name) for ceremony in shown for name in ceremony.token_only),
+        " ".join(reason.split())[:MAX_REASON_CHARACTERS],
+        is_unattended,
+    )
+
+
+def require_acknowledged(ceremony: Ceremony, acknowledged: Acknowledgement | None) -> str:
+    """Return the reason for executing despite a rejection, or "" if there is no rejection.
+
+    If ``acknowledged`` is None, the roster's rules alone decide on token-only approvals.
+
+    Raises:
+        RefusedError: An objection was not acknowledged, or a required reason is missing.
+    """
+    for file in ceremony.verified_rejections:
+        if (
+            acknowledged is None
+            or file not in acknowledged.rejections
+            or not (acknowledged.reason.strip() or acknowledged.is_unattended)
+        ):
+            raise RefusedError(
+                say("An approver rejected this operation"),
+                rejection_words(file),
+                say("Nothing was executed. To execute anyway, try again and give a reason."),
+            )
+    if acknowledged is None:
+        return ""
+    unseen = [n for n in ceremony.token_only if (ceremony.id, n) not in acknowledged.token_only]
+    if unseen:
+        raise RefusedError(
+            say("An approval covers only the token"),
+            token_only_words(unseen),
+            say("Nothing was executed. Add the signed sheet, or try again and confirm."),
+        )
+    return acknowledged.reason if ceremony.verified_rejections else ""
+
+
+def rejection_words(file: RejectionFile) -> Sentence:
+    words = say("{name} rejected this operation: {reason}")
+    return words.put(name=file.rejection.username, reason=file.rejection.reason)
+
+
+def rejected_by(ceremonies: Iterable[Ceremony]) -> str:
+    """Return the names of those who rejected any of the ceremonies, separated by commas."""
+    files = (file for ceremony in ceremonies for file in ceremony.verified_rejections)
+    return ", ".join(sorted({file.rejection.username.lower() for file in files}))
+
+
+def token_only_words(names: Iterable[str]) -> Sentence:
+    words = say(
+        "Approved the token only: {names}. Without their signed sheet, nothing shows that they"
+        " reviewed this operation and not a different one."
+    )
+    return words.put(names=", ".join(names))
+
+
+def override_words(reason: str) -> Sentence:
+    words = say("The coordinator's reason for executing despite the rejection: {reason}")
+    return words.put(reason=reason or say("none given"))
+
+
+def objection_facts(ceremony: Ceremony) -> dict[str, Fact]:
+    """Return a ceremony's objections as journal facts, leaving out empty ones."""
+    rejections = (file.rejection for file in ceremony.verified_rejections)
+    facts: dict[str, Fact] = {
+        "rejections": tuple(f"{entry.username}: {entry.reason}" for entry in rejections),
+        "override_reason": ceremony.override_reason or "",
+        "token_only": ceremony.token_only,
+    }
+    return {name: value for name, value in facts.items() if value}
