@@ -35,10 +35,11 @@ class _Program(ctypes.Structure):
     _fields_ = (("length", ctypes.c_ushort), ("code", ctypes.c_void_p))
 
 
-def give_up() -> bool:
+def give_up(*, keep_local: bool = True) -> bool:
     """Take every network from this process and its children; tell whether it is proven.
 
-    Only Linux lets a process do that to itself.
+    Only Linux lets a process do that to itself. Without ``keep_local``, Unix sockets are
+    refused too, so the process cannot ask the desktop's services to act for it.
     """
     if sys.platform != "linux":
         return False
@@ -47,7 +48,7 @@ def give_up() -> bool:
         return False
     architecture, socket_call, seccomp_call = machine
     libc = ctypes.CDLL(None, use_errno=True)
-    code = _filter(architecture, socket_call)
+    code = _filter(architecture, socket_call, keep_local=keep_local)
     buffer = ctypes.create_string_buffer(code, len(code))
     program = _Program(len(code) // 8, ctypes.addressof(buffer))
     if libc.prctl(_NO_NEW_PRIVILEGES, 1, 0, 0, 0) != 0:
@@ -70,7 +71,7 @@ def is_given_up() -> bool:
     return True
 
 
-def _filter(architecture: int, socket_call: int) -> bytes:
+def _filter(architecture: int, socket_call: int, *, keep_local: bool = True) -> bytes:
     """Return the program: a jump goes so many steps on, where it holds and where not."""
     refuse = _REFUSE | errno.EACCES
     steps = (
@@ -81,7 +82,7 @@ def _filter(architecture: int, socket_call: int) -> bytes:
         (_EQUAL, 4, 0, _IO_URING_SETUP),  # it could open sockets past this filter
         (_EQUAL, 0, 2, socket_call),
         (_LOAD, 0, 0, _FIRST_ARGUMENT),
-        (_EQUAL, 0, 1, AF_UNIX),
+        (_EQUAL, 0 if keep_local else 1, 1, AF_UNIX),
         (_RETURN, 0, 0, _ALLOW),
         (_RETURN, 0, 0, refuse),
     )

@@ -15,8 +15,10 @@ import shlex
 import shutil
 import signal
 import stat
+import struct
 import sys
 from collections.abc import Iterable, Mapping
+from contextlib import ExitStack
 from pathlib import Path
 from string import ascii_uppercase
 
@@ -150,6 +152,55 @@ else:
         for kind, most in ((resource.RLIMIT_CPU, cpu_s), (resource.RLIMIT_FSIZE, file_bytes)):
             if most is not None:
                 resource.setrlimit(kind, (most, most))
+
+
+# Landlock. Source: Linux, Documentation/userspace-api/landlock.rst.
+_CREATE_RULESET, _ADD_RULE, _RESTRICT_SELF = 444, 445, 446  # system calls
+_ASK_VERSION, _PATH_RULE, _NO_NEW_PRIVILEGES = 1, 1, 38
+_READ_AND_WRITE_FILE, _LIST_FOLDER = 0b0110, 0b1000
+_RIGHTS_BY_VERSION = {1: 13, 2: 14}  # how many file access rights there are
+_RIGHTS = 15  # from version 3 on, without ioctl on devices, which cameras need
+_SCOPES_VERSION, _SOCKETS_AND_SIGNALS = 6, 0b11
+
+
+def give_up_files(allowed: Iterable[Path] = ()) -> bool:
+    """Permanently stop this thread, and those it starts, from opening or changing files.
+
+    Files in ``allowed`` can still be read and written, and folders in it can be listed.
+    Returns False if the kernel does not offer Landlock. Raises OSError if it does, but the
+    restriction cannot be applied.
+    """
+    if sys.platform != "linux":
+        return False
+    import ctypes
+
+    libc = ctypes.CDLL(None, use_errno=True)
+
+    def call(*arguments: int | bytes | None) -> int:
+        words = (ctypes.c_long(item) if isinstance(item, int) else item for item in arguments)
+        result = int(libc.syscall(*words))
+        if result < 0:
+            raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
+        return result
+
+    try:
+        version = call(_CREATE_RULESET, None, 0, _ASK_VERSION)
+    except OSError:
+        return False
+    denied = (1 << _RIGHTS_BY_VERSION.get(version, _RIGHTS)) - 1
+    scopes = _SOCKETS_AND_SIGNALS if version >= _SCOPES_VERSION else 0
+    attributes = struct.pack("=QQQ", denied, 0, scopes)
+    with ExitStack() as descriptors:
+        ruleset = call(_CREATE_RULESET, attributes, len(attributes), 0)
+        descriptors.callback(os.close, ruleset)
+        for path in filter(Path.exists, allowed):
+            descriptor = os.open(path, os.O_PATH)
+            descriptors.callback(os.close, descriptor)
+            rights = _LIST_FOLDER if path.is_dir() else _READ_AND_WRITE_FILE
+            call(_ADD_RULE, ruleset, _PATH_RULE, struct.pack("=Qi", rights, descriptor), 0)
+        libc.prctl(_NO_NEW_PRIVILEGES, 1, 0, 0, 0)
+        call(_RESTRICT_SELF, ruleset, 0)
+    return True
 
 
 _PACKAGE_MANAGERS = {

@@ -31,6 +31,7 @@ else:
 
 
 SILENCE_S = 5.0
+DEVICES = Path("/dev")
 _CAPABILITY, _REQUEST, _BUFFER = "16s32s32sIII12x", "IIIIB3x", "IIIII4xqq16xIIQIIII"
 _CAPTURE, _MAPPED, _BUFFERS = 1, 1, 3
 _CAN_CAPTURE, _CAN_STREAM, _IS_BAD = 0x1, 0x04000000, 0x40
@@ -55,7 +56,7 @@ class CameraPicture:
     grey: bytes = field(repr=False)
 
 
-def names(devices: Path = Path("/dev")) -> dict[str, str]:
+def names(devices: Path = DEVICES) -> dict[str, str]:
     """Return what the cameras that this account may use call themselves, by their paths."""
     found = {}
     for path in sorted(devices.glob("video*")):

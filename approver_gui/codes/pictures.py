@@ -6,11 +6,12 @@ foreign bytes, far from any key. It is waited for with bounds and ended when it 
 """
 
 import json
+import os
 import struct
 import subprocess
 import sys
 import zlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from importlib.util import find_spec
@@ -21,7 +22,7 @@ from typing import cast
 
 from approver_gui.errors import FileAccessError, NotInstalledError
 from approver_gui.system import pip_command
-from approver_gui.text import Sentence, say
+from approver_gui.text import say, verbatim
 
 MARGIN = 4  # light squares around a code, without which readers do not find it
 MAX_PICTURE_BYTES = 32 * 1024 * 1024
@@ -30,6 +31,12 @@ PATIENCE_S = 40.0
 MESSAGE = struct.Struct(">cI")  # a message of the process: its kind, and how many bytes follow
 _MIDDLE = 128  # between black and white
 TEXT, CAMERA, SEEN = b"T", b"C", b"S"  # what a code says; a camera; what the camera sees
+_LOADER_VARIABLES = ("SYSTEMROOT", "LD_LIBRARY_PATH")
+"""Needed, if set, to load Python and Qt. The reader clears them before it reads anything."""
+_START_READER = (
+    "import json, runpy, sys; sys.path[:] = json.loads(sys.argv.pop(1));"
+    " runpy.run_module('approver_gui.codes.reader_process', run_name='__main__')"
+)
 
 
 def is_installed() -> bool:
@@ -41,7 +48,7 @@ def require_reader() -> None:
         raise NotInstalledError(
             say("Codes need one more package"),
             say("It is called zxing-cpp, and is not installed here."),
-            say("Install it: {command}").put(command=Sentence(pip_command("zxing-cpp"))),
+            say("Install it: {command}").put(command=verbatim(pip_command("zxing-cpp"))),
         )
 
 
@@ -124,16 +131,29 @@ def read_picture(untrusted: bytes) -> tuple[str, ...]:
 
 
 class CodeReader:
-    """The process that opens a picture or a camera."""
+    """The process that opens a picture or a camera.
 
-    def __init__(self, what: Sequence[str], given: bytes = b"") -> None:
+    It does not inherit the environment, so the module search path is passed as an argument.
+    ``environment`` adds variables for the system's loader, such as a simulated camera.
+    """
+
+    def __init__(
+        self,
+        what: Sequence[str],
+        given: bytes = b"",
+        environment: Mapping[str, str] | None = None,
+    ) -> None:
         self._given = given
+        root = Path(__file__).parents[2]
+        search_path = [*(entry for entry in sys.path if Path(entry).is_absolute()), str(root)]
+        loader = {name: os.environ[name] for name in _LOADER_VARIABLES if name in os.environ}
         self._process = subprocess.Popen(  # noqa: S603  our own module, a path as argument
-            [sys.executable, "-m", "approver_gui.codes.reader_process", *what],
+            [sys.executable, "-ISBc", _START_READER, json.dumps(search_path), *what],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.DEVNULL,
-            cwd=Path(__file__).parents[2],
+            cwd=root,
+            env={**loader, **(environment or {})},
         )
 
     def __enter__(self) -> "CodeReader":

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The process that opens a picture or a camera and says which codes are in it.
 
-Started by ``pictures``. It has no network, uses no more memory and time than a photograph
-needs, and knows nothing that it could give away. Only QR codes are looked for.
+Started by ``pictures``, with an empty environment. On Linux it has no sockets and limited
+memory and time. If the kernel offers Landlock, it can open no file except the camera. It looks
+for QR codes only.
 """
 
 import json
@@ -20,7 +21,7 @@ from PySide6.QtGui import QImage, QImageReader
 from approver_gui import no_network
 from approver_gui.codes import camera
 from approver_gui.codes.pictures import CAMERA, MAX_PICTURE_BYTES, MESSAGE, SEEN, TEXT
-from approver_gui.system import limit_process
+from approver_gui.system import give_up_files, limit_process
 
 MAX_PIXELS, MAX_SIDE, MAX_DECODED_MIB, MAX_CPU_S = 40_000_000, 4096, 170, 4
 _KINDS = (b"png", b"jpeg", b"bmp", b"webp")
@@ -77,9 +78,25 @@ def watch(coming: Iterable[camera.CameraPicture], tell: Tell) -> int:
     return 0
 
 
-def main(what: str, path: str, given: BinaryIO, out: BinaryIO) -> int:
+def confine(what: str, path: str) -> None:
+    """Give up everything that the task does not need, before any untrusted byte is read."""
+    os.environ.clear()
     limit_process(file_bytes=0)
-    no_network.give_up()
+    no_network.give_up(keep_local=False)
+    if what == "picture":
+        empty = QBuffer()
+        empty.open(QBuffer.OpenModeFlag.ReadOnly)
+        for kind in _KINDS:  # Qt loads a decoder from its file on first use
+            QImageReader(empty, QByteArray(kind)).canRead()
+        give_up_files()
+    elif what == "cameras":
+        give_up_files([camera.DEVICES, *camera.DEVICES.glob("video*")])
+    else:
+        give_up_files([Path(path)])
+
+
+def main(what: str, path: str, given: BinaryIO, out: BinaryIO) -> int:
+    confine(what, path)
 
     def tell(kind: bytes, data: bytes) -> None:
         out.write(MESSAGE.pack(kind, len(data)) + data)

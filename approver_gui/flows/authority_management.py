@@ -18,7 +18,13 @@ from approver_gui.flows.files import (
     write_private_file,
     written_beside,
 )
-from approver_gui.flows.key_management import noted, record_backup, require_typed
+from approver_gui.flows.key_management import (
+    ShowCode,
+    noted,
+    record_backup,
+    require_typed,
+    show_or_discard,
+)
 from approver_gui.journal import Act, Entry, Journal, Task
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, SUBJECT, refuse_secret_in
 from approver_gui.keys.smart_cards import Card, SmartCardKey
@@ -293,8 +299,13 @@ class AuthorityManager:
         self._journal.record(Act.AUTHORITY_EXPORTED, authority=name, file=str(path))
         return card
 
-    def back_up(self, name: str, passphrase: Secret, path: Path) -> Secret:
-        """Write a backup and the certificate beside it, and return the recovery code."""
+    def back_up(
+        self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
+    ) -> Secret:
+        """Write a backup and the certificate next to it, and return the recovery code.
+
+        The backup is kept and recorded only if ``show_code`` succeeds.
+        """
         card = self._authorities.card(name)
         refuse_secret_in(passphrase, (FILE_NAME, path.name))
         require_free(path)
@@ -302,6 +313,7 @@ class AuthorityManager:
             backup = self._authorities.backup(name, passphrase)
             with written_beside(certificate_beside(path), card.certificate):
                 write_private_file(path, backup.data)
+                show_or_discard(show_code, backup.code, path)
         record_backup(self._journal, Act.AUTHORITY_BACKED_UP, path, authority=name)
         return backup.code
 

@@ -2,7 +2,7 @@
 """Looking after one's own keys: every act is in the journal before and after it is done."""
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -143,6 +143,21 @@ def record_backup(journal: Journal, act: Act, path: Path, **facts: Fact) -> None
         raise
 
 
+ShowCode = Callable[[Secret], None]
+"""Shows a backup's recovery code, and raises if it cannot."""
+
+
+def show_or_discard(show_code: ShowCode | None, code: Secret, path: Path) -> None:
+    """Show a recovery code. If that fails, remove the backup, which could never be opened."""
+    try:
+        if show_code:
+            show_code(code)
+    except BaseException:
+        with suppress(OSError):
+            path.unlink()
+        raise
+
+
 def require_typed(name: str, typed: str, title: Sentence, hint: Sentence) -> None:
     """Raise RefusedError, with this title and hint, where a name was not typed exactly."""
     if typed != name:
@@ -225,18 +240,26 @@ class KeyManager:
         self._journal.record(Act.PUBLIC_KEY_EXPORTED, key=name, file=str(path))
         return card
 
-    def back_up(self, name: str, passphrase: Secret, path: Path) -> Secret:
-        """Write a backup and return the recovery code that opens it with the passphrase."""
-        code = self.begin_backup(name, passphrase, path)
+    def back_up(
+        self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
+    ) -> Secret:
+        """Write a backup and return the recovery code that opens it with the passphrase.
+
+        The backup is kept and recorded only if ``show_code`` succeeds.
+        """
+        code = self.begin_backup(name, passphrase, path, show_code)
         self.confirm_backup(name, path)
         return code
 
-    def begin_backup(self, name: str, passphrase: Secret, path: Path) -> Secret:
+    def begin_backup(
+        self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
+    ) -> Secret:
         """Write a backup, which counts only once its code is on paper; as :meth:`back_up`."""
         refuse_secret_in(passphrase, (FILE_NAME, path.name))
         with noted(self._journal, Task.BACKUP, key=name):
             backup = self._store.backup(name, passphrase)
             files.write_private_file(path, backup.data)
+            show_or_discard(show_code, backup.code, path)
         return backup.code
 
     def confirm_backup(self, name: str, path: Path) -> None:

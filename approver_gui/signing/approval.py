@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The rules of an approval, in the order in which they are applied.
 
-1. A stop needs a typed reason, a doubt a typed acknowledgement. Who approves must hand in all
-   that speaks against it; there is no way around the findings.
+1. A stop needs a typed reason, a doubt a typed acknowledgement. ``approve`` repeats every
+   check of the token that does not depend on the clock. The caller's findings can only make
+   the verdict worse.
 2. The log has the decision before a signature is made, and the signature before it is handed
    over; what cannot be logged does not happen.
 3. Every signature is verified before it counts, and the file once more before it is written.
@@ -13,7 +14,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Protocol
 
-from approver_gui.signing import token_file
+from approver_gui.signing import checks, token_file
 from approver_gui.signing.checks import WORDS, Finding, Verdict, is_hsm_name, worst_verdict
 from approver_gui.signing.messages import BadSignatureError, RefusedError, Sentence, say
 from approver_gui.signing.rsa_key import PublicKey
@@ -66,14 +67,16 @@ def approve(
     Args:
         token: as ``token_file.parse`` gave it; None where a statement alone is approved.
         statement: the encoding of the sheet that says what will be done; None without one.
-        findings: of ``checks.check`` just now, and of whoever knows more.
+        findings: what only the caller can check: the token's age, the sheet, the history.
         decision: what the person typed.
         key: open.
         log: where it is written down.
     """
+    findings = tuple(findings)  # an empty iterator would count as true
     if not findings:
         raise ValueError("a token that nobody checked is not signed")
-    require_consent(worst_verdict(findings), decision)
+    repeated = checks.check_without_clock(token) if token else ()
+    require_consent(worst_verdict((*findings, *repeated)), decision)
     log(Event.DECIDED)
     wanted = token_file.digests(token) if token else ()
     signatures = [_verified(key, digest, decision) for digest in wanted]

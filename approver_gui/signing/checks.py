@@ -172,6 +172,13 @@ def check(token: ClusterToken, now: datetime, whose: FindOwnKey) -> tuple[Findin
     return (*first, *signed_before(token, whose))
 
 
+def check_without_clock(token: ClusterToken) -> tuple[Finding, ...]:
+    """Run :func:`check` as of the token's issue time, so that its age does not count."""
+    records = read_records(token.approval_data) if isinstance(token, ServiceToken) else ()
+    issue_time = records[0].issued_at if records else None
+    return check(token, issue_time or _EPOCH, lambda _digest, _signature: None)
+
+
 # --- requests for approvals: T1 to T11 ---
 
 

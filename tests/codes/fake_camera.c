@@ -11,11 +11,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 static unsigned width = 1280, height = 720, count, next, queued, streams;
+static char *mine; /* read at load time: the reader clears its environment */
+__attribute__((constructor)) static void start(void) { mine = getenv("FAKE_CAMERA"); if (mine) mine = strdup(mine); }
 int ioctl(int fd, unsigned long request, ...) {
     va_list rest; va_start(rest, request); void *at = va_arg(rest, void *); va_end(rest);
     static int (*real)(int, unsigned long, void *);
     if (!real) real = dlsym(RTLD_NEXT, "ioctl");
-    char link[64], path[4096]; const char *mine = getenv("FAKE_CAMERA");
+    char link[64], path[4096];
     strcpy(link, "/proc/self/fd/"); char n[12]; int i = 0, v = fd; do n[i++] = '0' + v % 10; while (v /= 10);
     char *end = link + 14; while (i) *end++ = n[--i]; *end = 0;
     ssize_t got = readlink(link, path, sizeof path - 1);

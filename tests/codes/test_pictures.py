@@ -4,6 +4,7 @@
 import shutil
 import struct
 import subprocess
+import sys
 import zlib
 from contextlib import suppress
 from pathlib import Path
@@ -70,7 +71,7 @@ def test_a_hostile_picture_is_nothing_or_one_error(untrusted):
 
 
 @pytest.mark.skipif(shutil.which("cc") is None, reason="needs a C compiler")
-def test_a_series_is_read_from_a_camera_without_a_network(tmp_path, dice, monkeypatch):
+def test_a_series_is_read_from_a_camera_without_a_network(tmp_path, dice):
     """A file of pictures stands for the camera, and answers with the kernel's structures."""
     library, device = tmp_path / "camera.so", tmp_path / "video0"
     made = ["cc", "-shared", "-fPIC", "-o", library, HERE / "fake_camera.c", "-ldl"]
@@ -86,10 +87,9 @@ def test_a_series_is_read_from_a_camera_without_a_network(tmp_path, dice, monkey
             pixels = bytearray(b"\x80" * (2 * WIDTH * HEIGHT))
             pixels[::2] = bytes(grey.constBits())
             film.write(pixels)
-    monkeypatch.setenv("LD_PRELOAD", str(library))
-    monkeypatch.setenv("FAKE_CAMERA", str(device))
+    preload = {"LD_PRELOAD": str(library), "FAKE_CAMERA": str(device)}
     found, views = ReadCodes(), 0
-    with CodeReader(("camera", str(device))) as reader:
+    with CodeReader(("camera", str(device)), environment=preload) as reader:
         for kind, data in reader.messages():
             found = found.with_text(data.decode()) if kind == TEXT else found
             views += kind == SEEN
@@ -105,3 +105,42 @@ def test_a_machine_without_cameras_has_none(tmp_path):
     with CodeReader(("camera", str(tmp_path / "video0"))) as reader:
         assert [*reader.messages()] == []
         assert reader.status() == 2
+
+
+CONFINED = """
+import os, sys
+from approver_gui.codes.reader_process import confine, give_up_files
+confine(sys.argv[1], "no camera")
+try:
+    open(sys.argv[2]).close()
+    print("opened" if give_up_files() else "no Landlock")
+except PermissionError:
+    print("denied", len(os.environ))
+"""
+
+
+@pytest.mark.parametrize("task", ["picture", "camera", "cameras"])
+def test_confined_reader_cannot_open_the_users_files(tmp_path, task):
+    (tmp_path / "key").write_text("secret")
+    command = [sys.executable, "-c", CONFINED, task, tmp_path / "key"]
+    output = subprocess.check_output(command, cwd=HERE.parents[1], text=True).strip()
+    if output == "no Landlock":
+        pytest.skip("the kernel does not offer Landlock")
+    assert output == "denied 0"
+
+
+@pytest.mark.linux_only("it reads /proc")
+def test_reader_does_not_inherit_the_environment(monkeypatch):
+    monkeypatch.setenv("CLOUDHSM_PIN", "secret")
+    with CodeReader(("picture",)) as reader:
+        assert b"secret" not in Path(f"/proc/{reader._process.pid}/environ").read_bytes()
+        assert [*reader.messages()] == []
+
+
+@pytest.mark.parametrize("kind", ["JPEG", "BMP"])
+def test_confined_reader_decodes_other_formats(tmp_path, kind):
+    series = split(parcel.pack({"payload": b"text"}))
+    QImage.fromData(png(squares(series.texts[0], series.version))).save(
+        str(tmp_path / "a"), kind
+    )
+    assert read_picture((tmp_path / "a").read_bytes()) == series.texts

@@ -28,6 +28,7 @@ from tests.keys.stand_ins import a_key, another_key
 
 GOOD, DOUBT, STOP = ((Finding("T0", verdict, say("found")),) for verdict in Verdict)
 US = Decision("mine", "user1", "crypto-user")
+AWARE = replace(US, acknowledgement="I am logging in")
 STATEMENT = b"what will be done"
 TOKENS = {
     "service": a_service_token(approvals=[an_approval("user2")]),
@@ -57,7 +58,7 @@ class Desk:
             raise OSError("the medium is full")
         self.happened.append(event)
 
-    def approve(self, token=TOKENS["service"], statement=None, found=GOOD, decision=US):
+    def approve(self, token=TOKENS["service"], statement=None, found=GOOD, decision=AWARE):
         return approve(
             token, statement, findings=found, decision=decision, key=self, log=self.log
         )
@@ -127,6 +128,16 @@ def test_a_doubt_needs_an_acknowledgement_and_a_stop_a_reason(found, typed, may_
         return
     with pytest.raises(RefusedError, match=r"The checks on this token say: (doubt|stop)"):
         desk.approve(found=found, decision=replace(US, **typed))
+    assert desk.happened == []
+
+
+def test_approve_repeats_the_checks_whatever_findings_it_is_given():
+    desk, altered = Desk(), a_service_token(digest=bytes(32))
+    for token, decision in ((altered, AWARE), (TOKENS["login"], US)):
+        with pytest.raises(RefusedError):
+            desk.approve(token, found=GOOD, decision=decision)
+    with pytest.raises(ValueError, match="nobody checked"):
+        desk.approve(found=iter(()))
     assert desk.happened == []
 
 

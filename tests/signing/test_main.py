@@ -117,3 +117,21 @@ def test_no_file_is_overwritten(desk):
     out = ("--as", "user1", "--out", str(desk.folder / "old.json"))
     assert desk.run(*out, key=UnlockFactors.PASSPHRASE_ONLY, answers=[WHY, OPEN]) == 5
     assert (desk.folder / "old.json").read_text() == "precious"
+
+
+@pytest.mark.parametrize(
+    "typed", [PASSPHRASE.upper(), CODE.reveal().decode()], ids=["pw", "code"]
+)
+def test_a_secret_typed_as_a_reason_is_not_logged(desk, typed):
+    answers = [NAME, (WHY[0], typed), OPEN, ("Recovery code", CODE.reveal().decode())]
+    assert desk.run(key=UnlockFactors.RECOVERY_CODE, answers=answers) == 3
+    assert "wrong place" in desk.seen
+    assert "approval-decided" not in desk.seen
+
+
+@pytest.mark.parametrize(("typed", "more", "code"), [("", [], 130), ("a drill", [OPEN], 0)])
+def test_overruling_a_stop_is_a_separate_question(desk, typed, more, code):
+    (desk.folder / "token.json").write_bytes(a_file(a_service_token(digest=bytes(32))))
+    answers = [NAME, WHY, ("To overrule it", typed), *more]
+    assert desk.run(key=UnlockFactors.PASSPHRASE_ONLY, answers=answers) == code
+    assert bool(desk.files()) == (code == 0)

@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: Apache-2.0
+"""``sign --expect``, broken journals, unprinted recovery codes and leftover key files."""
+
+import io
+import re
+
+import pytest
+
+from approver_gui.errors import JournalError
+from approver_gui.journal import Act
+from tests.flows.approving.operation import a_sheet, key_token, lay
+from tests.flows.desk import Desk
+from tests.headless.codes import DONE, FILE, REFUSED, USAGE
+from tests.keys.stand_ins import PASSPHRASE, secret
+
+
+def sign(console, token, *options):
+    signer = (
+        "--key",
+        "mine",
+        "--as",
+        "user1",
+        "--role",
+        "crypto-user",
+        "--acknowledge",
+        "test",
+    )
+    out = token.with_name("out.json")
+    return console.run("sign", token, *signer, "--out", out, *options, typed=[PASSPHRASE])
+
+
+def test_expect_refuses_a_swapped_sheet_or_token(keyed, tmp_path):
+    token = lay(tmp_path)
+    shown = re.search(r"Sheet SHA-256(.+\n.+)", keyed.run("inspect", token).out)[1]
+    lay(tmp_path, sheet=a_sheet(key_token(), reason="swapped"))
+    keyed.asked.clear()
+    refused = sign(keyed, token, "--expect", shown)
+    assert refused.code == REFUSED
+    assert key_token().digest[:16].hex(" ", 2) in refused.out
+    assert sign(keyed, token, "--expect", "00" * 32).code == REFUSED
+    assert sign(keyed, token, "--expect", "").code == USAGE
+    assert keyed.asked == []
+    assert sign(keyed, lay(tmp_path), "--expect", shown).code == DONE
+
+
+def test_expect_warns_if_it_does_not_cover_the_sheet(keyed, tmp_path):
+    ended = sign(keyed, lay(tmp_path), "--expect", key_token().digest.hex())
+    assert ended.code == DONE
+    assert "names only the token" in ended.err
+
+
+@pytest.mark.parametrize("entries", [1, 400])
+def test_nothing_is_signed_if_an_early_journal_line_changed(tmp_path, entries):
+    desk = Desk(tmp_path)
+    for _ in range(entries):
+        desk.journal.record(Act.TOKEN_OPENED, file="x" * 600)
+    opened = desk.open()
+    assert (tmp_path / "journal.jsonl.checked").exists() == (entries > 1)
+    desk.journal.record(Act.TOKEN_OPENED)
+    desk.journal.require_intact()
+    desk.journal.path.write_bytes(desk.journal.path.read_bytes().replace(b"xx", b"xy", 1))
+    assert desk.open().unnoted
+    with pytest.raises(JournalError, match="Line 2 was changed"):
+        desk.approve(opened)
+    with pytest.raises(JournalError, match="Line 2 was changed"):
+        desk.flow.reject(opened, "wrong sum", "user1", username="user1", passphrase=secret())
+    assert desk.on_stick() == {"request.json"}
+
+
+class ClosedPipe(io.StringIO):
+    def flush(self):
+        if self.getvalue():
+            self.truncate(0)
+            raise BrokenPipeError
+
+
+def test_backup_is_discarded_if_its_code_cannot_be_printed(keyed, tmp_path):
+    out = tmp_path / "backup.json"
+    ended = keyed.run(
+        "keys", "backup", "mine", "--out", out, typed=[PASSPHRASE], out=ClosedPipe()
+    )
+    assert (ended.code, out.exists()) == (FILE, False)
+    assert keyed.run("keys", "list", "--json").json["keys"][0]["backed_up_at"] is None
+
+
+def test_delete_removes_temporary_copies_of_the_key(keyed):
+    key = next(keyed.home.rglob("mine.key.json"))
+    copy = key.with_name(".approver-gui-0123.part")
+    copy.write_bytes(key.read_bytes()[:-30])
+    assert keyed.run("keys", "delete", "mine", "--confirm", "mine").code == DONE
+    assert not copy.exists()
