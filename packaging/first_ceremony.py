@@ -35,7 +35,8 @@ Everything is in {home}. What was done with the cluster, from the bare file on:
 
 {done}
 
-Two of three must approve. Three windows open: the coordinator's on the left, and those of the
+Two of three must approve, and each signs both the token and its sheet.
+Three windows open: the coordinator's on the left, and those of the
 approvers {second} and {third} on the right, one behind the other.
 
     {first}'s password at the cluster      {password}

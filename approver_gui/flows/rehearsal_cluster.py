@@ -289,6 +289,8 @@ class RehearsalCluster:
         return self.setup.finish_registration(signed_file, public_pem)
 
     def make_key(self) -> Facts:
+        """Require signed sheets and generate the key, as the set-up window does by default."""
+        self.setup.require_sheets()
         return self.setup.make_key(self._login(self._wishes.crypto_users[0].username))
 
     def _login(self, username: str) -> Login:

@@ -12,7 +12,7 @@ from pathlib import Path
 from approver_gui import system
 from approver_gui.errors import ApproverError, HsmUnreachableError, NotInstalledError
 from approver_gui.headless.terminal import Terminal
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, say, verbatim
 
 # --- shared libraries, by the Debian packages that have them ---
 
@@ -144,7 +144,7 @@ def extra_missing(
     name = (error.name or "").partition(".")[0]
     if name not in _PACKAGES:
         return error
-    command = pip_line(name)
+    command = verbatim(pip_line(name))
     hint = say("Install it: {command}").put(command=command)
     if name == "pexpect":
         return HsmUnreachableError(
@@ -177,7 +177,7 @@ def library_missing(library: str) -> NotInstalledError:
     return NotInstalledError(
         say("Qt cannot open a window here"),
         say("This system lacks libraries: {names}.").put(names=Sentence(", ".join(libraries))),
-        say("Install them: {command}").put(command=Sentence(line))
+        say("Install them: {command}").put(command=verbatim(line))
         if line
         else say("Install them with this system's package manager."),
     )

@@ -25,7 +25,7 @@ from cryptography.hazmat.primitives.hashes import SHA256, SHA384, SHA512
 from approver_gui.errors import KeyStoreError
 from approver_gui.keys.algorithms import Hash, KeyKind, Mechanism
 from approver_gui.system import pip_command
-from approver_gui.text import Sentence, say
+from approver_gui.text import say, verbatim
 
 LatticePrivate = mldsa.MLDSA44PrivateKey | mldsa.MLDSA65PrivateKey | mldsa.MLDSA87PrivateKey
 LatticePublic = mldsa.MLDSA44PublicKey | mldsa.MLDSA65PublicKey | mldsa.MLDSA87PublicKey
@@ -168,7 +168,7 @@ def _ed25519ph() -> ModuleType:
         raise KeyStoreError(
             say("Ed25519ph needs one more package"),
             say("The package {name} is not installed.").put(name=error.name or "pycryptodome"),
-            say("Install it: {command}").put(command=Sentence(pip_command("pycryptodome"))),
+            say("Install it: {command}").put(command=verbatim(pip_command("pycryptodome"))),
         ) from error
     return ed25519ph
 

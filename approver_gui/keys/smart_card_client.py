@@ -22,7 +22,7 @@ from approver_gui.keys.smart_cards import Card, CardKey, no_making
 from approver_gui.signing import rsa_key
 from approver_gui.signing.messages import Secret
 from approver_gui.system import IS_WINDOWS, install_command, package_manager
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, say, verbatim
 
 START_S, ANSWER_S, TOUCH_S = 20.0, 30.0, 90.0
 """How long to wait: for the module, for an answer, for somebody who touches the card."""
@@ -280,7 +280,7 @@ def _how_to_install_pcscd() -> Sentence:
     if manager not in packages:
         return say("Install pcscd with your system's package manager.")
     command = install_command(manager, [packages[manager]])
-    return say("Install it: {command}").put(command=Sentence(command))
+    return say("Install it: {command}").put(command=verbatim(command))
 
 
 def _no_reader(pcscd: Path | None) -> KeyStoreError:

@@ -7,13 +7,14 @@ from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QDragEnterEvent, QDragLeaveEvent, QDropEvent
-from PySide6.QtWidgets import QFrame, QMessageBox, QPushButton, QWidget
+from PySide6.QtWidgets import QFrame, QMessageBox, QPlainTextEdit, QPushButton, QWidget
 
 from approver_gui.errors import exception_chain
 from approver_gui.signing.messages import ApproverError, safe_text
+from approver_gui.text import MAX_SHOWN_CHARACTERS, verbatim_values
 from approver_gui.ui.layouts import clear, hbox, marked, vbox
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Icon, Label, button, set_accessible, set_property
+from approver_gui.ui.widgets import Icon, Label, button, copy_text, set_accessible, set_property
 
 
 class Panel(QFrame):
@@ -95,7 +96,8 @@ class MessageBar(Panel):
         self._mark = Icon("stop", size=20)
         self._labels = (Label(role="question", wrap=True), Label(wrap=True), Label(wrap=True))
         self._offers = hbox()
-        words = vbox(None, *self._labels, spacing=4)
+        self._words = words = vbox(None, *self._labels, spacing=4)
+        self.full_text: QPlainTextEdit | None = None
         vbox(self, marked(self._mark, words), self._offers, margin=12)
         self.hide()
 
@@ -108,7 +110,28 @@ class MessageBar(Panel):
             self.hide()
             return
         title = f"{safe_text(about)}: " * bool(about) + translate(error.title)
-        self._draw("stop", title, translate(error.detail), translate(error.hint))
+        sentences = [translate(error.detail), translate(error.hint)]
+        to_copy = "\n".join((*verbatim_values(error.detail), *verbatim_values(error.hint)))
+        is_long = len(to_copy) > MAX_SHOWN_CHARACTERS
+        if is_long:  # a label would shorten it, or fill the window
+            sentences = [sentence.replace(to_copy, "") for sentence in sentences]
+        self._draw("stop", title, *sentences)
+        if is_long:
+            self._show_in_full(to_copy)
+
+    def _show_in_full(self, text: str) -> None:
+        """Show text in a scrolling field, with a button that copies it."""
+        if self.full_text is None:
+            self.full_text = QPlainTextEdit(self, readOnly=True, tabChangesFocus=True)
+            self.full_text.setAccessibleName(tr("Text to copy"))
+            self.full_text.setProperty("fixed", True)
+            self.full_text.setFixedHeight(5 * self.fontMetrics().lineSpacing())
+            self._words.addWidget(self.full_text)
+        self.full_text.setPlainText(text)
+        self.full_text.show()
+        copy = button(tr("Copy"), lambda: copy_text(text, copy))
+        self._offers.addWidget(copy)
+        self._offers.addStretch(1)
 
     def fail(self, error: ApproverError) -> None:
         """Show what went wrong, and let keyboard and screen reader go on there."""
@@ -120,6 +143,8 @@ class MessageBar(Panel):
 
     def _draw(self, kind: str, *sentences: str) -> None:
         clear(self._offers)
+        if self.full_text is not None:
+            self.full_text.hide()
         self.set_kind(kind)
         self._mark.draw(kind)
         for label, words in zip(self._labels, sentences, strict=True):

@@ -20,7 +20,7 @@ from approver_gui.flows.files import free_name, read_file, write_and_record, wri
 from approver_gui.incoming.records import HEX, Form, Named, Text, dump, exactly, load
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.signatures import SignatureEncodings, forms, verifies
-from approver_gui.text import say
+from approver_gui.text import say, verbatim
 
 FORMAT = "approver-gui/made/1"
 SAVED, RECEIPTS = "saved", "receipts"
@@ -147,7 +147,7 @@ def _told(signature: str, error: FileAccessError) -> FileAccessError:
     words = say("{detail} The signature, in base64: {signature}")
     return FileAccessError(
         say("The signature is made, but not saved"),
-        words.put(detail=error.detail, signature=signature),
+        words.put(detail=error.detail, signature=verbatim(signature)),
         say("Copy it now: the cluster does not make it again."),
     )
 

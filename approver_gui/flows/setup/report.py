@@ -18,7 +18,7 @@ from approver_gui.flows.evidence.report import (
     in_a_line,
 )
 from approver_gui.flows.setup.facts import Facts, InitialisationAttempt
-from approver_gui.flows.setup.steps import StepStatus, StepView, views
+from approver_gui.flows.setup.steps import StepStatus, StepView, sheet_rule, views
 from approver_gui.flows.setup.target import SetupTarget
 from approver_gui.hsm.answers import INCONSISTENT
 from approver_gui.journal import FullJournalCheck, JournalSummary
@@ -250,6 +250,8 @@ def _key(facts: Facts) -> Iterator[Section]:
         (say("Approvals to manage it"), say("{count}").put(count=made.manage)),
         (say("Approvals to use it"), say("{count}").put(count=made.use)),
     ]
+    if made.use:
+        rows.append((say("Approval rules"), sheet_rule(facts)))
     if done:
         rows += [
             (say("Rehearsal signature"), done.at),

@@ -19,7 +19,9 @@ from approver_gui.flows.cluster_connection import Connection
 from approver_gui.flows.cluster_identity import ClusterRecognition
 from approver_gui.flows.evidence.hsm_log import LogBesideJournal
 from approver_gui.flows.evidence.receipt import verify
+from approver_gui.flows.people.policy import PolicyChanging
 from approver_gui.flows.people.roster import read_roster
+from approver_gui.flows.rehearsal_cluster import NEEDED
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
@@ -183,6 +185,14 @@ class CoordinatorDriver:
         """Keep the approvers' keys; nobody need compare them, since they were made here."""
         self.context.keeper.load()
         self.context.keeper.save(roster, {one.ident for one in roster.members})
+
+    def require_sheets(self) -> None:
+        """Create the approval rules that the set-up window creates. Requires a login."""
+        context, username = self.context, self.state.who.username
+        rules = PolicyChanging(context.keeper, context.journal, context.clock)
+        context.do(lambda _flow: rules.require_sheets(username, NEEDED))
+        context.do(lambda flow: flow.reload_roster())
+        self._until(lambda: self.state.roster.policy.requires_sheet or None, "the rules")
 
     # --- the session -------------------------------------------------------------------
 

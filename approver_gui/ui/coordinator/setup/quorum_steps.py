@@ -388,6 +388,8 @@ class RegisterPanel(StepPanel):
 # --- Quorum values -----------------------------------------------------------------------
 
 RAISE, DECLINE = range(2)
+SHEET_CHECKS = ("M24", "M25")
+"""The checks that discount an approval because its sheet is missing or different."""
 
 
 class QuorumPanel(StepPanel):
@@ -492,7 +494,13 @@ class QuorumPanel(StepPanel):
     def _count(self, tally: ApprovalCount) -> None:
         words = tr("Approvals: {count} of {needed}")
         needed = self.acts.facts.wishes.admin_quorum or 0
-        self.counted.show_text(words.format(count=needed - tally.missing, needed=needed))
+        lines = [words.format(count=needed - tally.missing, needed=needed)]
+        lines += [
+            translate(finding.words)
+            for finding in tally.findings
+            if finding.check_id in SHEET_CHECKS
+        ]
+        self.counted.show_text("\n".join(lines))
 
     def is_open(self) -> bool:
         """Tell whether there is something to decide or to raise."""

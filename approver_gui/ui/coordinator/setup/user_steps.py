@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.flows.ceremony.operations import NewKeyConfig
 from approver_gui.flows.cluster_connection import Embedded, Local, OverSsh
+from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup.config import (
     FIRST_ADMIN,
     ROLES_TABLE,
@@ -22,7 +23,7 @@ from approver_gui.flows.setup.config import (
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import HostPlan, SetupFlow
 from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.steps import SetupStep, StepStatus
+from approver_gui.flows.setup.steps import SetupStep, StepStatus, sheet_rule
 from approver_gui.hsm.types import MAX_LABEL_CHARACTERS, Role
 from approver_gui.keys.passphrase import LABEL as LABEL_FIELD
 from approver_gui.keys.passphrase import refuse_secret_in
@@ -40,7 +41,7 @@ from approver_gui.ui.coordinator.setup.fields import (
 )
 from approver_gui.ui.coordinator.setup.step_panel import SetupController, SetupDialog, StepPanel
 from approver_gui.ui.dialogs import SecretField
-from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.fields import CheckBox, ComboBox
 from approver_gui.ui.layouts import FlowLayout, vbox
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.tables import Column
@@ -323,7 +324,11 @@ class CreateKeyPanel(StepPanel):
         self.password.returnPressed.connect(self._press)
         self.key.owner.currentIndexChanged.connect(lambda _at: self.password.clear())
         self.hsms = MessagePanel("doubt", tr("One HSM is too few"))
-        self.fill(self.hsms, self.key)
+        self.sheets = CheckBox(tr("Require signed sheets when the key is made (recommended)"))
+        self.rules = Label(role="muted", wrap=True)
+        self._is_first_key: bool | None = None
+        self.fill(self.hsms, self.key, self.sheets, self.rules)
+        self.key.fields.changed.connect(self._show_rules)
         self.look_for = self.add_button(tr("Look for it instead"), self._on_find)
         self.first = self.key.label
 
@@ -338,6 +343,24 @@ class CreateKeyPanel(StepPanel):
             part.setVisible(self._wants_key())
         if facts.needs_new_key and facts.key and self.key.label.text() == facts.key.label:
             self.key.label.setText(f"{facts.key.label}-2"[:MAX_LABEL_CHARACTERS])
+        if self._is_first_key != (facts.key is None):
+            # A cluster that already has a key keeps its behaviour unless the user opts in.
+            self._is_first_key = facts.key is None
+            self.sheets.setChecked(self._is_first_key)
+        self._show_rules()
+
+    def _show_rules(self) -> None:
+        facts = self.acts.facts
+        applies = self._wants_key() and not self.key.lacks() and bool(self.key.key().use)
+        self.sheets.setVisible(applies and not has_rules(facts.roster))
+        words = tr(
+            "A token does not say what will be signed; its sheet does. With this approval rule,"
+            " approvals of only the token, such as those made with openssl, do not count."
+            " Changing the rule later needs approvals."
+        )
+        if has_rules(facts.roster):
+            words = translate(sheet_rule(facts))
+        self.rules.tell(words if applies else "")
 
     def _wants_key(self) -> bool:
         facts, view = self.acts.facts, self.view
@@ -368,7 +391,14 @@ class CreateKeyPanel(StepPanel):
         if self._needs_hsm():
             self._add_hsm()
         else:
-            self._keep_and(lambda flow, login: flow.make_key(login))
+            sets_rules = self.sheets.isVisibleTo(self) and self.sheets.isChecked()
+
+            def make_key(flow: SetupFlow, owner: Login) -> Facts:
+                if sets_rules:  # first, so that an interruption leaves no key without them
+                    flow.require_sheets()
+                return flow.make_key(owner)
+
+            self._keep_and(make_key)
 
     def _on_find(self) -> None:
         if self.lacks():

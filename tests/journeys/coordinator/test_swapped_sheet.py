@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: Apache-2.0
+"""On a cluster set up in the window, a sheet swapped in transit leads to no signature."""
+
+import hashlib
+from collections.abc import Iterator
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.sheets import attached_files, hand_out
+from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.tokens.operation_file import dump, new
+from approver_gui.tokens.voters import Policy
+from tests.journeys.coordinator.table import approve
+from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
+from tests.ui.findings import told
+
+REVIEWED = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
+REQUESTED = b'{"pay": "900000.00 EUR", "to": "Stationery Ltd"}\n'
+
+
+@pytest.fixture
+def coordinator(qtbot, tmp_path) -> Iterator[SetupStage]:
+    """Return a coordinator whose set-up has reached the key step."""
+    (folder := tmp_path / "coordinator").mkdir()
+    coordinator = SetupStage(qtbot, folder)
+    coordinator.controller = coordinator.open_window()
+    while coordinator.page.shown is not SetupStep.KEY:
+        coordinator.do(coordinator.page.shown)
+    yield coordinator
+    coordinator.close()
+
+
+@pytest.mark.parametrize(("sheets_return", "check_id"), [(True, "M25"), (False, "M24")])
+def test_nothing_is_signed_if_the_sheet_is_swapped(
+    coordinator, approver, sheets_return, check_id
+):
+    controller, context = coordinator.controller, coordinator.context
+    coordinator.do(SetupStep.KEY)
+    roster = coordinator.facts.roster
+    assert (roster.policy, roster.policy_number) == (Policy(requires_sheet=True), 1)
+    coordinator.press(SetupStep.REHEARSE)
+    controller.connecting.login.password.setText(PASSWORD)
+    coordinator.click(controller.connecting.log_in)
+    (payment := coordinator.folder / "payment.json").write_bytes(REQUESTED)
+    controller.operation.sign.take(payment)
+    coordinator.settle()
+    coordinator.click(controller.operation.ask)
+    (ceremony,) = context.state.ceremonies
+    request = ceremony.sheet.sheet
+    assert request.payload.sha256 == hashlib.sha256(REQUESTED).digest()
+    files = attached_files(ceremony)
+    token = hand_out(
+        ceremony.original, coordinator.stick, context.journal, ceremony.id, together=files
+    ).path
+
+    payload = replace(
+        request.payload, sha256=hashlib.sha256(REVIEWED).digest(), size=len(REVIEWED)
+    )
+    token.with_suffix(".sheet.json").write_bytes(dump(new(replace(request, payload=payload))))
+    token.with_name(payment.name).write_bytes(REVIEWED)
+    returned = []
+    for name in ("user2", "user3"):
+        machine = approver(name)
+        machine.clock.now = coordinator.clock()
+        signed = approve(machine, name, token)
+        returned += [signed, signed.with_suffix(".sheet.json")] if sheets_return else [signed]
+    contents = [(path.name, path.read_bytes()) for path in returned]
+    context.do(lambda flow: flow.add(ceremony.id, contents))
+    coordinator.settle()
+
+    tally = context.state.ceremony(ceremony.id).tally
+    refused = {finding.username for finding in tally.findings if finding.check_id == check_id}
+    assert (refused, tally.votes) == ({"user2", "user3"}, ())
+    assert not controller.ceremony.view.act.isEnabled()
+    errors: list[object] = []
+    context.do(lambda flow: flow.execute(ceremony.id), None, errors.append)
+    coordinator.settle()
+    assert isinstance(errors[0], RefusedError)
+    assert not [act for act in coordinator.acts() if act.startswith("execution")]
+
+
+def test_setup_creates_no_rules_if_the_box_is_cleared(coordinator):
+    panel = coordinator.panel(SetupStep.KEY)
+    assert "Require signed sheets" in told(panel)
+    panel.sheets.click()
+    coordinator.do(SetupStep.KEY)
+    roster = coordinator.facts.roster
+    assert (roster.policy, roster.policy_number) == (Policy(), 0)
+    assert "do not require signed sheets" in str(coordinator.page.acts.flow.report())
