@@ -121,7 +121,7 @@ def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
 
 def _answer(path: Path) -> CodeSeries:
     if is_rejection(read_file(path, MAX_FILE_BYTES)):
-        return split(rejection_parcel(path))
+        return split(rejection_parcel(path), ANSWER_VERSION)
     token, beside = _service_token(path), sheet_beside(path)
     sheet = parse_operation(read_file(beside, MAX_FILE_BYTES)) if beside.exists() else None
     if answer := last_answer(token, sheet):

@@ -40,7 +40,7 @@ from approver_gui.codes import parcel, pictures
 from approver_gui.codes.pictures import SEEN, TEXT, CodeReader, CodeSquares, squares
 from approver_gui.codes.series import CodeSeries, ReadCodes, TypedCodes, split
 from approver_gui.errors import ApproverError, TokenFileError
-from approver_gui.flows.code_exchange import CodeContent, content_of
+from approver_gui.flows.code_exchange import ANSWER_VERSION, CodeContent, content_of
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.system import IS_LINUX
 from approver_gui.text import say
@@ -293,7 +293,7 @@ class RejectionCodeDialog(PlainDialog):
         self.code = CodePanel("rejection")
         close = hbox(None, button(tr("Close"), self.reject))
         vbox(self, Label(words, wrap=True), self.code, close, spacing=12, margin=24, grows=1)
-        self.code.show_content(content)
+        self.code.show_content(content, ANSWER_VERSION)
 
 
 class ReadCodeDialog(TaskDialog):

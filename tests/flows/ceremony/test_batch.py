@@ -100,7 +100,7 @@ def test_every_file_has_a_token_and_a_signature_of_its_own(table, tmp_path):
     assert len({one.deadline.at - one.requested_at for one in table.found.live}) == 1
     table.approve("user2", "user3")
     assert table.execute() is None
-    assert table.told() == ["signed"] * 4
+    assert table.told() == ["signed; token only: user2, user3"] * 4
     signed = [one.payload for one in table.desk.asked if isinstance(one, Sign)]
     assert signed == [name.encode() for name in NAMES]
     there = lay(tmp_path / "there")
@@ -147,7 +147,7 @@ def test_a_refusal_of_the_cluster_stops_none_of_the_others(table):
     assert table.told() == ["There is no room."] * 4
     del table.desk.troubles[Sign]
     assert table.execute() is None
-    assert table.told() == ["signed"] * 3 + ["There is no room."]
+    assert table.told() == ["signed; token only: user2, user3"] * 3 + ["There is no room."]
 
 
 def test_a_session_that_is_lost_stops_all_and_nothing_is_asked_for_twice(table):

@@ -3,12 +3,15 @@
 
 import pytest
 from PySide6.QtGui import QImage
+from PySide6.QtWidgets import QPushButton
 
 from approver_gui.codes.pictures import read_picture
-from approver_gui.ui.codes import CodePanel, ReadCodeDialog, as_png
+from approver_gui.ui.approver.approve_dialogs import RejectDialog
+from approver_gui.ui.codes import CodePanel, ReadCodeDialog, RejectionCodeDialog, as_png
 from approver_gui.ui.coordinator.ceremony_dialogs import ShowCodeDialog
 from approver_gui.ui.theme import set_appearance
 from tests.codes.photographs import photograph
+from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.findings import told
 
 
@@ -33,6 +36,29 @@ def read(stage, button, picture) -> ReadCodeDialog:
         dialog.open_pictures([picture])
     stage.settle()
     return dialog
+
+
+def test_rejection_travels_as_a_code(table, approver, take):
+    table.ask_to_sign()
+    person = approver("user2")
+    person.window.open_files([table.hand_out()])
+    person.settle()
+    person.page.review.reject.click()
+    dialog = person.dialog(RejectDialog)
+    dialog.signer.username.setText("user2")
+    dialog.passphrase.setText(PASSPHRASE)
+    dialog.reason.setText("Wrong account")
+    table.page.watch.choose(None)
+    dialog.primary.click()
+    person.settle()
+    buttons = person.page.trouble.findChildren(QPushButton)
+    next(button for button in buttons if button.text() == "Show as code...").click()
+    person.settle()
+    shown = person.dialog(RejectionCodeDialog)
+    assert len(shown.code.view.codes) == 1
+    read(table.stage, table.page.view.box.read_code, take(shown.code))
+    table.settle()
+    assert table.headline == "Rejected by user2: Wrong account"
 
 
 def test_two_of_three_approve_from_afar(table, approver, take):

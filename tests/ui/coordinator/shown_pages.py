@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A page alone on a coordinator's stage, with somebody logged in: what is done and seen."""
 
+from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.operation_page import OperationPage
 from tests.ui.findings import column, told
@@ -31,7 +32,13 @@ class Office:
 
     def press(self, button) -> None:
         button.click()
+        self.confirm()
         self.settle()
+
+    def confirm(self) -> None:
+        """Accept token-only approvals if the window asks. A rejection still needs a reason."""
+        for dialog in self.stage.dialogs(ConfirmExecutionDialog):
+            dialog.primary.click()
 
     def do(self, step) -> None:
         """Take a step of the flow, past the page."""

@@ -11,6 +11,7 @@ from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Hash
 from approver_gui.ui.coordinator.ceremony_dialogs import HandOutBatchDialog, SaveBatchDialog
 from tests.flows.cluster_desk import ecdsa
+from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.shown_pages import Office
 from tests.ui.findings import column, told
 
@@ -39,8 +40,10 @@ class Sitting(Office):
         self.settle()
         return self.stage.context.state.ceremonies
 
-    def approve(self, *ceremonies):
+    def approve(self, *ceremonies, with_sheets=True):
         signed = [self.stage.signed_by(one, "user2", "user3") for one in ceremonies]
+        if with_sheets:
+            signed += [approved_sheet(one.sheet, "user2", "user3") for one in ceremonies]
         self.add(*((f"{at}.json", data) for at, data in enumerate(signed)))
 
     @property

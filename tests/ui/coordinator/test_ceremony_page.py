@@ -253,6 +253,7 @@ def test_while_the_cluster_is_asked_nothing_else_can_be_pressed(at):
     at.stage.hold(Sign)
     view = at.page.view
     view.act.click()
+    at.confirm()
     assert not any(one.isEnabled() for one in (view.act, view.give_up, view.hand_out))
     assert view.missing.text() == "Waiting for the answer..."
     assert view.bar.waiting.isVisible()

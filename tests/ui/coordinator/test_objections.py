@@ -1,0 +1,140 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Rejections and token-only approvals in the window, the command and the evidence."""
+
+import hashlib
+import json
+from datetime import UTC, datetime
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.objections import acknowledge
+from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.evidence import receipt
+from approver_gui.flows.evidence.history import ceremonies_in_journal, entries_about
+from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
+from approver_gui.hsm.requests import Sign
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.tokens import rejection
+from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
+from tests.flows.cluster_desk import a_roster
+from tests.headless.test_execute_command import Counter
+from tests.hsm.approvers import approved_sheet, key_of
+from tests.ui.coordinator.shown_pages import Office
+from tests.ui.coordinator.test_batch_page import Sitting
+from tests.ui.findings import told
+
+NOW = datetime(2026, 3, 14, 12, tzinfo=UTC)
+REASON = "Account number is wrong, do not sign"
+
+
+def rejected(token, name="user1", signer=None):
+    digest = hashlib.sha256(token.approval_data).digest()
+    body = rejection.body_of(rejection.Rejection(digest, name, REASON, NOW))
+    signature = signature_over(key_of(signer or name), rejection.signed_bytes(body))
+    return f"{name}.rejected.json", rejection.dump(body, signature)
+
+
+def ask(window, button):
+    button.click()
+    return window.stage.dialog(ConfirmExecutionDialog)
+
+
+def override(window, dialog):
+    dialog.reason.setText("Checked with the bank")
+    dialog.primary.click()
+    window.settle()
+
+
+@pytest.fixture
+def window(office):
+    return Office(office)
+
+
+def test_window_asks_before_executing_with_token_only_approvals(window, office):
+    window.ready()
+    assert "Approved the token only: user2, user3" in told(window.page.view.objections)
+    ask(window, window.page.view.act).cancel.click()
+    window.settle()
+    assert office.backstage.asked_for(Sign) == 0
+
+
+def test_window_does_not_ask_if_sheets_are_signed_and_rejection_is_forged(window, office):
+    ceremony = window.ready()
+    sheet = approved_sheet(ceremony.sheet, "user2", "user3")
+    window.add(("a.sheet.json", sheet), rejected(ceremony.token, signer="user2"))
+    window.page.view.act.click()
+    window.settle()
+    assert office.backstage.asked_for(Sign) == 1
+
+
+def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, office):
+    name, data = rejected(window.ready().token)
+    window.add((name, data))
+    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+    dialog = ask(window, window.page.view.act)
+    dialog.reason.setText("  ")
+    assert not dialog.primary.isEnabled()
+    override(window, dialog)
+    ceremony = window.page.board.ceremony
+    saved = receipt.parse(receipt.dump(receipt_of(ceremony)))
+    assert (saved.rejections, saved.override_reason) == ((data,), "Checked with the bank")
+    entries = entries_about(office.context.journal, ceremony.id)
+    context = ReportContext("", True, a_roster(), entries, "", NOW)
+    for source in (ceremony, *ceremonies_in_journal(entries)):
+        html = report_html(report_of(source, context))
+        for expected in (REASON, "Checked with the bank", "token only: user2, user3"):
+            assert expected in html
+
+
+def test_flow_refuses_a_rejected_ceremony_without_a_reason(window, office):
+    window.add(rejected(window.ready().token))
+    ceremony = window.page.board.ceremony
+    for acknowledged in (None, acknowledge([ceremony], " ")):
+        with pytest.raises(RefusedError):
+            office.context.flow.execute(ceremony.id, acknowledged=acknowledged)
+    assert office.backstage.asked_for(Sign) == 0
+
+
+def test_rejection_that_arrives_during_confirmation_stops_execution(window, office):
+    token = window.ready().token
+    window.add(rejected(token))
+    dialog = ask(window, window.page.view.act)
+    window.add(rejected(token, "user2"))
+    override(window, dialog)
+    assert office.backstage.asked_for(Sign) == 0
+    assert "user2 rejected this operation" in told(window.page.trouble)
+
+
+def test_batch_skips_a_file_rejected_during_confirmation_until_confirmed_again(office):
+    batch = Sitting(office)
+    ceremonies = batch.begin_all()
+    batch.approve(*ceremonies, with_sheets=False)
+    dialog = ask(batch, batch.bar.act)
+    batch.add(rejected(ceremonies[1].token))
+    assert batch.view.headline.text() == "Rejected by user1: 1 of 3 files"
+    override(batch, dialog)
+    assert office.backstage.asked_for(Sign) == 2
+    override(batch, ask(batch, batch.bar.act))
+    assert batch.stands[1] == "signed; token only: user2, user3; rejected by user1"
+
+
+@pytest.mark.parametrize("options", [(), ("--json", "--override-reason", "Checked")])
+def test_execute_prints_the_rejection_and_continues(tmp_path, options):
+    command = Counter(tmp_path)
+
+    def hand_in():
+        name, data = rejected(command.asked())
+        (command.stick / name).write_bytes(data)
+        command.hand_in("user2", "user3")()
+
+    result = command.sign(*options, meanwhile=[hand_in])
+    assert result.code == 0
+    assert f"*** REJECTED *** user1 rejected this operation: {REASON}" in result.err
+    if options:
+        fields = json.loads(result.out)
+        assert fields["token_only"] == ["user2", "user3"]
+        assert fields["rejections"][0]["reason"] == REASON
+        assert fields["override_reason"] == "Checked"
+    else:
+        assert "*** REJECTED ***" in result.out
