@@ -172,7 +172,7 @@ def give_up_files(allowed: Iterable[Path] = ()) -> bool:
     """
     if sys.platform != "linux":
         return False
-    import ctypes
+    import ctypes  # noqa: PLC0415  # most commands start without it
 
     libc = ctypes.CDLL(None, use_errno=True)
 
