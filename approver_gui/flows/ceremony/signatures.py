@@ -15,11 +15,10 @@ from typing import Annotated
 from approver_gui.errors import FileAccessError, KeyStoreError
 from approver_gui.files import make_private_folder, sync_folder, write_atomically
 from approver_gui.flows.ceremony.operations import OutputForm, SignPayload
-from approver_gui.flows.ceremony.payload import sent_digest
 from approver_gui.flows.files import free_name, read_file, write_and_record, writing
 from approver_gui.incoming.records import HEX, Form, Named, Text, dump, exactly, load
 from approver_gui.journal import Act, Journal
-from approver_gui.keys.signatures import SignatureEncodings, forms, verifies
+from approver_gui.keys.signatures import SignatureEncodings, forms, sent_digest, verifies
 from approver_gui.text import say, verbatim
 
 FORMAT = "approver-gui/made/1"

@@ -25,6 +25,7 @@ from PySide6.QtWidgets import (
     QButtonGroup,
     QHeaderView,
     QLineEdit,
+    QSizePolicy,
     QTextBrowser,
     QWidget,
 )
@@ -215,8 +216,6 @@ def open_receipt(path: Path, roster: Roster) -> OpenedReceipt:
 class ReceiptDialog(TaskDialog):
     """Shows the operation and the checks; the signed file can be compared, too."""
 
-    enter_acts = True
-
     def __init__(
         self, opened: OpenedReceipt, roster: Roster, worker: Worker, parent: QWidget | None
     ) -> None:
@@ -233,6 +232,7 @@ class ReceiptDialog(TaskDialog):
         self.claims.show_facts(note, facts_of(claims_of(opened.receipt)))
         self.need = NumberField(0, MAX_USERS, 0)
         self.need.setSpecialValueText(tr("As in the roster"))
+        self.need.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.field(tr("Approvals needed"), self.need, optional=True)
         self.hsm_key = QLineEdit(placeholderText=tr("optional"))
         self.field(tr("Expected key fingerprint"), self.hsm_key, optional=True)

@@ -229,6 +229,9 @@ def test_changed_or_swapped_field_is_never_good_unless_shown_as_a_claim(signs):
             if path[0] in CLAIMS:
                 shown = [str(claim.values[0]) for claim in claims_of(changed)]
                 assert (utc(changed.done_at) if path[0] == "done_at" else new_value) in shown
+            elif path == ("token",):  # an unsigned label of the token file was dropped
+                for name in ("approval_data", "digest"):
+                    assert getattr(changed.token, name) == getattr(receipt.token, name)
             else:
                 assert path[-1] in UNUSED, (path, new_value)
     assert tried > 500
