@@ -144,7 +144,7 @@ def extra_missing(
     name = (error.name or "").partition(".")[0]
     if name not in _PACKAGES:
         return error
-    command = verbatim(pip_line(name))
+    command = pip_line(name)
     hint = say("Install it: {command}").put(command=command)
     if name == "pexpect":
         return HsmUnreachableError(
@@ -184,4 +184,4 @@ def library_missing(library: str) -> NotInstalledError:
 
 
 def pip_line(module: str, prefix: str = sys.prefix) -> Sentence:
-    return Sentence(system.pip_command(_PACKAGES[module], prefix))
+    return verbatim(system.pip_command(_PACKAGES[module], prefix))
