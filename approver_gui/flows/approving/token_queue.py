@@ -11,7 +11,7 @@ from enum import Enum
 from itertools import chain
 from pathlib import Path
 
-from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
+from approver_gui.errors import FileAccessError, OtherFileError, RefusedError, TokenFileError
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import say
@@ -26,6 +26,7 @@ class FileOutcome(Enum):
     WAITING = say("waiting")
     APPROVED = say("approved")
     REJECTED = say("rejected")
+    RECEIPT = say("receipt")
     UNREADABLE = say("not readable")
 
 
@@ -109,7 +110,8 @@ def with_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
     """Return files as they were chosen, and in the place of a folder the tokens in it.
 
     Approvers leave their signed files beside the tokens: of several with one token only the one
-    with the fewest approvals is taken. Raises RefusedError where there is no token.
+    with the fewest approvals is taken. A folder without tokens yields its receipts. Raises
+    RefusedError if there are neither.
     """
     inside = (_tokens_in(one) if one.is_dir() else (one,) for one in chosen)
     found = tuple(dict.fromkeys(chain.from_iterable(inside)))
@@ -128,9 +130,14 @@ def _tokens_in(folder: Path) -> tuple[Path, ...]:
     except OSError as error:
         raise unreadable(folder, error) from error
     best: dict[bytes, tuple[int, Path]] = {}
+    receipts = []
     for path in files:
         try:
             token = parse(read_file(path, MAX_FILE_BYTES))
+        except OtherFileError as error:
+            if error.kind == "receipt":
+                receipts.append(path)
+            continue
         except (FileAccessError, TokenFileError):
             continue  # nobody chose it
         match token:
@@ -139,4 +146,4 @@ def _tokens_in(folder: Path) -> tuple[Path, ...]:
                 best[digest] = min(this, best.get(digest, this))
             case _:
                 continue
-    return tuple(sorted(path for _signed, path in best.values()))
+    return tuple(sorted(path for _signed, path in best.values()) or receipts)

@@ -341,6 +341,12 @@ def check_receipt(
     )
 
 
+def check_execution(receipt: ReceiptFile, payload: SeenPayload | None) -> tuple[Finding, ...]:
+    """Run the checks of the HSM's signature and the claimed time, which need no roster."""
+    compared = _payload(receipt, payload) if payload else ()
+    return (*compared, _signature(receipt, payload), *_claimed_time(receipt))
+
+
 def _usernames(tally: ApprovalCount) -> tuple[str, ...]:
     return tuple(vote.voter.username for vote in tally.votes)
 

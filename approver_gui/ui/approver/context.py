@@ -34,6 +34,7 @@ class ApproverContext(WindowContext):
     ) -> None:
         super().__init__(places, settings, clock)
         self.approving = ApproveFlow(store, journal, clock, look and (lambda: look().noted))
+        self.journal = journal
         self.care = KeyManager(store, journal)
         self.keyring = KeyringStatus(self.worker, self.care.keyring_name)
         self.inventory = KeyList((), ())

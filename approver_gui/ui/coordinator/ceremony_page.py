@@ -74,6 +74,7 @@ from approver_gui.ui.coordinator.ceremony_view import (
 )
 from approver_gui.ui.coordinator.ceremony_words import headline, headline_of, row_of
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch, alert_user
+from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.dialogs import ask_files, ask_folder, ask_new_file, ask_to_discard
 from approver_gui.ui.fields import SideList
 from approver_gui.ui.layouts import TurningSplitter, vbox, widget_of
@@ -295,6 +296,7 @@ class CeremonyPage(FileDropPage):
             (outcome.away, self._on_away),
             (outcome.save, self._on_save),
             (outcome.receipt, self._on_receipt),
+            (outcome.receipt_code, self._on_receipt_code),
             (outcome.report, lambda: self.report_asked.emit(self.board.chosen)),
             (bar.hand_out, self._on_hand_out_together),
             (bar.show_code, self._on_show_code),
@@ -733,6 +735,15 @@ class CeremonyPage(FileDropPage):
         self._lay(self.board.with_batch(batch))
         places = overview(batch, self.board.deeds).places
         self._saved.update(one.deed.id for one in places if one.deed and one.item.saved)
+
+    def _on_receipt_code(self) -> None:
+        ceremony = self.board.deed
+        receipt = receipts.receipt_of(ceremony) if ceremony else None
+        if ceremony and receipt and self._has_codes():
+            try:
+                ReceiptCodeDialog(receipts.propose_name(ceremony), receipt, self).open()
+            except ApproverError as error:
+                self._fail(error)
 
     def _on_receipt(self) -> None:
         deed, journal = self.board.deed, self._context.journal

@@ -1,0 +1,240 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Match a receipt to the approver's journal.
+
+An approver has no roster, so the trusted facts are the journal and the approver's own keys.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from hashlib import sha256
+from pathlib import Path
+
+from approver_gui.errors import JournalError
+from approver_gui.flows.evidence.receipt import (
+    MAX_FILE_BYTES,
+    ReceiptFile,
+    check_execution,
+    claims_of,
+    parse,
+    read_signed_file,
+)
+from approver_gui.flows.files import read_file
+from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.keys.store import KeyInfo
+from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop, worst_verdict
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.findings import LabelledValue
+from approver_gui.tokens.operation_file import encoding
+
+NOT_VERIFIED = say(
+    "Not verified here: the other approvers' signatures and the quorum. That needs a roster"
+    " (receipt verify)."
+)
+SIGNATURE_LIMIT = say(
+    "The HSM's signature does not name the token, and it is evidence only if the key"
+    " fingerprint on the sheet really belongs to the HSM key."
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ReceiptMatch:
+    """The result of comparing a receipt with the journal."""
+
+    path: Path
+    receipt: ReceiptFile
+    findings: tuple[Finding, ...]
+    approval: Entry | None  # the journal's entry for this token and this sheet
+    recorded_at: datetime | None = None  # when a receipt for this token was recorded
+    journal_error: JournalError | None = None  # why the receipt could not be recorded
+
+    @property
+    def verdict(self) -> Verdict:
+        return worst_verdict(self.findings)
+
+    @property
+    def is_match(self) -> bool:
+        return self.verdict is Verdict.GOOD
+
+    @property
+    def is_signed(self) -> bool:
+        """Whether the operation is one that produces an HSM signature."""
+        return self.receipt.sheet.sheet.payload is not None
+
+    @property
+    def headline(self) -> Sentence:
+        if self.verdict is Verdict.STOP:
+            return say("This receipt does not match what you approved")
+        if not self.is_match:
+            return say("This receipt does not prove how your approval was used")
+        if self.is_signed:
+            return say("The approved key signed what you approved")
+        return say("The receipt matches your approval, but cannot prove the result")
+
+    @property
+    def limits(self) -> tuple[Sentence, ...]:
+        return (NOT_VERIFIED, SIGNATURE_LIMIT) if self.is_signed else (NOT_VERIFIED,)
+
+    @property
+    def claims(self) -> tuple[LabelledValue, ...]:
+        claims = claims_of(self.receipt)
+        if count := len(self.receipt.rejections):
+            return (*claims, LabelledValue(say("rejections"), (str(count),)))
+        return claims
+
+    @property
+    def status(self) -> Sentence:
+        """A statement of whether the journal contains the receipt."""
+        if self.verdict is Verdict.STOP:
+            return say(
+                "Not recorded. Keep this file, and tell the other approvers and whoever is"
+                " responsible for the key."
+            )
+        if not self.is_match:
+            return say("Not recorded: only a matching receipt is recorded in the journal.")
+        if self.recorded_at is None:
+            return say("Not yet recorded in the journal.")
+        return say("Recorded in the journal at {time}.").put(time=self.recorded_at)
+
+
+def match_receipt(
+    path: Path, journal: Journal | None, keys: Sequence[KeyInfo], payload: Path | None = None
+) -> ReceiptMatch:
+    """Read a receipt and compare it with the journal. Nothing is written.
+
+    Args:
+        path: The receipt file.
+        journal: The approver's journal.
+        keys: The approver's own keys.
+        payload: The signed file, which some mechanisms need for verification.
+
+    Raises:
+        FileAccessError: A file cannot be read.
+        JournalError: The journal cannot be read.
+        TokenFileError: The file is not a receipt.
+    """
+    receipt = parse(read_file(path, MAX_FILE_BYTES))
+    seen = read_signed_file(payload, receipt) if payload else None
+    digest, sheet_digest = receipt.token.digest.hex(), sha256(receipt.sheet.body).hexdigest()
+    approvals = journal.find(Act.TOKEN_SIGNED, digests=digest) if journal else ()
+    same_sheet = [entry for entry in approvals if entry.facts.get("sheet") == sheet_digest]
+    approval = same_sheet[-1] if same_sheet else None
+    findings = [_token_finding(receipt, approvals)]
+    if approvals:
+        findings.append(_sheet_finding(approval, approvals))
+    if approval:
+        findings.append(_own_signature_finding(receipt, same_sheet, keys))
+    # Without a matching approval, "the approved file" in a passed check would be misleading.
+    findings += (
+        finding
+        for finding in check_execution(receipt, seen)
+        if approval or finding.verdict is Verdict.STOP
+    )
+    if journal and approval:
+        findings += _reuse_findings(receipt, journal)
+    recorded = journal.find(Act.RECEIPT_MATCHED, digests=digest) if journal else ()
+    recorded_at = recorded[0].at if recorded else None
+    return ReceiptMatch(path, receipt, tuple(findings), approval, recorded_at)
+
+
+def record_match(match: ReceiptMatch, journal: Journal) -> ReceiptMatch:
+    """Record a matching receipt once. A failure to write is returned in ``journal_error``."""
+    if not match.is_match or match.approval is None or match.recorded_at:
+        return match
+    names = ("operation", "work", "sheet", "payload_digest", "key_fingerprint")
+    facts: dict[str, Fact] = {
+        name: fact for name, fact in match.approval.facts.items() if name in names
+    }
+    if match.is_signed:
+        facts["signature_id"] = _signature_id(match.receipt)
+    try:
+        entry = journal.record(
+            Act.RECEIPT_MATCHED,
+            file=str(match.path),
+            digests=(match.receipt.token.digest.hex(),),
+            has_hsm_signature=match.is_signed,
+            **facts,
+        )
+    except JournalError as error:
+        return replace(match, journal_error=error)
+    return replace(match, recorded_at=entry.at)
+
+
+def _token_finding(receipt: ReceiptFile, approvals: Sequence[Entry]) -> Finding:
+    token = receipt.token
+    if not sha256(token.approval_data).digest() == token.digest == receipt.sheet.sheet.token:
+        return stop("J1", say("The token and the sheet in the receipt do not belong together."))
+    if not approvals:
+        words = say(
+            "This journal contains no approval of this token. You did not approve it, or the"
+            " approval is in another journal."
+        )
+        return doubt("J1", words)
+    return good("J1", say("You approved this token at {time}."), time=approvals[-1].at)
+
+
+def _sheet_finding(approval: Entry | None, approvals: Sequence[Entry]) -> Finding:
+    if approval:
+        return good("J2", say("The sheet is exactly the one that you signed."))
+    if with_sheet := [entry for entry in approvals if entry.facts.get("sheet")]:
+        words = say(
+            "The receipt shows your token with a different sheet, so your approval may have"
+            " been used for something else. You approved: {operation}"
+        )
+        return stop("J2", words, operation=with_sheet[-1].facts.get("operation"))
+    words = say(
+        "You approved this token without a sheet, so the journal has no operation to compare."
+    )
+    return doubt("J2", words)
+
+
+def _own_signature_finding(
+    receipt: ReceiptFile, approvals: Sequence[Entry], keys: Sequence[KeyInfo]
+) -> Finding:
+    fingerprints = {entry.facts.get("fingerprint") for entry in approvals}
+    used_keys = [key for key in keys if key.fingerprint.hex() in fingerprints]
+    if not used_keys:
+        words = say(
+            "The key that you approved with is no longer on this machine, so your signatures"
+            " cannot be verified."
+        )
+        return doubt("J3", words)
+    token, sheet, encoded = receipt.token, receipt.sheet, encoding(receipt.sheet.body)
+    for key in used_keys:
+        on_token = (key.public.verify(token.digest, item.signature) for item in token.approvals)
+        on_sheet = (
+            key.public.verify_sheet(encoded, item.signature) for item in sheet.signatures
+        )
+        if any(on_token) and any(on_sheet):
+            words = say("Your key {key} signed both the token and the sheet in the receipt.")
+            return good("J3", words, key=key.name)
+    words = say(
+        "The receipt does not contain your signatures on both the token and the sheet. The"
+        " operation may have been executed before your approval arrived."
+    )
+    return doubt("J3", words)
+
+
+def _reuse_findings(receipt: ReceiptFile, journal: Journal) -> Iterator[Finding]:
+    """Report an HSM signature that is already recorded for another token.
+
+    A signature does not name its token. If one payload was approved twice, a single signature
+    could otherwise account for both tokens while the second was used for something else.
+    """
+    if not receipt.signature:
+        return
+    for entry in journal.find(Act.RECEIPT_MATCHED, signature_id=_signature_id(receipt)):
+        if receipt.token.digest.hex() not in entry.texts("digests"):
+            words = say(
+                "The same HSM signature is in the receipt for another token, recorded at"
+                " {time}. Some mechanisms always produce the same signature for a file, but it"
+                " cannot show how a second token was used."
+            )
+            yield doubt("J4", words, time=entry.at)
+            return
+
+
+def _signature_id(receipt: ReceiptFile) -> str:
+    """Hash the first half of the signature: anyone can negate ECDSA's s, or pad r and s."""
+    first_half = receipt.signature[: len(receipt.signature) // 2]
+    return sha256(first_half.lstrip(b"\0")).hexdigest()

@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Shows an approver how a receipt compares with the journal."""
+
+from PySide6.QtWidgets import QWidget
+
+from approver_gui.flows.approving.receipt_matching import ReceiptMatch
+from approver_gui.tokens.statements import headline, sheet_statements
+from approver_gui.ui.approver.review import MAX_ROWS_IN_FULL, TokenFactsPanel, facts_of
+from approver_gui.ui.layouts import FlowLayout, TurningRow, marked, vbox
+from approver_gui.ui.page_stack import ScrollArea
+from approver_gui.ui.panels import EdgeFrame, MessagePanel
+from approver_gui.ui.tables import FindingsTable
+from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.widgets import ElidedLabel, Icon, Label, button
+
+
+class ReceiptMatchView(QWidget):
+    """The verdict, the checks and their limits, then the operation and the claims."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._shown: ReceiptMatch | None = None
+        self._file, self._mark = ElidedLabel(role="strong"), Icon("good", size=24)
+        self.headline = Label(role="headline", wrap=True, focus=True)
+        self.status = Label(wrap=True)
+        self.table = FindingsTable(fewest=MAX_ROWS_IN_FULL, most=MAX_ROWS_IN_FULL)
+        self.limits = MessagePanel("note")
+        self._signed = TokenFactsPanel("signed", tr("The sheet that you signed"))
+        self._unsigned = TokenFactsPanel("claimed", tr("A sheet that you did not sign here"))
+        self.claims = TokenFactsPanel("claimed", tr("Merely claimed"))
+        sheets = QWidget()
+        vbox(sheets, self._signed, self._unsigned)
+        self.compare = button(tr("Compare the signed file..."))
+        self.next = button("", role="primary")
+        title = vbox(None, marked(self._mark, self.headline), self.status, spacing=4)
+        parts = (self._file, title, self.table, self.limits, TurningRow(sheets, self.claims))
+        footer = EdgeFrame("footer")
+        vbox(footer, FlowLayout(self.compare, self.next, apart=2), margin=(24, 12, 24, 12))
+        content = vbox(None, *parts, None, spacing=16, margin=24)
+        vbox(self, ScrollArea(content), footer, spacing=0, grows=0)
+
+    def show_match(self, match: ReceiptMatch, waiting: int) -> None:
+        """Show a receipt; ``waiting`` is the number of files still to be reviewed."""
+        words = tr("Review the next file ({count} waiting)").format(count=waiting)
+        self.next.setText(words if waiting else tr("Close"))
+        if match is self._shown:
+            return
+        self._shown = match
+        self._file.show_text(match.path.name)
+        self._mark.draw(
+            "note" if match.is_match and not match.is_signed else match.verdict.value
+        )
+        self.headline.show_text(translate(match.headline))
+        self.headline.setAccessibleDescription(translate(match.status))
+        self.status.show_text(translate(match.status))
+        self.table.show_findings(match.findings)
+        self.limits.tell("\n".join(map(translate, match.limits)))
+        sheet = match.receipt.sheet.sheet
+        facts = [fact for fact in facts_of(sheet_statements(sheet)) if fact[1]]
+        for panel in (self._signed, self._unsigned):
+            panel.show_facts(translate(headline(sheet)), facts)
+        self._signed.setVisible(match.approval is not None)
+        self._unsigned.setVisible(match.approval is None)
+        note = tr("No signature covers these fields of the receipt.")
+        self.claims.show_facts(note, facts_of(match.claims))
+        self.compare.setVisible(match.is_signed and match.approval is not None)

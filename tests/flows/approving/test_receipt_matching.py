@@ -1,0 +1,114 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A receipt clears an approval only if it matches the journal."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.flows.approving.pending_approvals import PendingApprovals
+from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
+from approver_gui.flows.evidence.receipt import ReceiptFile, dump
+from approver_gui.journal import summarise
+from approver_gui.tokens.operation_file import new
+from tests.builders import NOW, a_login_token, a_registration_token
+from tests.flows.approving.operation import AT_ANY_RATE, PAYLOAD, USER, key_token
+from tests.flows.approving.receipts import a_receipt, write_request
+from tests.flows.desk import Desk
+
+P256_ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
+
+
+@pytest.fixture
+def approver(tmp_path):
+    return Desk(tmp_path)
+
+
+def approve(approver, name="request", **options):
+    opened = approver.flow.open(write_request(approver.stick / name, **options))
+    signed = approver.approve(opened, AT_ANY_RATE)
+    return a_receipt(signed.token, signed.sheet)
+
+
+def receive(approver, receipt, payload=None):
+    path = approver.stick / "receipt.json"
+    path.write_bytes(dump(receipt))
+    match = match_receipt(path, approver.journal, approver.store.cards(), payload)
+    return record_match(match, approver.journal)
+
+
+def problems(match):
+    return {item.check_id: item.mark for item in match.findings if item.mark != "good"}
+
+
+def pending(approver):
+    collector = PendingApprovals()
+    summarise(approver.journal.path, collector.add)
+    return collector.result()
+
+
+def test_matching_receipt_clears_only_its_approval_and_is_recorded_once(approver):
+    receipt, other = approve(approver), approve(approver, "other", hsms=2)
+    for _ in range(2):
+        match = receive(approver, receipt)
+        assert (problems(match), bool(match.recorded_at)) == ({}, True)
+    assert len(approver.journal.find("receipt_matched")) == 1
+    (left,) = pending(approver)
+    assert (left.digest, left.requester) == (other.token.digest.hex(), "user9")
+    assert "salaries.csv" in left.operation
+
+
+def with_other_sheet(receipt):
+    return replace(receipt, sheet=new(replace(receipt.sheet.sheet, reason="Something else")))
+
+
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        (with_other_sheet, {"J2": "stop"}),
+        (lambda r: a_receipt(r.token, r.sheet, b"900000 EUR"), {"Q4": "stop"}),
+        (lambda r: replace(r, signature=b"", public_pem=b"", digest=b""), {"Q4": "stop"}),
+        (lambda r: replace(r, token=key_token(hsms=1)), {"J1": "stop"}),
+        (lambda r: replace(r, token=replace(r.token, approvals=())), {"J3": "doubt"}),
+        (lambda r: replace(r, sheet=replace(r.sheet, signatures=())), {"J3": "doubt"}),
+        (lambda r: replace(r, done_at=NOW.replace(year=2030)), {"Q6": "doubt"}),
+    ],
+)
+def test_changed_receipt_does_not_clear_the_approval(approver, change, expected):
+    match = receive(approver, change(approve(approver)))
+    assert (problems(match), match.recorded_at) == (expected, None)
+    assert len(pending(approver)) == 1
+
+
+def test_one_signature_cannot_clear_two_tokens_even_with_s_negated(approver):
+    first, second = approve(approver), approve(approver, "again", hsms=2)
+    receive(approver, first)
+    negated = (P256_ORDER - int.from_bytes(first.signature[32:])).to_bytes(32)
+    for signature in (first.signature, first.signature[:32] + negated):
+        match = receive(approver, replace(second, signature=signature))
+        assert problems(match) == {"J4": "doubt"}
+    assert receive(approver, second).is_match
+
+
+def test_sha384_receipt_matches_only_with_the_signed_file(approver):
+    receipt = approve(approver, hash_name="sha384")
+    assert problems(receive(approver, receipt)) == {"Q4": "doubt"}
+    (payload := approver.stick / "copy").write_bytes(PAYLOAD)
+    assert receive(approver, receipt, payload).recorded_at
+
+
+def test_receipt_without_hsm_signature_is_recorded_as_unproven(approver):
+    signed = approver.approve(USER.opened(approver), AT_ANY_RATE)
+    match = receive(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created."))
+    assert "cannot prove the result" in str(match.headline)
+    (entry,) = approver.journal.find("receipt_matched")
+    assert entry.facts["has_hsm_signature"] is False
+
+
+def test_approval_without_sheet_stays_pending_and_registrations_are_not_listed(approver):
+    enclosed = approver.flow.open(write_request(approver.folder / "elsewhere")).enclosed
+    receipt = a_receipt(key_token(hsms=3), enclosed.file)
+    assert problems(receive(approver, receipt)) == {"J1": "doubt"}
+    for token in (receipt.token, a_registration_token(), a_login_token()):
+        approver.sign(token, AT_ANY_RATE)
+    assert problems(receive(approver, receipt)) == {"J2": "doubt"}
+    assert [item.operation for item in pending(approver)] == [None]

@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: Apache-2.0
+"""``inspect``, ``journal pending`` and ``code`` with a receipt."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.flows.evidence.receipt import dump
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.operation_file import parse_operation
+from tests.flows.approving.receipts import a_receipt, write_request
+from tests.headless.codes import DONE, FILE, REFUSED
+from tests.headless.console import Console, everything_below
+from tests.keys.stand_ins import PASSPHRASE
+
+
+@pytest.fixture
+def receipt(keyed, tmp_path):
+    token, out = write_request(tmp_path / "request"), tmp_path / "signed.json"
+    who = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
+    assert keyed.run("sign", token, *who, "--out", out, typed=[PASSPHRASE]).code == DONE
+    sheet = parse_operation((tmp_path / "signed.sheet.json").read_bytes())
+    return a_receipt(parse(out.read_bytes()), sheet)
+
+
+@pytest.fixture
+def path(receipt, tmp_path):
+    (path := tmp_path / "receipt.json").write_bytes(dump(receipt))
+    return path
+
+
+def test_inspect_records_a_receipt_only_with_the_option(keyed, path):
+    before = everything_below(keyed.home)
+    shown = keyed.run("inspect", path)
+    assert shown.code == DONE
+    assert shown.out.index("MERELY CLAIMED") < shown.out.index("Signed.")
+    assert everything_below(keyed.home) == before
+    assert "salaries.csv" in keyed.run("journal", "pending").out
+    assert len(keyed.run("journal", "pending", "--json").json["pending"]) == 1
+    answer = keyed.run("inspect", path, "--record", "--json").json
+    assert (answer["kind"], answer["receipt"]["matches"]) == ("receipt", True)
+    assert keyed.run("journal", "pending", "--json").json["pending"] == []
+
+
+def test_inspect_exits_with_3_if_something_else_was_signed(keyed, receipt, path):
+    forged = a_receipt(receipt.token, receipt.sheet, b"900000 EUR")
+    path.write_bytes(dump(replace(forged, result="\x1b[2J")))
+    shown = keyed.run("inspect", path)
+    assert (shown.code, "\x1b" in shown.out) == (REFUSED, False)
+
+
+def test_record_refuses_unknown_receipts_tokens_and_damaged_files(path, token_file, tmp_path):
+    stranger = Console(tmp_path / "stranger")
+    assert stranger.run("inspect", path).code == DONE
+    assert stranger.run("inspect", path, "--record").code == REFUSED
+    assert stranger.run("inspect", token_file, "--record").code == REFUSED
+    path.write_bytes(path.read_bytes()[:-40])
+    assert stranger.run("inspect", path, "--record", "--json").code == FILE
+    assert not stranger.home.exists()
+
+
+def test_receipt_survives_code_show_and_code_read(keyed, path, tmp_path):
+    (out := tmp_path / "codes").mkdir()
+    images = keyed.run("code", "show", path, "--out", out, "--json").json["files"]
+    assert keyed.run("code", "read", *images, "--out", out).code == DONE
+    assert (out / path.name).read_bytes() == path.read_bytes()
