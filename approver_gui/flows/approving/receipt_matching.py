@@ -146,13 +146,13 @@ def record_match(match: ReceiptMatch, journal: Journal) -> ReceiptMatch:
         name: fact for name, fact in match.approval.facts.items() if name in names
     }
     if match.is_signed:
-        facts["signature_id"] = _signature_id(match.receipt)
+        facts["result_id"] = _signature_id(match.receipt)
     try:
         entry = journal.record(
             Act.RECEIPT_MATCHED,
             file=str(match.path),
             digests=(match.receipt.token.digest.hex(),),
-            has_hsm_signature=match.is_signed,
+            result_proven=match.is_signed,
             **facts,
         )
     except JournalError as error:
@@ -223,7 +223,7 @@ def _reuse_findings(receipt: ReceiptFile, journal: Journal) -> Iterator[Finding]
     """
     if not receipt.signature:
         return
-    for entry in journal.find(Act.RECEIPT_MATCHED, signature_id=_signature_id(receipt)):
+    for entry in journal.find(Act.RECEIPT_MATCHED, result_id=_signature_id(receipt)):
         if receipt.token.digest.hex() not in entry.texts("digests"):
             words = say(
                 "The same HSM signature is in the receipt for another token, recorded at"

@@ -101,7 +101,7 @@ def test_receipt_without_hsm_signature_is_recorded_as_unproven(approver):
     match = receive(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created."))
     assert "cannot prove the result" in str(match.headline)
     (entry,) = approver.journal.find("receipt_matched")
-    assert entry.facts["has_hsm_signature"] is False
+    assert entry.facts["result_proven"] is False
 
 
 def test_approval_without_sheet_stays_pending_and_registrations_are_not_listed(approver):

@@ -17,6 +17,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import dump
 from approver_gui.ui.coordinator.ceremony_dialogs import HandOutDialog, ReadAloudDialog
 from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
+from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from tests.flows.cluster_desk import a_roster, answering, before, refused, word
 from tests.ui.coordinator.shown_pages import Office
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, told
@@ -334,3 +335,8 @@ def test_a_journal_that_cannot_be_written_stops_everything_and_says_so(at):
     assert at.page.trouble.isVisible()
     assert at.ending.name == "void"
     at.stage.journal.fails_at = ()
+
+
+def test_receipt_can_be_shown_as_codes(signed):
+    signed.press(signed.page.outcome.receipt_code)
+    assert signed.dialog(ReceiptCodeDialog).code.view.codes
