@@ -10,7 +10,7 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
-from approver_gui.errors import JournalError
+from approver_gui.errors import JournalError, TokenFileError
 from approver_gui.flows.evidence.receipt import (
     MAX_FILE_BYTES,
     ReceiptFile,
@@ -111,10 +111,18 @@ def match_receipt(
     Raises:
         FileAccessError: A file cannot be read.
         JournalError: The journal cannot be read.
-        TokenFileError: The file is not a receipt.
+        TokenFileError: The file is not a receipt, or ``payload`` is not the one on its sheet.
     """
     receipt = parse(read_file(path, MAX_FILE_BYTES))
     seen = read_signed_file(payload, receipt) if payload else None
+    expected = receipt.sheet.sheet.payload
+    if payload and seen and (expected is None or seen.sha256 != expected.sha256):
+        # Choosing the wrong file is no evidence against the receipt.
+        raise TokenFileError(
+            say("This is not the approved file"),
+            say("The sheet in the receipt does not name {file}.").put(file=payload.name),
+            say("Choose the file that you approved."),
+        )
     digest, sheet_digest = receipt.token.digest.hex(), sha256(receipt.sheet.body).hexdigest()
     approvals = journal.find(Act.TOKEN_SIGNED, digests=digest) if journal else ()
     same_sheet = [entry for entry in approvals if entry.facts.get("sheet") == sheet_digest]

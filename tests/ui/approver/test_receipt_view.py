@@ -68,6 +68,10 @@ def test_receipt_for_another_payload_is_a_stop(room):
 def test_signed_file_completes_a_sha384_receipt(room):
     room.take(room.lay(dump(approve(room, hash_name="sha384")), "r.json"))
     assert room.page.match.verdict is Verdict.DOUBT
+    room.choose(room.lay(b"another file", "wrong.csv"))
+    room.click(room.page.receipt.compare)
+    assert "This is not the approved file" in told(room.page.trouble)
+    assert room.page.match.verdict is Verdict.DOUBT
     room.choose(room.lay(PAYLOAD, "copy.csv"))
     room.click(room.page.receipt.compare)
     assert room.page.match.recorded_at

@@ -339,4 +339,5 @@ def test_a_journal_that_cannot_be_written_stops_everything_and_says_so(at):
 
 def test_receipt_can_be_shown_as_codes(signed):
     signed.press(signed.page.outcome.receipt_code)
-    assert signed.dialog(ReceiptCodeDialog).code.view.codes
+    assert (dialog := signed.page.findChild(ReceiptCodeDialog)).code.view.codes
+    dialog.close()
