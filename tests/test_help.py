@@ -47,7 +47,7 @@ def sections(page: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("page", LABELS)
 def test_every_check_of_the_program_has_its_section(page):
-    assert set(sections(page)) == in_the_program(rf'"([{LABELS[page][0]}]\d+)"')
+    assert set(sections(page)) == in_the_program(rf'"([{LABELS[page][0]}]\d\d?)"')
 
 
 def explained(page: str) -> set[tuple[str, str]]:
