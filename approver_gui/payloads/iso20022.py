@@ -8,7 +8,7 @@ Source: ISO 20022, CustomerCreditTransferInitiation and CustomerDirectDebitIniti
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from approver_gui.payloads import amounts
 from approver_gui.payloads.payments import format_sums, summarise, sums_by_currency
@@ -119,8 +119,11 @@ def read_order(
         for record in _children(order, _BLOCK):
             start = len(payments)
             own_account, due = record.get(*scheme.own_accounts), record.get(*scheme.dates)
+            is_cheque = record.get("PmtMtd") == "CHK"
             for transaction in _children(record, scheme.transaction):
                 payment, cells = _read(transaction, scheme, len(payments) + 1, own_account, due)
+                if is_cheque:  # A cheque does not go to the account that the payment names.
+                    payment = replace(payment, routing=(*payment.routing, ("PmtMtd", "CHK")))
                 payments.append(payment)
                 rows.append((transaction, cells))
             blocks.append(_Block(record, scheme, payments[start:]))

@@ -179,6 +179,14 @@ def test_direct_debits_are_summed_and_compared_with_the_stated_totals():
     ]
 
 
+def test_payment_by_cheque_is_a_routing_fact_for_the_history():
+    def routing(method):
+        document = order(payer(more=f"<PmtMtd>{method}</PmtMtd>") + payment())
+        return draw(document).traits.payments[0].routing
+
+    assert (routing("TRF"), routing("CHK")) == ((), (("PmtMtd", "CHK"),))
+
+
 # --- Ambiguity ---
 
 SINGLE = order(payer() + payment()).decode()
