@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Notices when a known subject gains rights: in a certificate, package, zone or JWT.
+"""Notices when a known subject gains rights: in a certificate, CRL, package, zone or JWT.
 
 For each subject, the history stores the salted hashes of all rights approved so far. A new
 subject has nothing to be compared with and raises no warning.
@@ -55,6 +55,19 @@ _PERMISSION_CLAIM = re.compile(
 )
 _KEY_SIGNING_KEY = re.compile(r"([0-9]+) 0101[0-9a-f]+")  # tag, then flags 257 (RFC 4034)
 _ALL_NAMES = "names not recorded"
+_USUAL_CERTIFICATE_DAYS, _USUAL_CRL_DAYS, _USUAL_TOKEN_DAYS = 1200, 400, 31
+"""Validity periods up to these never raise a warning."""
+_SECONDS_PER_DAY = 86400
+_SECONDS = re.compile(r"([0-9]{1,18})(?:\.[0-9]+)?")
+_KEY_URLS = ("(header) jku", "(header) x5u")
+_MOST_LABELS = 10
+_CONSTRAINED_TYPES = (
+    "dNSName",
+    "iPAddress",
+    "rfc822Name",
+    "directoryName",
+    "uniformResourceIdentifier",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,9 +79,12 @@ class _Right:
     is_warning: bool = True
     # It is only reported if the subject has had this other right.
     only_after: str = ""
+    implied_by: tuple[str, ...] = ()  # It is not reported if the subject has had any of these.
 
 
 _Grant = tuple[str, Sequence[_Right]]
+_HAS_VALIDITY = _Right("validity recorded")
+_LONGEST_SCALE = 23  # 10,000 years have fewer than 2**22 days.
 
 
 def record_subjects(subjects: Subjects, salt: bytes, traits: ComparableFacts) -> Subjects:
@@ -124,6 +140,8 @@ def compare_subjects(
         for right in rights if earlier else ():
             if right.gained is None or _had(earlier, right.name):
                 continue
+            if any(_had(earlier, wider) for wider in right.implied_by):
+                continue
             if right.only_after and not _had(earlier, right.only_after):
                 continue
             is_unrecorded = right.name.startswith("domain ") and _had(earlier, _ALL_NAMES)
@@ -160,8 +178,27 @@ def _grants(traits: ComparableFacts) -> Iterator[_Grant]:
         yield f"rpm {facts['name']}", rights
     elif traits.kind == "dnskey" and "zone" in facts:
         yield f"zone {facts['zone'].lower()}", list(_zone_rights(traits, facts["zone"]))
+    elif traits.kind == "crl" and "days" in facts and "issuer" in facts:
+        rights = [_validity(facts["issuer"], int(facts["days"]), _USUAL_CRL_DAYS)]
+        yield f"crl {facts['issuer']}", [*rights, _HAS_VALIDITY]
     elif traits.kind == "jwt":
         yield from _token_grants(traits)
+
+
+def _validity(subject: str, days: int, usual_days: int) -> _Right:
+    """Return a validity period as a right, which is gained if it is many times the longest.
+
+    Periods are stored as powers of two, so four times the longest never counts and eight
+    times always does.
+    """
+    words = say("The validity period for {subject} is {count} days, far longer than before.")
+    scale = max(days, 1).bit_length()
+    return _Right(
+        f"validity {scale}",
+        words.put(subject=cut(subject), count=days) if days > usual_days else None,
+        only_after=_HAS_VALIDITY.name,
+        implied_by=tuple(f"validity {longer}" for longer in range(scale - 2, _LONGEST_SCALE)),
+    )
 
 
 # --- Certificates and CSRs ---
@@ -183,6 +220,39 @@ def _certificate_rights(certificate: CertificateFacts, subject: str) -> Iterator
         words = words.put(subject=subject, name=cut(name))
         yield _Right(f"domain {_domain(name)}", words, is_warning=not _is_private_address(name))
     yield from _usage_rights(certificate, subject)
+    # A CSR leaves the validity period and the Name Constraints to the CA.
+    if certificate.days is not None:
+        yield _HAS_VALIDITY
+        yield _validity(subject, certificate.days, _USUAL_CERTIFICATE_DAYS)
+        if certificate.is_ca:
+            yield from _constraint_rights(certificate, subject)
+
+
+def _constraint_rights(certificate: CertificateFacts, subject: str) -> Iterator[_Right]:
+    """Yield the names for which a CA may issue. Each type of name is constrained separately."""
+    words = say("The CA {subject} loses Name Constraints that it had before.")
+    lost = words.put(subject=subject)
+    permitted = {name_type for name_type, _name in certificate.permitted}
+    constrained = permitted | {name_type for name_type, _name in certificate.excluded}
+    for name_type in _CONSTRAINED_TYPES:
+        if name_type in permitted:
+            yield _Right(f"permits {name_type}")
+        else:
+            yield _Right(f"any {name_type}", lost, only_after=f"permits {name_type}")
+        if name_type not in constrained:
+            yield _Right(f"unconstrained {name_type}", lost, only_after=f"excludes {name_type}")
+        elif name_type not in permitted:
+            yield _Right(f"excludes {name_type}")
+    words = say("The Name Constraints of the CA {subject} now also permit {name}.")
+    for name_type, name in certificate.permitted:
+        labels = name.lower().strip(".").split(".")
+        parents = (".".join(labels[at:]) for at in range(1, min(len(labels), _MOST_LABELS)))
+        yield _Right(
+            f"subtree {name_type} {'.'.join(labels)}",
+            words.put(subject=subject, name=cut(name)),
+            only_after=f"permits {name_type}",
+            implied_by=(f"any {name_type}", *(f"subtree {name_type} {up}" for up in parents)),
+        )
 
 
 def _usage_rights(certificate: CertificateFacts, subject: str) -> Iterator[_Right]:
@@ -242,6 +312,7 @@ def _token_grants(traits: ComparableFacts) -> Iterator[_Grant]:
     claims = [(item.name, item.value) for item in traits.items or ()]
     names = {name.rpartition(".")[2]: value for name, value in reversed(claims)}
     subject = names.get("sub") or names.get("client_id") or names.get("iss")
+    yield "jwt-header", list(_key_url_rights(dict(claims)))
     if not subject:
         return
     words = say("The token gives {subject} a new permission: {claim} {value}.")
@@ -253,4 +324,25 @@ def _token_grants(traits: ComparableFacts) -> Iterator[_Grant]:
         if _PERMISSION_CLAIM.search(name) and value not in ("false", "null", "[]")
         for word in value.split()
     ]
-    yield f"jwt {subject}", rights
+    yield f"jwt {subject}", [*rights, *_lifetime_rights(dict(claims), subject)]
+
+
+def _key_url_rights(claims: Mapping[str, str]) -> Iterator[_Right]:
+    """Yield the domains from which the header tells verifiers to fetch the public key."""
+    words = say("The token tells verifiers to fetch its key from a new domain: {url}.")
+    for url in filter(None, map(claims.get, _KEY_URLS)):
+        is_issuers = _domain(url) == _domain(claims.get("iss", ""))
+        yield _Right(f"keys {_domain(url)}", words.put(url=cut(url)), is_warning=not is_issuers)
+
+
+def _lifetime_rights(claims: Mapping[str, str], subject: str) -> Iterator[_Right]:
+    if "exp" not in claims:
+        words = say("The token for {subject} never expires. Earlier ones did.")
+        yield _Right("no expiry", words.put(subject=cut(subject)), only_after="expires")
+        return
+    yield _Right("expires")
+    start = _SECONDS.fullmatch(claims.get("iat") or claims.get("nbf", ""))
+    if start and (end := _SECONDS.fullmatch(claims["exp"])):
+        days = (int(end[1]) - int(start[1])) // _SECONDS_PER_DAY
+        yield _HAS_VALIDITY
+        yield _validity(subject, days, _USUAL_TOKEN_DAYS)

@@ -5,10 +5,12 @@ import hashlib
 import json
 from base64 import urlsafe_b64encode
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from approver_gui.incoming import records
 from approver_gui.payloads.drawing import draw
@@ -38,6 +40,9 @@ START = date(2026, 3, 1)
 ANNA = Payee("Anna Gruber", "AT611904300234573201")
 BEN = Payee("Ben Roth", "CH9300762011623852957")
 BIC = "CdtrAgt/FinInstnId/BICFI"
+ISSUED = datetime(2026, 3, 1, tzinfo=UTC)
+CA_NAME = x509.Name.from_rfc4514_string("CN=Lab CA")
+CA_KEY = Ed25519PrivateKey.from_private_bytes(bytes(32))
 
 
 def pay(amount="2000", payee=ANNA, **changes):
@@ -67,6 +72,28 @@ def token(subject, scope):
     return b".".join(
         urlsafe_b64encode(json.dumps(part).encode()).rstrip(b"=") for part in parts
     )
+
+
+def token_with(header=None, **claims):
+    parts = ({"alg": "RS256", **(header or {})}, {"iss": "https://id.example.org", **claims})
+    return b".".join(
+        urlsafe_b64encode(json.dumps(part).encode()).rstrip(b"=") for part in parts
+    )
+
+
+def constrained_ca(*permitted, excluded=()):
+    builder = x509.CertificateBuilder(
+        CA_NAME, CA_NAME, CA_KEY.public_key(), 1, ISSUED, ISSUED + timedelta(365)
+    ).add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
+    if permitted or excluded:
+        subtrees = ([*map(x509.DNSName, names)] or None for names in (permitted, excluded))
+        builder = builder.add_extension(x509.NameConstraints(*subtrees), critical=True)
+    return builder.sign(CA_KEY, None).tbs_certificate_bytes
+
+
+def crl_valid_for(days):
+    builder = x509.CertificateRevocationListBuilder(CA_NAME, ISSUED, ISSUED + timedelta(days))
+    return builder.sign(CA_KEY, None).tbs_certlist_bytes
 
 
 def history_of(*previews, days=1):
@@ -150,6 +177,17 @@ WARNINGS = {
     "now has scripts": (rpm_header("1"), rpm_header("2", {1024: "reboot"})),
     "gains a key-signing key": (dnskeys(), dnskeys([KEY_SIGNING, (257, bytes(64))])),
     "permission: scope admin": (token("app", "read"), token("app", "read admin")),
+    "loses Name Constraints": (constrained_ca("lab.example.org"), constrained_ca()),
+    "Constraints that it had": (constrained_ca(excluded=["example.org"]), constrained_ca()),
+    "also permit example.org": (
+        constrained_ca("lab.example.org"),
+        constrained_ca("example.org"),
+    ),
+    "is 11000 days": (certificate(), certificate(days=11000)),
+    "Lab CA is 3650 days": (crl_valid_for(7), crl_valid_for(3650)),
+    "is 365 days": (token_with(iat=0, exp=3600), token_with(iat=0, exp=365 * 86400)),
+    "never expires": (token_with(exp=3600), token_with()),
+    "new domain": (token_with(), token_with({"jku": "https://evil.test/keys"})),
 }
 
 
@@ -201,6 +239,14 @@ CALM = {
     "changed script": (rpm_header("1", {1024: "ldconfig"}), rpm_header("2", {1024: "sync"})),
     "new zone-signing key": (dnskeys(), dnskeys([KEY_SIGNING, ZONE_SIGNING, (256, bytes(64))])),
     "other token subject": (token("app", "read"), token("operator", "admin")),
+    "first Name Constraints": (constrained_ca(), constrained_ca("example.org")),
+    "narrower constraints": (constrained_ca("example.org"), constrained_ca("lab.example.org")),
+    "three years": (certificate(), certificate(days=1096)),
+    "validity doubled": (certificate(days=3650), certificate(days=7300)),
+    "certificate after its CSR": (certificate(days=None), certificate(days=3650)),
+    "yearly CRL": (crl_valid_for(7), crl_valid_for(366)),
+    "token for a week": (token_with(iat=0, exp=60), token_with(iat=0, exp=7 * 86400)),
+    "issuer's key URL": (token_with(), token_with({"jku": "https://keys.example.org/1"})),
 }
 
 
