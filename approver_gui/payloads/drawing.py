@@ -281,10 +281,8 @@ def _checked(
     if preview.traits.payments:
         checks += payments.check_duplicates(preview.traits.payments)
     elif not looks_like_payments:
-        text = source.text or plain_bytes(source.data[:HEAD_BYTES]).decode("latin-1")
-        # Programs and archives can contain any markup, such as a schema for payments.
-        is_document = not source.magic[0] and (source.text or b"\0" not in source.data[:1024])
-        looks_like_payments = bool(is_document) and payments.resembles_payments(text)
+        text = source.text or _damaged_text(source)
+        looks_like_payments = payments.resembles_payments(text)
         if looks_like_payments or (source.text and payments.has_account_numbers(text)):
             words = say(
                 "Payees and totals were not checked: the file contains account numbers or"
@@ -309,6 +307,18 @@ def _checked(
         raw=source.data,
         raw_text=source.decoded.text if source.text and source.decoded else None,
     )
+
+
+def _damaged_text(source: _Source) -> str:
+    """Return the text of a payload that a few stray bytes make binary, otherwise "".
+
+    Programs and archives are excluded, because they can contain any markup.
+    """
+    data = plain_bytes(source.data[:HEAD_BYTES]).rstrip(b"\0")
+    control_bytes = len(data) - len(data.translate(None, bytes(range(9))))
+    if source.magic[0] or control_bytes * 20 > len(data):
+        return ""
+    return data.replace(b"\0", b"").decode("latin-1")
 
 
 def _format_not_checked(error: UnreadablePayloadError) -> tuple[PayloadCheck, ...]:

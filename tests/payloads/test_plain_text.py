@@ -39,6 +39,11 @@ def test_long_text_is_shown_whole_with_its_raw_content():
             f"Please pay\nFirm {OWN_IBAN} 120.00\nand Other, Ltd {OTHER_IBAN} 900\n",
             "Payees and totals were not checked",
         ),
+        "payments with a NUL": (
+            f"Name,IBAN,Amount,Date,Reference,Cost centre,Approved by,Department\n"
+            f"Firm\0,{OWN_IBAN},120.00\nOther,{OTHER_IBAN},900.00\n",
+            "Payees and totals were not checked",
+        ),
         "SWIFT": (":20:REF\n:32B:EUR900000,\n:59:/123\nMule\n", "Payees and totals were not"),
         "payments in unknown XML": (
             f"<Payments><To>{OWN_IBAN}</To><Sum>9</Sum></Payments>",
