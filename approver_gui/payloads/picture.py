@@ -136,6 +136,9 @@ class CertificateFacts:
     usages: tuple[str, ...] = ()  # key usages and extended key usages
     path_length: int | None = None  # None if there is no limit, or it is not a CA
     days: int | None = None  # the validity period; None for a CSR
+    # The subtrees of its Name Constraints, each as the type of name and the name.
+    permitted: tuple[tuple[str, str], ...] = ()
+    excluded: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

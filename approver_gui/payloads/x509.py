@@ -456,6 +456,16 @@ def _certificate_facts(
         usages=tuple(usage for group in usages for usage in group),
         path_length=None if None in lengths else max((n or 0 for n in lengths), default=None),
         days=days,
+        permitted=_subtrees(extensions, "permittedSubtrees"),
+        excluded=_subtrees(extensions, "excludedSubtrees"),
+    )
+
+
+def _subtrees(extensions: Sequence[X509Extension], field: str) -> tuple[tuple[str, str], ...]:
+    return tuple(
+        (name.name or "", x509_extensions.name_value(name))
+        for constraints in values_of(extensions, "nameConstraints")
+        for name in x509_extensions.general_names(constraints.select(field, "subtree"))
     )
 
 
@@ -489,10 +499,14 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
         whole_columns=1,
     )
     place, owner = say("revoked certificate"), _common_name(issuer)
-    facts = (
+    facts = [
         ("issuer", cut(distinguished_name(issuer, is_dotted=True))),
         ("lines", str(len(lines))),
-    )
+    ]
+    start = _claim_first_time(body.select("thisUpdate"))
+    end = _claim_first_time(body.select("nextUpdate"))
+    if start and end:
+        facts.append(("days", str(round((end - start).total_seconds() / _SECONDS_PER_DAY))))
     checks = check_strength(owner, None, algorithms, is_root=False)
     return PayloadPreview(
         say("list of revoked certificates"),
@@ -500,7 +514,7 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
         (*([table] if lines else []), *_sections(rows, extensions)),
         notes=tuple(_scope_notes(extensions, lines)),
         traits=ComparableFacts(
-            "crl", facts, compared(Item("", line[0], place) for line in lines)
+            "crl", tuple(facts), compared(Item("", line[0], place) for line in lines)
         ),
         doubts=_nul_in_names([issuer], extensions),
         checks=checks,
