@@ -65,6 +65,11 @@ _AMOUNT_IN_TEXT = re.compile(
     r"|[;,|\t] ?[0-9]{1,12} ?(?:[;,|\t]|$)"
     r"|(?:EUR|USD|CHF|GBP|[$\u20ac\u00a3]) ?[0-9]|[0-9] ?(?:EUR|USD|CHF|GBP|\u20ac)"
 )
+_FORMULA = re.compile(
+    r'=[ +(-]{0,9}(?:[A-Za-z][A-Za-z0-9._]{0,40}\(|"[^"]{0,255}" ?&)'
+    r"|[=+@-](?:[A-Za-z]{1,20}\|['\"]|(?i:HYPERLINK|WEBSERVICE)\()"
+)
+"""A function call, a concatenation or a DDE command; not ``="007"``, which keeps zeros."""
 _BALANCE = re.compile(r"saldo|balance|kontostand|solde|total|summe", re.IGNORECASE)
 
 
@@ -355,6 +360,11 @@ def _ambiguities(layout: CsvLayout, rows: _Rows) -> Iterator[Sentence]:
     for line in rows.data:
         # Digits without a heading can be the decimal places of an amount that was split.
         if len(line.values) > layout.width or "".join(line.values[named:]).isdigit():
+            yield words.put(number=line.number)
+            break
+    words = say("Row {number} has a formula. A spreadsheet runs it and shows another value.")
+    for line in rows.shown:
+        if any(map(_FORMULA.match, line.values)):
             yield words.put(number=line.number)
             break
 

@@ -280,3 +280,19 @@ def test_payments_agree_with_the_csv_module(payments, separator, order, has_head
     actual = preview_of(text).traits.payments
     assert [p.payee for p in actual] == [Payee(row["Name"], row["IBAN"]) for row in expected]
     assert sums_by_currency(actual) == {"": sum(Decimal(row["Amount"]) for row in expected)}
+
+
+def test_formula_in_a_payment_list_is_a_warning():
+    def warnings_for(cell):
+        return warnings_of(f"Name;IBAN;Amount;Reference\nAnna;{A};12,00;{cell}\n")
+
+    for formula in ("=HYPERLINK(B2)", "=IF(A1,1,2)", "+cmd|'/c calc'!A0"):
+        assert "Row 2 has a formula" in warnings_for(formula)
+    for text in ('="007"', "+49 30 1234", "-Discount(2%)", "@anna", "=> see invoice"):
+        assert not warnings_for(text)
+
+
+def test_company_name_after_a_cyrillic_legal_form_is_not_a_look_alike():
+    legal_form, name = "\u041e\u041e\u041e", "\u0420\u043e\u0441\u0430"
+    assert not warnings_of(f"{HEAD}{legal_form} \u00ab{name}\u00bb;{A};12,00\n")
+    assert "two alphabets" in warnings_of(f"{HEAD}{name} Ltd;{A};12,00\n")
