@@ -25,6 +25,7 @@ _NUMBER = re.compile(r"(?<![\w.,/-])[0-9]+(?:[.,'][0-9]+)*(?![\w/-])")
 _PAYMENT_ROOT = re.compile(
     r"<(?:\w+:)?\w{0,20}(?:payment|payout|payroll|transfer|zahlung)", re.IGNORECASE
 )
+_JSON_AMOUNT = re.compile(r'"\w{0,20}(?:amount|betrag)\w{0,20}"\s{0,9}:', re.IGNORECASE)
 _MOST_ACCOUNTS_TRIED = 1000
 
 
@@ -103,6 +104,8 @@ def resembles_payments(text: str) -> bool:
     A letter or an invoice that mentions an account does not count.
     """
     if MARK.search(text) or _BANK_FILE.search(text):
+        return True
+    if _JSON_AMOUNT.search(text) and has_account_numbers(text):
         return True
     entries = set()
     for iban in _ibans(text):

@@ -246,3 +246,9 @@ def test_payments_agree_with_the_json_module(encode, lists):
         currency: sum(p["amount"] for p in expected if p["currency"] == currency)
         for currency in {p["currency"] for p in expected}
     }
+
+
+@pytest.mark.parametrize("template", ["[{},]", "// Exported today\n[{}]", "```json\n[{}]\n```"])
+def test_payments_in_malformed_json_are_a_warning(template):
+    preview = draw(template.format(json.dumps(ANNA, indent=1)).encode())
+    assert any("Payees and totals were not checked" in str(words) for words in preview.doubts)
