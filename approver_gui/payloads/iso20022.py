@@ -9,6 +9,7 @@ Source: ISO 20022, CustomerCreditTransferInitiation and CustomerDirectDebitIniti
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from approver_gui.payloads import amounts
 from approver_gui.payloads.payments import format_sums, summarise, sums_by_currency
@@ -200,6 +201,16 @@ def _stands_alone(root: FieldRecord, orders: Sequence[FieldRecord]) -> bool:
 # --- Payments ---
 
 
+@lru_cache(maxsize=64)
+def _history_paths(scheme: _Scheme, paths: tuple[str, ...]) -> tuple[list[str], list[str]]:
+    """Return the paths of a transaction's routing fields, and those of its references."""
+    remittance = [path for path in paths if path.startswith("RmtInf/")]
+    return (
+        [path for path in paths if path.startswith(scheme.routing)],
+        [path for path in remittance if "Ustrd" in path or path.endswith(("/Ref", "/Nb"))],
+    )
+
+
 def _read(
     record: FieldRecord, scheme: _Scheme, number: int, own_account: str, due: str
 ) -> tuple[Payment, tuple[Value, ...]]:
@@ -228,22 +239,15 @@ def _read(
         amount_cell = words.put(amount=amount_cell, currency=paid_in)
 
     purpose = record.claim("RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref")
-    routing, references = [], []
-    for path, value in fields.items():
-        if path.startswith(scheme.routing):
-            routing.append((path, value))
-        elif path.startswith("RmtInf/") and (
-            path[7:12] == "Ustrd" or path.endswith(("/Ref", "/Nb"))
-        ):
-            references.append(value)
+    routing_paths, reference_paths = _history_paths(scheme, tuple(fields))
     payment = Payment(
         number,
         Payee(name, account, f"{bank} {alias}".strip()),
         amount,
         currency or "?",
-        " ".join(references),
+        " ".join([fields[path] for path in reference_paths]),
         own_account,
-        tuple(routing),
+        tuple([(path, fields[path]) for path in routing_paths]),
         scheme.is_debit,
         due,
     )

@@ -6,8 +6,10 @@ its parent's. Repeated siblings are numbered from the second on, as in ``Strd[2]
 """
 
 import re
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field, replace
+from itertools import islice
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
@@ -17,6 +19,7 @@ from approver_gui.payloads.tree import MAX_DEPTH, MAX_ELEMENTS, FieldRecord, out
 from approver_gui.text import Sentence, say
 
 _BLANKS = " \t\r\n"
+_MOST_LAYOUT_NODES = 200
 _DECLARATION = re.compile(r"\s*<\?xml\s([^>]*)\?>")
 _START = re.compile(r"\s*<(?:[^\W\d]|[?!])")
 _Scope = Mapping[str, str]
@@ -96,6 +99,14 @@ def _parse(text: str) -> Element:
     return builder.end("top")
 
 
+@dataclass(frozen=True, slots=True)
+class _Layout:
+    """Where the fields of a record are in its element."""
+
+    fields: Sequence[tuple[str, int, str]]  # path, position in ``iter()``, attribute or ""
+    repeated: Mapping[str, int]
+
+
 @dataclass
 class _Walker:
     """Copies an element tree into records."""
@@ -104,6 +115,7 @@ class _Walker:
     # Elements that change the namespace or mix text with elements, and their records.
     irregular: list[tuple[FieldRecord, str]] = field(default_factory=list)
     split: list[str] = field(default_factory=list)  # values with a comment in the middle
+    _layouts: dict[object, _Layout | None] = field(default_factory=dict)
 
     def add_children(  # noqa: PLR0912, PLR0917  One loop, for speed.
         self,
@@ -145,7 +157,8 @@ class _Walker:
             if local in self.record_names:
                 child = FieldRecord(path, ((f"@{key}", value) for key, value in attributes))
                 record.children.append(child)
-                self.add_children(element, child, "", own_scope, own_namespace, depth + 1)
+                if own_scope is not scope or not self._add_by_layout(element, child, depth):
+                    self.add_children(element, child, "", own_scope, own_namespace, depth + 1)
                 if not (child.fields or child.children):
                     child.fields["#text"] = ""
                 continue
@@ -159,6 +172,49 @@ class _Walker:
                 fields[path] = (element.text or "").strip(_BLANKS)
         if has_text:
             self._add_text(parent, record, prefix.removesuffix("/"))
+
+    def _add_by_layout(self, element: Element, record: FieldRecord, depth: int) -> bool:
+        """Fill a record quickly, reusing the paths of earlier elements with the same structure.
+
+        Returns False, without changing the record, if ``add_children`` must handle it.
+        """
+        nodes = [*islice(element.iter(), _MOST_LAYOUT_NODES)]
+        structure = (depth, *[(node.tag, len(node), *node.keys()) for node in nodes])
+        if structure not in self._layouts:
+            self._layouts[structure] = self._layout(nodes, depth)
+        layout = self._layouts[structure]
+        if layout is None:
+            return False
+        between = [node.tail for node in nodes[1:]] + [node.text for node in nodes if len(node)]
+        if "".join(filter(None, between)).strip(_BLANKS):
+            return False
+        for path, index, key in layout.fields:
+            node = nodes[index]
+            record.fields[path] = node.get(key, "") if key else (node.text or "").strip(_BLANKS)
+        record.repeated.update(layout.repeated)
+        return True
+
+    def _layout(self, nodes: Sequence[Element], depth: int) -> _Layout | None:
+        """Find the paths of a simple element by walking a copy whose values are positions.
+
+        Returns None if it is large, or has comments, prefixes, namespaces or records in it.
+        """
+        names = [name for node in nodes for name in (node.tag, *node.keys())]
+        if not 1 < len(nodes) < _MOST_LAYOUT_NODES or any(
+            not isinstance(name, str) or ":" in name or name == "xmlns" for name in names
+        ):
+            return None
+        copy, record = deepcopy(nodes[0]), FieldRecord()
+        for index, node in enumerate(copy.iter()):
+            if index and node.tag in self.record_names:
+                return None
+            node.text, node.tail = None if len(node) else f"{index}@", None
+            node.attrib = {key: f"{index}@{key}" for key in node.attrib}
+        self.add_children(copy, record, "", {}, "", depth + 1)
+        sources = ((path, *value.split("@")) for path, value in record.fields.items())
+        return _Layout(
+            [(path, int(index), key) for path, index, key in sources], record.repeated
+        )
 
     def _add_text(self, element: Element, record: FieldRecord, path: str) -> None:
         """Add the text between an element's children."""

@@ -138,6 +138,14 @@ def test_marker_added_to_any_element_is_shown(name):
             assert "Zmarker" in shown(draw(document)), document
 
 
+@pytest.mark.parametrize("stray", ["<Amt>", "</Amt>"])
+def test_stray_text_is_found_in_a_payment_with_the_structure_of_an_earlier_one(stray):
+    second = payment("Other").replace(stray, f"{stray}Zmarker")
+    preview = draw(order(payer() + payment() + second))
+    assert "Zmarker" in shown(preview)
+    assert "stray text" in str(preview.doubts[0])
+
+
 def test_unclaimed_fields_are_listed_next_to_their_payment():
     first, second, third = map(dict, draw(TRANSFERS).parts[0].other_fields)
     assert first["CdtrAgt/FinInstnId/BICFI"] == "CHASUS33"
