@@ -29,6 +29,7 @@ FAILING = {
     "logs missing.log": "logs",
     "keys list --oops": "keys",
     "journal show --oops": "journal",
+    "journal pending --oops": "journal",
     "hsm check --oops": "hsm-check",
     "cluster verify missing": "cluster-verify",
     "cluster authority list --oops": "authorities",

@@ -339,5 +339,6 @@ def test_a_journal_that_cannot_be_written_stops_everything_and_says_so(at):
 
 def test_receipt_can_be_shown_as_codes(signed):
     signed.press(signed.page.outcome.receipt_code)
-    assert (dialog := signed.page.findChild(ReceiptCodeDialog)).code.view.codes
+    dialog = signed.page.findChild(ReceiptCodeDialog)
+    assert dialog.code.view.codes
     dialog.close()
