@@ -191,7 +191,7 @@ def _validity(subject: str, days: int, usual_days: int) -> _Right:
     Periods are stored as powers of two, so four times the longest never counts and eight
     times always does.
     """
-    words = say("The validity period for {subject} is {count} days, far longer than before.")
+    words = say("The lifetime for {subject} is {count} days, far longer than before.")
     scale = max(days, 1).bit_length()
     return _Right(
         f"validity {scale}",
