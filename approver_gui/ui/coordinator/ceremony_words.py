@@ -63,8 +63,8 @@ def headline(deed: Deed) -> Sentence:
             words = say("The signature does not verify: do not use it")
         case OutcomeUnknown():
             words = say("Nobody knows whether it was done: {act}")
-        case TokenUnusable(reason=reason):
-            words = say("{why}: nothing was done").put(why=_WHY_VOID[reason])
+        case TokenUnusable(reason=cause):
+            words = say("{why}: nothing was done").put(why=_WHY_VOID[cause])
         case _:
             assert_never(deed.stage)
     return words.put(act=operation.act(), name=operation.title())

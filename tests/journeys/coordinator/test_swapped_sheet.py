@@ -14,7 +14,6 @@ from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.voters import Policy
 from tests.journeys.coordinator.table import approve
 from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
-from tests.ui.findings import told
 
 REVIEWED = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 REQUESTED = b'{"pay": "900000.00 EUR", "to": "Stationery Ltd"}\n'
@@ -83,7 +82,7 @@ def test_nothing_is_signed_if_the_sheet_is_swapped(
 
 def test_setup_creates_no_rules_if_the_box_is_cleared(coordinator):
     panel = coordinator.panel(SetupStep.KEY)
-    assert "Require signed sheets" in told(panel)
+    assert panel.sheets.isChecked()
     panel.sheets.click()
     coordinator.do(SetupStep.KEY)
     roster = coordinator.facts.roster
