@@ -21,7 +21,7 @@ from threading import Timer
 from typing import cast
 
 from approver_gui.errors import FileAccessError, NotInstalledError
-from approver_gui.system import pip_command
+from approver_gui.system import IS_WINDOWS, pip_command
 from approver_gui.text import say, verbatim
 
 MARGIN = 4  # light squares around a code, without which readers do not find it
@@ -31,7 +31,7 @@ PATIENCE_S = 40.0
 MESSAGE = struct.Struct(">cI")  # a message of the process: its kind, and how many bytes follow
 _MIDDLE = 128  # between black and white
 TEXT, CAMERA, SEEN = b"T", b"C", b"S"  # what a code says; a camera; what the camera sees
-_LOADER_VARIABLES = ("SYSTEMROOT", "LD_LIBRARY_PATH")
+_LOADER_VARIABLES = ("SYSTEMROOT", "PATH") if IS_WINDOWS else ("LD_LIBRARY_PATH",)
 """Needed, if set, to load Python and Qt. The reader clears them before it reads anything."""
 _START_READER = (
     "import json, runpy, sys; sys.path[:] = json.loads(sys.argv.pop(1));"
