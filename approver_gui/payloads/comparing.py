@@ -22,9 +22,11 @@ from typing import Annotated
 from approver_gui.incoming.records import Form, exactly
 from approver_gui.payloads.preview import (
     MOST_NAMED,
+    AddressUse,
     ComparableFacts,
     Item,
     Payee,
+    TransactionFacts,
     Value,
     about_rows,
     cut,
@@ -381,6 +383,48 @@ class EarlierPayees:
             or (latin != name and check_number(salt, latin) in self._accounts)
             for salt in self._salts
         )
+
+
+def with_addresses(
+    stored: Mapping[str, str], salt: bytes, transaction: TransactionFacts | None
+) -> Mapping[str, str]:
+    """Return the stored address hashes with a transaction's payees added.
+
+    Each key is the hash of an address's ends. Its value has hashes of the whole address, by
+    itself and with the network. An address that receives nothing is not stored, because such a
+    harmless payment could otherwise make it known.
+    """
+    addresses = dict(stored)
+    for use in transaction.addresses if transaction else ():
+        if transaction and use.is_paid and use.payments:
+            ends, *hashes = _address_hashes(use, transaction.network, salt)
+            earlier = check_numbers(addresses.pop(ends, ""))
+            addresses[ends] = "".join(dict.fromkeys((*earlier, *hashes)))
+    return dict([*addresses.items()][-MOST_PAYEES:])
+
+
+def address_state(
+    use: AddressUse, network: str, histories: Iterable[tuple[bytes, Mapping[str, str]]]
+) -> PayeeState:
+    """Look up an address in the results of ``with_addresses``, given with their salts.
+
+    An address that only has the same ends as a stored one is ``OTHER_ACCOUNT``.
+    """
+    has_same_ends = is_known_elsewhere = False
+    for salt, stored in histories:
+        ends, anywhere, on_network = _address_hashes(use, network, salt)
+        hashes = set(check_numbers(stored.get(ends, "")))
+        if on_network in hashes:
+            return PayeeState.KNOWN
+        has_same_ends |= bool(hashes)
+        is_known_elsewhere |= anywhere in hashes
+    is_look_alike = has_same_ends and not is_known_elsewhere
+    return PayeeState.OTHER_ACCOUNT if is_look_alike else PayeeState.NEW
+
+
+def _address_hashes(use: AddressUse, network: str, salt: bytes) -> list[str]:
+    texts = use.ends, use.address, f"{network} {use.address}"
+    return [check_number(salt, text) for text in texts]
 
 
 def has_accounts(kept: StoredFacts) -> bool:

@@ -21,6 +21,9 @@ _PRINTABLE = bytes(byte if byte in range(0x20, 0x7F) else ord(".") for byte in r
 # shown.
 _UNUSUAL_RUN = re.compile(r"[ -~]?[^ -~\t\n]+")
 _IBAN = re.compile(r"[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}")
+_COIN_ADDRESS = re.compile(
+    "0x[0-9A-Fa-f]{40}|(?:bc|tb|bcrt)1[0-9a-z]{39,59}|(?=.*[a-z])[123mn][0-9A-Za-z]{25,34}"
+)
 
 
 def unescaped_text(
@@ -36,10 +39,16 @@ def unescaped_text(
 
 
 def grouped_account(account: str) -> str:
-    """Return an IBAN in groups of four characters, and any other account unchanged."""
-    if not _IBAN.fullmatch(account):
-        return account
-    return " ".join(account[at : at + 4] for at in range(0, len(account), 4))
+    """Return an IBAN or a coin address in groups, and any other account unchanged."""
+    is_known = _IBAN.fullmatch(account) or _COIN_ADDRESS.fullmatch(account)
+    return grouped_address(account) if is_known else account
+
+
+def grouped_address(address: str) -> str:
+    """Return an address in groups of four characters. A leading ``0x`` joins the first."""
+    prefix = "0x" if address.startswith("0x") else ""
+    starts = range(len(prefix), len(address), 4)
+    return prefix + " ".join(address[at : at + 4] for at in starts)
 
 
 def escape_lines(untrusted: str) -> str:

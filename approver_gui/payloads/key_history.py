@@ -12,9 +12,15 @@ from datetime import date
 from functools import cache
 from typing import Annotated
 
-from approver_gui.incoming.records import HEX
+from approver_gui.incoming.records import HEX, Omitted
 from approver_gui.payloads import comparing, trust_history
-from approver_gui.payloads.comparing import EarlierPayees, StoredFacts, StringMap, salted_hash
+from approver_gui.payloads.comparing import (
+    EarlierPayees,
+    PayeeState,
+    StoredFacts,
+    StringMap,
+    salted_hash,
+)
 from approver_gui.payloads.payment_history import (
     TRANSFER,
     LastAmounts,
@@ -53,6 +59,8 @@ class KeyHistory:
     digests: tuple[str, ...] = ()  # salted hashes of the most recent payloads' digests
     payments: PaymentHistory = field(default_factory=PaymentHistory, repr=False)
     subjects: StringMap = field(default_factory=dict, repr=False)
+    # the payees of transactions, in the form that ``comparing.with_addresses`` returns
+    addresses: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
 
     def has_approved(self, sha256: bytes) -> bool:
         """Return whether a payload with this SHA-256 is among those recently approved."""
@@ -89,7 +97,21 @@ def record_payload(
         tuple(digests)[-_MOST_DIGESTS:],
         record_payments(history.payments, salt, traits, today, is_repeat=is_repeat),
         trust_history.record_subjects(history.subjects, salt, traits),
+        comparing.with_addresses(history.addresses or {}, salt, preview.transaction) or None,
     )
+
+
+def compare_addresses(
+    preview: PayloadPreview, histories: Sequence[KeyHistory]
+) -> Mapping[str, PayeeState]:
+    """Return the state of each address in a transaction, or nothing for other payloads."""
+    if (transaction := preview.transaction) is None:
+        return {}
+    stored = [(history.salt, history.addresses or {}) for history in histories]
+    return {
+        use.address: comparing.address_state(use, transaction.network, stored)
+        for use in transaction.addresses
+    }
 
 
 def inherit(payloads: Sequence[StoredFacts], salt: bytes) -> KeyHistory:

@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from decimal import Decimal
 from enum import Enum, StrEnum, auto
 from itertools import islice
-from typing import NamedTuple
+from typing import ClassVar, NamedTuple
 
 from approver_gui.text import Figures, Sentence, safe_text, say, utc
 
@@ -210,6 +210,28 @@ class DraftFacts:
 
 
 @dataclass(frozen=True, slots=True)
+class AddressUse:
+    """An address that a transaction pays, calls or gives rights to."""
+
+    address: str
+    ends: str  # the first and last characters, which a look-alike address copies
+    payments: tuple[int, ...]  # the numbers of the payments to it
+    is_paid: bool  # whether it receives more than nothing
+
+
+@dataclass(frozen=True, slots=True)
+class TransactionFacts:
+    """The facts of a Bitcoin or Ethereum transaction. The preview's summary is its headline."""
+
+    KIND: ClassVar[str] = "transaction"  # the value of ``ComparableFacts.kind``
+
+    network: str
+    detail: Sentence  # the fee and the change, or the nonce and the chain
+    key_facts: tuple[tuple[Sentence, Value], ...]
+    addresses: tuple[AddressUse, ...] = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
 class ComparableFacts:
     """The facts that are compared with the payloads approved earlier."""
 
@@ -250,6 +272,7 @@ class PayloadPreview:
     # whether the file has payments, or possible payments, that ``traits.payments`` lacks
     has_unread_payments: bool = False
     draft: DraftFacts | None = None  # set for an unsigned certificate, CSR or CRL
+    transaction: TransactionFacts | None = None
 
     @property
     def unchecked(self) -> tuple[PayloadCheck, ...]:

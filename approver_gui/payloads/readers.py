@@ -338,6 +338,13 @@ def _line_endings(preview: PayloadPreview, text: str) -> tuple[Sentence, ...]:
     return plain_text.lone_carriage_return(text)
 
 
+def with_text_check(preview: PayloadPreview) -> PayloadPreview:
+    """Check the text of a preview that ``build_preview`` did not build."""
+    checks = _check_text(preview)
+    failed = (check.words for check in checks if check.outcome is CheckOutcome.FAILED)
+    return replace(preview, checks=checks, doubts=capped(failed))
+
+
 def _check_text(preview: PayloadPreview) -> tuple[PayloadCheck, ...]:
     """Check all displayed text, after decoding, for characters and layout that can deceive."""
     fields = _displayed_fields(preview)

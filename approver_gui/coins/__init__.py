@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Bitcoin and Ethereum transactions: reading them, computing digests and adding signatures.
+
+``transactions`` is the entry point. No private key passes through this package, and it never
+builds or broadcasts a transaction. It is imported only when a transaction is opened.
+"""

@@ -1,0 +1,191 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Decodes what an Ethereum call does: payments, ERC-20 calls and changes to a Safe's owners.
+
+A call that is not decoded always produces a warning or a stop that names it.
+"""
+
+from approver_gui.coins.ethereum_transaction import ADDRESS_BYTES, WORD_BYTES, checksum_address
+from approver_gui.coins.networks import Asset, EthereumNetwork
+from approver_gui.coins.review import ReviewBuilder, Transfer
+from approver_gui.payloads.display import grouped_address
+from approver_gui.payloads.preview import PreviewSection, Value
+from approver_gui.signing.checks import doubt, good, stop
+from approver_gui.text import Sentence, grouped, say
+
+UNLIMITED = 2**96 - 1  # Some tokens store allowances in 96 bits.
+_SELECTOR_BYTES = 4
+_TRANSFER, _APPROVE = "a9059cbb", "095ea7b3"
+_TOKEN_CALLS = {_TRANSFER: "transfer", _APPROVE: "approve"}
+_RIGHTS = {
+    "a22cb465": "setApprovalForAll",
+    "39509351": "increaseAllowance",
+    "d73dd623": "increaseApproval",
+    "87517c45": "approve (Permit2)",
+    "d4d9bdcd": "approveHash",
+    "6a761202": "execTransaction",
+    "468721a7": "execTransactionFromModule",
+    "f2fde38b": "transferOwnership",
+    "2f2ff15d": "grantRole",
+    "8f283970": "changeAdmin",
+    "3659cfe6": "upgradeTo",
+    "4f1ef286": "upgradeToAndCall",
+}
+"""Functions that hand over rights whose use cannot be shown, by selector."""
+_OTHER_FUNCTIONS = {
+    "23b872dd": "transferFrom",
+    "42842e0e": "safeTransferFrom",
+    "8d80ff0a": "multiSend",
+    "ac9650d8": "multicall",
+    "610b5925": "enableModule",
+    "e19a9dd9": "setGuard",
+    "f08a0323": "setFallbackHandler",
+}
+_THRESHOLD = "threshold"  # the only parameter below that is not an address
+_OWNER_CHANGES = {
+    "0d582f13": (
+        ("owner", _THRESHOLD),
+        say("{owner} becomes an owner of the Safe. Signatures needed then: {threshold}."),
+    ),
+    "f8dc5dd9": (
+        ("prevOwner", "oldOwner", _THRESHOLD),
+        say(
+            "{oldOwner} is removed from the Safe's owners. Signatures needed then: {threshold}."
+        ),
+    ),
+    "e318b52b": (
+        ("prevOwner", "oldOwner", "owner"),
+        say("{owner} replaces {oldOwner} as an owner of the Safe."),
+    ),
+    "694e80c3": (
+        (_THRESHOLD,),
+        say("The number of signatures that the Safe needs changes to {threshold}."),
+    ),
+}
+
+
+def function_name(data: bytes) -> str:
+    """Return a call's selector, with the function that it usually stands for."""
+    selector = data[:_SELECTOR_BYTES].hex()
+    name = (_TOKEN_CALLS | _RIGHTS | _OTHER_FUNCTIONS).get(selector)
+    return f"{name} (0x{selector})" if name else f"0x{selector}"
+
+
+def _arguments(data: bytes, names: tuple[str, ...]) -> dict[str, str | int] | None:
+    """Decode addresses and numbers. Returns None unless the data has exactly these."""
+    if len(data) != _SELECTOR_BYTES + WORD_BYTES * len(names):
+        return None
+    values: dict[str, str | int] = {}
+    for name, start in zip(names, range(_SELECTOR_BYTES, len(data), WORD_BYTES), strict=True):
+        word = data[start : start + WORD_BYTES]
+        if name in ("amount", _THRESHOLD):
+            values[name] = int.from_bytes(word)
+        elif any(word[:-ADDRESS_BYTES]):
+            return None
+        else:
+            values[name] = checksum_address(word[-ADDRESS_BYTES:])
+    return values
+
+
+class CallReader:
+    """Adds the effects of calls on one chain to a review."""
+
+    def __init__(self, builder: ReviewBuilder, chain: EthereumNetwork) -> None:
+        self._builder, self._chain, self._add = builder, chain, builder.findings.append
+
+    def call(self, to: str, value: int, data: bytes) -> None:
+        if value or not data:
+            self._pay(to, value, self._chain.coin)
+        if not data:
+            return
+        self._builder.named.append(to)
+        selector, values = data[:_SELECTOR_BYTES].hex(), {"function": function_name(data)}
+        arguments = None if value else _arguments(data, ("address", "amount"))
+        if selector in _TOKEN_CALLS and arguments:
+            address, units = str(arguments["address"]), int(arguments["amount"])
+            if selector == _APPROVE:
+                self.allow(to, address, units)
+            else:
+                self._pay(address, units, self._token(to), to)
+            return
+        if selector in _TOKEN_CALLS:  # Contracts ignore the irregularity and act anyway.
+            message = say(
+                "The call of {function} at {contract} has irregular data or also sends coins,"
+                " so its effect cannot be shown."
+            )
+            self._add(stop("X2", message, contract=to, **values))
+        elif selector in _RIGHTS:
+            message = say(
+                "The call of {function} at {contract} hands over rights. Their later use needs"
+                " no approval and cannot be shown."
+            )
+            self._add(stop("X12", message, contract=to, **values))
+        else:
+            message = say(
+                "The call of {function} at {contract} is not decoded ({size} bytes). It can do"
+                " anything that this contract allows."
+            )
+            self._add(doubt("X10", message, contract=to, size=grouped(len(data)), **values))
+        headline = say("Call {function} at {contract}")
+        if value:
+            headline = say("Call {function} at {contract} and pay it {amount}")
+        amount, contract = self._chain.coin.format(value), grouped_address(to)
+        self._builder.headline = headline.put(contract=contract, amount=amount, **values)
+
+    def allow(self, contract: str, spender: str, units: int) -> None:
+        """Add an allowance, which lets ``spender`` take tokens at any later time."""
+        token = self._token(contract)
+        self._builder.named += (contract, spender)
+        if not units:
+            headline = say("Revoke the allowance of {spender} for {token}")
+            self._add(good("X11", say("The allowance is set to zero.")))
+        elif units < UNLIMITED:
+            headline = say("Allow {spender} to take {amount}")
+            message = say("{spender} can take {amount} later, without any approval.")
+            self._add(doubt("X11", message, spender=spender, amount=token.format(units)))
+        else:
+            headline = say("Allow {spender} to take all {token}")
+            message = say(
+                "The allowance is unlimited. {spender} can take all {token} at any time,"
+                " without any approval."
+            )
+            self._add(stop("X11", message, spender=spender, token=token.symbol))
+        self._builder.headline = headline.put(
+            spender=grouped_address(spender), amount=token.format(units), token=token.symbol
+        )
+        rows = ((say("Spender"), spender), (say("Amount"), token.format(units)))
+        self._builder.sections.append(PreviewSection(say("Allowance"), rows))
+
+    def call_safe_itself(self, data: bytes) -> None:
+        """Add a Safe's call to itself, which changes its configuration."""
+        names, message = _OWNER_CHANGES.get(data[:_SELECTOR_BYTES].hex(), ((), Sentence("")))
+        arguments = _arguments(data, names) if names else None
+        if arguments is None:
+            message = say(
+                "The Safe calls {function} on itself. This can change who controls it, and the"
+                " change cannot be shown."
+            )
+            self._add(stop("X12", message, function=function_name(data)))
+            self._builder.headline = say("Change how the Safe works")
+            return
+        self._add(doubt("X12", message, **arguments))
+        self._builder.headline = say("Change who controls the Safe")
+        self._builder.named += [str(arguments["owner"])] if "owner" in arguments else []
+        rows: tuple[tuple[Value, Value], ...] = tuple((n, str(v)) for n, v in arguments.items())
+        self._builder.sections.append(PreviewSection(say("Change of owners"), rows))
+
+    def _token(self, contract: str) -> Asset:
+        if contract not in self._chain.token_contracts:
+            message = say(
+                "The token {contract} is unknown, so its name, decimals and value cannot be"
+                " shown. Amounts are in its base units."
+            )
+            self._add(doubt("X10", message, contract=contract))
+        return self._chain.token(contract)
+
+    def _pay(self, to: str, units: int, asset: Asset, contract: str = "") -> None:
+        self._builder.transfers.append(Transfer(to, units, asset))
+        if to == contract:
+            message = say("The tokens are sent to the token's own contract and will be lost.")
+            self._add(stop("X8", message))
+        elif not int(to, 16):
+            self._add(stop("X8", say("The payment goes to the zero address and will be lost.")))
