@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Summarises an operation for the top of a review: its main fact and a few key facts."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from textwrap import wrap
@@ -99,18 +99,41 @@ def overview(enclosed: AttachedSheet) -> OperationOverview:
         return OperationOverview(
             kicker, CONTENT_NOT_SHOWN, _PAIR.put(first=reason, second=size)
         )
+    if sheet.is_transaction:
+        return _transaction(preview, sheet.payload.name)
+    return _file(enclosed, preview, sheet.payload.name, kicker, size)
+
+
+def _file(
+    enclosed: AttachedSheet,
+    preview: PayloadPreview,
+    name: str,
+    kicker: Sentence,
+    size: Sentence,
+) -> OperationOverview:
     if preview.coverage is Coverage.NONE:
         return OperationOverview(
             kicker, CONTENT_NOT_SHOWN, _PAIR.put(first=preview.kind, second=size)
         )
     if preview.traits.payments:
-        return _payments(enclosed, preview, sheet.payload.name)
+        return _payments(enclosed, preview, name)
     document = _document(preview, kicker, size)
     if draft := summarise_draft(enclosed):
         subjects = (certificate.subject for certificate in preview.traits.certificates)
         facts = (*_fact(say("Subject"), subjects), *document.facts)
         return replace(document, headline=draft.headline, detail=draft.detail, facts=facts)
     return document
+
+
+def _transaction(preview: PayloadPreview, name: str) -> OperationOverview:
+    kicker = say("Sign transaction \u00b7 {name}").put(name=name)
+    if preview.transaction is None or preview.summary is None:
+        return OperationOverview(kicker, say("The transaction cannot be verified"))
+    values: dict[Sentence, list[Value]] = {}
+    for label, value in preview.transaction.key_facts:
+        values.setdefault(label, []).append(value)
+    facts = tuple(LabelledValue(label, _first(items)) for label, items in values.items())
+    return OperationOverview(kicker, preview.summary, preview.transaction.detail, facts)
 
 
 def _document(preview: PayloadPreview, kicker: Sentence, size: Sentence) -> OperationOverview:
@@ -224,9 +247,11 @@ def _change_of_total(enclosed: AttachedSheet, sums: Sums) -> Sentence | None:
 
 def _fact(label: Sentence, values: Iterable[str]) -> Iterator[LabelledValue]:
     """Yield a key fact with the first few distinct values, or nothing if there are none."""
-    distinct = [value for value in dict.fromkeys(values) if value]
-    shown: list[Value] = [*map(cut, distinct[:_MOST_VALUES])]
-    if rest := len(distinct) - len(shown):
-        shown.append(say("and {count} more").put(count=rest))
+    shown = _first([cut(value) for value in dict.fromkeys(values) if value])
     if shown:
-        yield LabelledValue(label, tuple(shown))
+        yield LabelledValue(label, shown)
+
+
+def _first(values: Sequence[Value]) -> tuple[Value, ...]:
+    shown, rest = tuple(values[:_MOST_VALUES]), len(values) - _MOST_VALUES
+    return (*shown, say("and {count} more").put(count=rest)) if rest > 0 else shown

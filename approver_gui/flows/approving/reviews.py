@@ -17,11 +17,10 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from approver_gui.files import make_private_folder, read_limited, write_atomically
-from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
+from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles, preview_for
 from approver_gui.incoming.text import moment
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, full_text
-from approver_gui.payloads.readers import build_preview
 from approver_gui.signing.checks import (
     SERVICE_CODES,
     Finding,
@@ -61,7 +60,7 @@ def _content(sheet: OperationRequest) -> tuple[tuple[str, ...], ...]:
         (sheet.cluster.name, sheet.cluster.ident),
         (key.reference, key.label, (key.fingerprint or b"").hex()) if key else (),
         (sheet.operation, sheet.service),
-        tuple(f"{name}={value}" for name, value in sheet.arguments),
+        tuple(f"{name}={value}" for name, value in sheet.shared_arguments),
         (sheet.requester, sheet.requester_role),
         (payload.sha256.hex(), str(payload.size)) if payload else (),
     )
@@ -234,7 +233,8 @@ def check_reviews(
     if enclosed is None or not isinstance(token, ServiceToken | ReviewRequest):
         return ReviewResult()
     sheet, reviews = enclosed.file.sheet, accepted_requests(journal, key_name)
-    rejections = tuple(_check_rejections(journal, sheet, token.digest))
+    own = frozenset(related.all_digests)
+    rejections = tuple(_check_rejections(journal, sheet, own))
     same = [review for review in reviews if not review.differing_fields(sheet)]
     if isinstance(token, ReviewRequest):
         review = next((r for r in reversed(same) if r.request == token.digest.hex()), None)
@@ -252,10 +252,10 @@ def check_reviews(
     earlier = [
         entry
         for entry in approvals_after(journal, review)
-        if token.digest.hex() not in entry.texts("digests")
+        if own.isdisjoint(entry.texts("digests"))
     ]
     repeats = tuple(_check_repeats(journal, earlier))
-    rejections = tuple(_check_rejections(journal, sheet, token.digest, review))
+    rejections = tuple(_check_rejections(journal, sheet, own, review))
     findings = (*repeats, *rejections, *_check_match(review, sheet))
     is_repeat = [finding.check_id for finding in repeats] == [REPEAT]
     return ReviewResult(review, findings, is_repeat, _has_undocumented_code(token, sheet))
@@ -308,7 +308,7 @@ def _check_repeats(journal: Journal, earlier: Sequence[Entry]) -> Iterator[Findi
 def _check_rejections(
     journal: Journal,
     sheet: OperationRequest,
-    own_digest: bytes,
+    own_digests: frozenset[str],
     review: AcceptedRequest | None = None,
 ) -> Iterator[Finding]:
     """Yield a warning if the same payload, or the same operation, was rejected elsewhere.
@@ -319,7 +319,7 @@ def _check_rejections(
     rejections = [
         entry
         for entry in journal.find(Act.TOKEN_REJECTED, **{name: facts[name]})
-        if own_digest.hex() not in entry.texts("digests")  # T15 reports those
+        if own_digests.isdisjoint(entry.texts("digests"))  # T15 reports those
     ]
     if rejections:
         message = say("You rejected this operation at {when}: {reason}")
@@ -440,7 +440,7 @@ class ReviewedPayloads:
                         enclosed,
                         seen=PayloadFacts.SAME,
                         payload=path,
-                        picture=build_preview(data),
+                        picture=preview_for(enclosed.file.sheet, data),
                         is_own_copy=True,
                     )
                     return replace(related, enclosed=attached)

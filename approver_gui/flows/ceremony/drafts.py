@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import Payload
 from approver_gui.flows.ceremony.sheets import SheetPurpose, draft_sheet
+from approver_gui.flows.ceremony.transactions import SignTransaction
 from approver_gui.signing.checks import Finding, Verdict, note
 from approver_gui.text import say
 from approver_gui.tokens.operation_file import new
@@ -61,11 +62,11 @@ def draft_of(operation: Operation, state: LoggedIn, purpose: SheetPurpose) -> Op
         face=state.face,
         who=state.who,
         purpose=purpose,
-        public_pem=None,
+        public_pem=operation.public_pem if isinstance(operation, SignTransaction) else None,
         at=_DRAFT_TIME,
     )
     seen_keys = state.face.keys if state.face else ()
-    if key := sheet.key:
+    if (key := sheet.key) and key.fingerprint is None:
         # Requesting a token fails unless the cluster still has the public key seen earlier.
         known = (bytes.fromhex(s.sha256) for s in seen_keys if s.reference == key.reference)
         sheet = replace(sheet, key=replace(key, fingerprint=next(known, None)))

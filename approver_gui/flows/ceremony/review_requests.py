@@ -2,6 +2,7 @@
 """The coordinator's side of a review: create requests, collect replies and issue tokens.
 
 1. A batch has one request for each file. Methods that take several requests also take one.
+   A transaction has one request, even if it needs several tokens.
 
 2. A token is issued only if its sheet has the request's cluster, key, operation, arguments,
    requester and payload. The result is an ordinary ceremony.
@@ -19,7 +20,7 @@ from pathlib import Path
 
 from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.approving.sheet import AttachedSheet, preview_for
 from approver_gui.flows.ceremony import operations, sheets
 from approver_gui.flows.ceremony.artefacts import require_finishable
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
@@ -47,6 +48,11 @@ from approver_gui.flows.ceremony.request_store import (
     cluster_folder_name,
     copy_payload,
 )
+from approver_gui.flows.ceremony.transactions import (
+    SignTransaction,
+    transaction_of,
+    transaction_operations,
+)
 from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
 from approver_gui.flows.code_exchange import CodeHandOut, OptionalPayload, pack_with_payloads
@@ -54,7 +60,6 @@ from approver_gui.flows.files import names_in, portable_file_name, write_file
 from approver_gui.hsm.types import Hash, Mechanism, MtlsLevel, Role, Service
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.keys.roster import Roster
-from approver_gui.payloads.readers import build_preview
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say, utc
@@ -120,6 +125,8 @@ class ReviewRequests:
                 say("A request can be open for at most 14 days."),
                 say("Choose a shorter period."),
             )
+        if transaction_of(requested[0]):
+            requested = requested[:1]  # Approvers compute all digests from the file.
         state = flow.prepared(requested[0])
         count = needed(requested[0], state.survey, state.who)
         if not count:
@@ -203,7 +210,8 @@ class ReviewRequests:
         """Return a request's content as approvers see it. This can take seconds."""
         source = self.store.payload(stored)
         seen = PayloadFacts.SAME if source else PayloadFacts.NONE
-        content = build_preview(source.data) if source and source.data is not None else None
+        data = source.data if source else None
+        content = None if data is None else preview_for(stored.sheet, data)
         return AttachedSheet(Path(), stored.request.as_sheet, seen, picture=content)
 
     # --- Replies ---
@@ -256,7 +264,8 @@ class ReviewRequests:
     ) -> LoggedIn:
         """Request a token, for the first time or again. The new ceremony is the last one.
 
-        ``password`` is required if :func:`needs_password` is true.
+        ``password`` is required if :func:`needs_password` is true. Use :meth:`batch` for a
+        transaction.
         """
         state = flow.require_login()
         link = self._link(stored, state)
@@ -270,7 +279,10 @@ class ReviewRequests:
             link, operation = self._link(stored, state), self.operation(stored, state)
             if not isinstance(operation, SignPayload):
                 raise TypeError("only sign operations form a batch")
-            items.append(BatchFile(Path(operation.payload.name), operation, review=link))
+            parts = (
+                _all_parts(operation) if isinstance(operation, SignTransaction) else [operation]
+            )
+            items += [BatchFile(Path(part.payload.name), part, review=link) for part in parts]
         return Batch(requests[0].batch, tuple(items), reason=requests[0].sheet.reason)
 
     def operation(
@@ -458,6 +470,8 @@ def _with_inputs(stored: StoredRequest, operation: Operation) -> StoredRequest:
 
 def _key_operation(stored: StoredRequest, key: KeyName, source: FileSource | None) -> Operation:
     kind, values = stored.sheet.operation, dict(stored.sheet.arguments)
+    if source and stored.sheet.is_transaction:
+        return transaction_operations(key, source, values["network"], stored.pem)[0]
     if source:
         payload = payload_of(
             source,
@@ -480,6 +494,11 @@ def _key_operation(stored: StoredRequest, key: KeyName, source: FileSource | Non
     if kind == operations.ShareKeyWith.kind:
         return operations.ShareKeyWith(key, values["username"])
     return operations.UnshareKeyFrom(key, values["username"])
+
+
+def _all_parts(first: SignTransaction) -> Sequence[SignPayload]:
+    transaction, pem = first.payload.transaction, first.public_pem or b""
+    return transaction_operations(first.key, transaction.source, transaction.network, pem)
 
 
 def _admin_operation(

@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Checks X1 to X13, for a sheet whose operation is a Bitcoin or Ethereum transaction.
+
+The digests are computed again from the file. ``coins`` is imported on first use.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
+from approver_gui.payloads.comparing import PayeeState
+from approver_gui.payloads.preview import MOST_NAMED, about_rows, capped
+from approver_gui.signing.checks import Finding, doubt, good, stop
+from approver_gui.text import say
+from approver_gui.tokens.request_file import ReviewRequest
+from approver_gui.tokens.sheet import OperationRequest
+
+
+def check_transaction(enclosed: AttachedSheet | None) -> Iterator[Finding]:
+    """Yield the findings that depend only on one sheet and its transaction."""
+    if enclosed is None or not enclosed.file.sheet.is_transaction:
+        return
+    from approver_gui.coins.refusals import TransactionError
+    from approver_gui.coins.secp256k1 import has_fingerprint, parse_public_key
+    from approver_gui.coins.transactions import read_transaction, require_size
+
+    sheet, preview = enclosed.file.sheet, enclosed.picture
+    if preview is None:
+        message = say(
+            "The digest cannot be verified without the transaction file. Your approval could"
+            " be for any transaction."
+        )
+        yield stop("X1", message)
+        return
+    try:
+        public_key = parse_public_key(sheet.argument("public_key"))
+        require_size(preview.size, sheet.argument("network"))
+        review = read_transaction(preview.raw, public_key, sheet.argument("network"))
+    except TransactionError as error:
+        yield error.finding
+        return
+    if not has_fingerprint(public_key, sheet.key.fingerprint if sheet.key else None):
+        yield stop("X1", say("The public key does not match the key fingerprint in the sheet."))
+    sheets = (sheet, *(other.file.sheet for other in enclosed.other_parts))
+    yield _check_digests(sheets, review.digests)
+    yield from review.findings
+
+
+def _check_digests(sheets: Iterable[OperationRequest], digests: tuple[bytes, ...]) -> Finding:
+    expected = {str(part): digest.hex() for part, digest in enumerate(digests, 1)}
+    for sheet in sheets:
+        if sheet.argument("parts") != str(len(digests)):
+            message = say(
+                "The number of signatures is {claimed} in the sheet, but {count} in the"
+                " transaction."
+            )
+            return stop("X1", message, claimed=sheet.argument("parts"), count=len(digests))
+        if sheet.argument("digest") != expected.get(sheet.argument("part")):
+            message = say(
+                "The digest for signature {part} is not the one computed from this file. It"
+                " may belong to another transaction."
+            )
+            return stop("X1", message, part=sheet.argument("part"))
+    return good("X1", say("This computer computed the same digests from the file."))
+
+
+def check_token_set(related: RelatedFiles) -> Iterator[Finding]:
+    """Yield a stop unless there is exactly one token for each signature of a transaction."""
+    enclosed = related.enclosed
+    if enclosed is None or isinstance(related.token, ReviewRequest):
+        return
+    sheet = enclosed.file.sheet
+    if not sheet.is_transaction:
+        return
+    count = 1 + len(enclosed.other_parts)
+    if count < sheet.parts:
+        message = say(
+            "The transaction needs {parts} tokens, but this folder has only {count} of them"
+            " with their sheets. Ask the coordinator for the complete folder."
+        )
+        yield stop("X1", message, parts=sheet.parts, count=count)
+    if enclosed.spare_tokens:
+        message = say(
+            "The folder has more tokens for this transaction than it needs: {files}. Each"
+            " token allows one signature of anything. Ask the coordinator which are current."
+        )
+        yield stop("X1", message, files=enclosed.spare_tokens[:MOST_NAMED])
+
+
+def check_payees(enclosed: AttachedSheet | None) -> Iterator[Finding]:
+    """Compare a transaction's addresses with those that this key has paid before (X13)."""
+    facts = enclosed.picture.transaction if enclosed and enclosed.picture else None
+    if enclosed is None or facts is None or enclosed.compared is None:
+        return
+    states, look_alikes, new = enclosed.compared.addresses, [], []
+    for use in facts.addresses:
+        state = states.get(use.address, PayeeState.NEW)
+        if state is PayeeState.OTHER_ACCOUNT:
+            message = say(
+                "The address {address} begins and ends like one that you approved before, but"
+                " it is a different address."
+            )
+            message = message.put(address=use.address)
+            look_alikes.append(about_rows(message, say("Look-alike address"), use.payments))
+        elif state is PayeeState.NEW and use.payments:
+            message = say("{address} is a new payee for this key and network.")
+            new.append(
+                about_rows(message.put(address=use.address), say("New payee"), use.payments)
+            )
+    yield from (stop("X13", message) for message in capped(look_alikes))
+    yield from (doubt("X13", message) for message in capped(new))
+    if not look_alikes and not new and any(use.payments for use in facts.addresses):
+        yield good("X13", say("You have approved payments to every payee with this key."))

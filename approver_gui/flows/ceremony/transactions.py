@@ -1,0 +1,199 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Signing a Bitcoin or Ethereum transaction: one operation and one token for each digest.
+
+The operations of a transaction share one ``UnsignedTransaction`` and run as a batch. None is
+executed until all have their quorum, and the result is one file. ``coins`` is imported on
+first use.
+"""
+
+import hashlib
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, TypeVar
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.ceremony import (
+    Ceremony,
+    DirectOperation,
+    Executed,
+    ReadyToExecute,
+)
+from approver_gui.flows.ceremony.objections import Acknowledgement, require_acknowledged
+from approver_gui.flows.ceremony.operations import KeyName, SignPayload
+from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource
+from approver_gui.hsm.types import Hash, Mechanism
+from approver_gui.journal import Fact
+from approver_gui.payloads.preview import PayloadPreview
+from approver_gui.text import Sentence, say
+from approver_gui.tokens import codec
+from approver_gui.tokens.sheet import SIGN_TRANSACTION
+
+if TYPE_CHECKING:
+    from approver_gui.coins.review import TransactionReview
+    from approver_gui.coins.transactions import SignedTransaction
+
+Execution = TypeVar("Execution", bound=Ceremony | DirectOperation)
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class UnsignedTransaction:
+    """A transaction file and its review. Signing the same file again needs a new instance."""
+
+    source: FileSource
+    network: str
+    public_key: bytes  # the compressed point
+    review: "TransactionReview" = field(repr=False)
+
+    @property
+    def parts(self) -> int:
+        """The number of signatures, and therefore of tokens."""
+        return len(self.review.digests)
+
+
+@dataclass(frozen=True, slots=True)
+class TransactionPayload(Payload):
+    """One digest of a transaction. Approvers receive the whole file."""
+
+    transaction: UnsignedTransaction = field(kw_only=True, repr=False, compare=False)
+    part: int = field(kw_only=True)  # counted from 1
+
+    def arguments(self) -> tuple[tuple[str, str], ...]:
+        transaction = self.transaction
+        return (
+            ("network", transaction.network),
+            ("public_key", transaction.public_key.hex()),
+            ("part", str(self.part)),
+            ("parts", str(transaction.parts)),
+            ("digest", self.content.hex()),
+        )
+
+    def is_whole(self) -> bool:
+        expected = self.transaction.review.digests[self.part - 1]
+        is_same_file = hashlib.sha256(self.preview().raw).digest() == self.sha256
+        return is_same_file and self.content == self.digest == expected
+
+    def preview(self) -> PayloadPreview:
+        return self.transaction.review.preview
+
+    def facts(self) -> dict[str, Fact]:
+        transaction = self.transaction
+        position = {"part": self.part, "parts": transaction.parts}
+        return {**Payload.facts(self), "transaction_network": transaction.network, **position}
+
+    def words(self) -> Sentence:
+        message = say("{name} ({network})")
+        if self.transaction.parts > 1:
+            message = say("{name} ({network}, signature {part} of {parts})")
+        return message.put(name=self.name, **dict(self.arguments()))
+
+
+@dataclass(frozen=True, slots=True)
+class SignTransaction(SignPayload):
+    """An operation that creates one of a transaction's signatures."""
+
+    kind = SIGN_TRANSACTION
+    will = say("Sign the transaction {payload} with {key}.")
+    payload: TransactionPayload
+
+
+def transaction_operations(
+    key: KeyName, source: FileSource, network: str, public_pem: bytes
+) -> tuple[SignTransaction, ...]:
+    """Read a transaction, and return one operation for each signature that it needs.
+
+    Raises RefusedError if the file cannot be signed with this key.
+    """
+    from approver_gui.coins.secp256k1 import public_key_of
+    from approver_gui.coins.transactions import read_transaction, require_size
+
+    require_size(source.size, network)
+    public_key, data = public_key_of(public_pem), source.data or b""
+    review = read_transaction(data, public_key, network)
+    transaction = UnsignedTransaction(source, network, public_key, review)
+    payloads = (
+        TransactionPayload(
+            source.name,
+            Mechanism.ECDSA,
+            Hash.SHA256,  # The cluster cannot tell a Keccak-256 digest from a SHA-256 digest.
+            given=PayloadSource.DIGEST,
+            size=source.size,
+            digest=digest,
+            sha256=source.sha256,
+            content=digest,
+            given_bytes=data,
+            source=source,
+            transaction=transaction,
+            part=part,
+        )
+        for part, digest in enumerate(review.digests, 1)
+    )
+    return tuple(SignTransaction(key, payload, public_pem=public_pem) for payload in payloads)
+
+
+def transaction_of(operation: object) -> UnsignedTransaction | None:
+    """Return the transaction that an operation signs, or None for any other operation."""
+    return operation.payload.transaction if isinstance(operation, SignTransaction) else None
+
+
+def latest_parts(operation: object, executions: Iterable[Execution]) -> Mapping[int, Execution]:
+    """Return the latest execution of each part of an operation's transaction, in order.
+
+    The result is empty if the operation is not part of a transaction.
+    """
+    transaction = transaction_of(operation)
+    parts = {
+        execution.operation.payload.part: execution
+        for execution in executions
+        if isinstance(execution.operation, SignTransaction)
+        and execution.operation.payload.transaction is transaction
+    }
+    return dict(sorted(parts.items()))
+
+
+def waiting_parts(operation: object, ceremonies: Iterable[Ceremony]) -> int:
+    """Count the parts of an operation's transaction that lack a token or their quorum."""
+    transaction = transaction_of(operation)
+    stages = (ceremony.stage for ceremony in latest_parts(operation, ceremonies).values())
+    approved = sum(isinstance(stage, ReadyToExecute | Executed) for stage in stages)
+    return transaction.parts - approved if transaction else 0
+
+
+def require_all_approved(
+    ceremony: Ceremony, ceremonies: tuple[Ceremony, ...], acknowledged: Acknowledgement | None
+) -> None:
+    """Raise RefusedError unless every part of a ceremony's transaction can be executed."""
+    if count := waiting_parts(ceremony.operation, ceremonies):
+        message = say("Tokens of this transaction that do not have their quorum: {count}.")
+        raise RefusedError(
+            say("The transaction is not fully approved"),
+            message.put(count=count),
+            say("Nothing was executed. Add the missing signed files."),
+        )
+    for part in latest_parts(ceremony.operation, ceremonies).values():
+        if part.is_live:
+            require_acknowledged(part, acknowledged)
+
+
+def comparison_digest(ceremony: Ceremony, ceremonies: Iterable[Ceremony]) -> bytes:
+    """Return the digest of a ceremony's comparison words.
+
+    All tokens of a transaction have the same words, which cover every one of them.
+    """
+    parts = latest_parts(ceremony.operation, ceremonies).values() or (ceremony,)
+    return codec.combined_digest([codec.comparison_digest(c.token, c.sheet) for c in parts])
+
+
+def finished_transaction(
+    operation: object, executions: Iterable[Ceremony | DirectOperation]
+) -> "SignedTransaction | None":
+    """Return an operation's signed transaction, or None if a signature is missing."""
+    transaction = transaction_of(operation)
+    stages = (execution.stage for execution in latest_parts(operation, executions).values())
+    forms = (stage.receipt.forms for stage in stages if isinstance(stage, Executed))
+    signatures = [signature.raw for signature in forms if signature]
+    if transaction is None or len(signatures) < transaction.parts:
+        return None
+    from approver_gui.coins.transactions import finish_transaction
+
+    data = transaction.review.preview.raw
+    return finish_transaction(data, transaction.public_key, transaction.network, signatures)
