@@ -13,14 +13,16 @@ import re
 import zlib
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
 
 from approver_gui.codes.series import CodeError
 
 FILES, ANSWER = b"AG1", b"AS1"  # the markers for a parcel of files and of signatures
-MAX_BYTES, MAX_FILES, MAX_NAME = 256 * 1024, 64, 120
+ANSWERS = b"AT1"  # the marker for the signatures on all tokens of a transaction
+MAX_BYTES, MAX_NAME = 256 * 1024, 120
+MAX_FILES = 256  # enough for a transaction with 100 tokens and their sheets
 _MARK, _CHECK = 3, 8
 _NUMBER = re.compile(rb"(?:[0-9a-f]{2}){16,}|[A-Za-z0-9+/]{24,}={0,2}")
 _HEX = re.compile(rb"(?:[0-9a-f]{2})+")
@@ -38,7 +40,7 @@ def _words() -> bytes:
 def is_whole(untrusted: bytes) -> bool:
     """Return whether data is a complete parcel with a matching checksum."""
     mark, check = untrusted[:_MARK], untrusted[_MARK : _MARK + _CHECK]
-    return mark in (FILES, ANSWER) and check == _checksum(untrusted[_MARK + _CHECK :])
+    return mark in (FILES, ANSWER, ANSWERS) and check == _checksum(untrusted[_MARK + _CHECK :])
 
 
 def _checksum(body: bytes) -> bytes:
@@ -58,12 +60,16 @@ def pack(files: Mapping[str, bytes]) -> bytes:
     """Pack files, given by name, into a parcel. Raise CodeError if that is impossible."""
     if not 0 < len(files) <= MAX_FILES or not all(map(_NAME.fullmatch, files)):
         raise CodeError("invalid file name or number of files")
-    if sum(map(len, files.values())) > MAX_BYTES // 2:
+    sizes = [*map(len, files.values())]
+    if max(sizes) > MAX_BYTES // 2 or sum(sizes) > 2 * MAX_BYTES:
         raise CodeError("too large")
     numbers: list[bytes] = []
     text = b"".join(_entry(name, content, numbers) for name, content in files.items())
+    shortened = _sized(text) + b"".join(numbers)
+    if len(shortened) >= MAX_BYTES:
+        raise CodeError("too large")
     packer = zlib.compressobj(9, zlib.DEFLATED, -15, 9, zdict=_words())
-    body = packer.compress(_sized(text) + b"".join(numbers)) + packer.flush()
+    body = packer.compress(shortened) + packer.flush()
     return FILES + _checksum(body) + body
 
 
@@ -191,19 +197,39 @@ class SignedAnswer:
     username: str
     role: str
     signatures: tuple[bytes, ...] = field(repr=False)  # for the token and the sheet
+    other_parts: tuple["SignedAnswer", ...] = ()  # for the other tokens of its transaction
+
+    @property
+    def parts(self) -> tuple["SignedAnswer", ...]:
+        return (self, *self.other_parts)
 
 
 def pack_answer(answer: SignedAnswer) -> bytes:
-    """Pack an approver's signatures into few enough bytes for a single QR code."""
+    """Pack an approver's signatures. Those for one token fit in a single QR code."""
+    mark, body = ANSWER, _answer_body(answer)
+    if answer.other_parts:
+        mark, body = ANSWERS, b"".join(_sized(_answer_body(part)) for part in answer.parts)
+    return mark + _checksum(body) + body
+
+
+def _answer_body(answer: SignedAnswer) -> bytes:
     name = answer.username.encode("ascii")
     head = answer.token[:NAMED_BY] + bytes([_ROLES.index(answer.role), len(name)]) + name
-    body = head + b"".join(answer.signatures)
-    return ANSWER + _checksum(body) + body
+    return head + b"".join(answer.signatures)
 
 
 def unpack_answer(untrusted: bytes) -> SignedAnswer:
     """Unpack an approver's signatures. Raise CodeError if the data is invalid."""
-    body = _body(untrusted, ANSWER)
+    if not untrusted.startswith(ANSWERS):
+        return _read_answer(_body(untrusted, ANSWER))
+    rest, parts = _body(untrusted, ANSWERS), list[SignedAnswer]()
+    while rest or not parts:
+        body, rest = _taken(rest)
+        parts.append(_read_answer(body))
+    return replace(parts[0], other_parts=tuple(parts[1:]))
+
+
+def _read_answer(body: bytes) -> SignedAnswer:
     if len(body) < NAMED_BY + 2:
         raise CodeError("not a valid approval")
     token, role, length = body[:NAMED_BY], body[NAMED_BY], body[NAMED_BY + 1]

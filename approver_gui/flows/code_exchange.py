@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from approver_gui.codes import parcel
-from approver_gui.codes.parcel import ANSWER, SignedAnswer
+from approver_gui.codes.parcel import ANSWER, ANSWERS, SignedAnswer
 from approver_gui.codes.pictures import (
     IMAGE_HEADER_BYTES,
     MAX_PICTURE_BYTES,
@@ -54,7 +54,7 @@ if TYPE_CHECKING:
 
 
 ANSWER_VERSION = 17
-"""The highest QR version allowed for an answer, which must fit in one QR code.
+"""The highest QR version allowed for an answer, so that one token's fits in one QR code.
 
 Coordinators' cameras can read this density, even from a photograph.
 """
@@ -75,7 +75,7 @@ def content_of(untrusted: bytes) -> CodeContent:
     Raises TokenFileError if it is damaged or in a newer format.
     """
     try:
-        if untrusted.startswith(ANSWER):
+        if untrusted.startswith((ANSWER, ANSWERS)):
             return CodeContent({}, parcel.unpack_answer(untrusted))
         return CodeContent(parcel.unpack(untrusted))
     except CodeError as error:
@@ -186,7 +186,12 @@ def pack_with_payloads(
         RefusedError: If ``pack_files`` refuses the files even without any payload.
     """
     packed, included, left_out = pack_files(files), [], []
-    for payload in sorted(payloads, key=lambda payload: len(payload.data or b"")):
+    # All tokens of a transaction have the same payload.
+    distinct = {(payload.name, payload.data): payload for payload in reversed(payloads)}
+    unique = (
+        payload for payload in payloads if distinct[payload.name, payload.data] is payload
+    )
+    for payload in sorted(unique, key=lambda payload: len(payload.data or b"")):
         name, data = payload.name, payload.data
         if data is None or len(data) > parcel.MAX_BYTES:
             left_out.append(payload.name)
@@ -245,8 +250,20 @@ def signed_files(
 def answer_to(signed: "TokenSigned") -> bytes | None:
     """Pack this approver's signatures for transfer in a QR code.
 
-    Returns None for a token that must be returned as a file.
+    For a transaction, the signatures on all tokens are included. Returns None for a token that
+    must be returned as a file.
     """
+    return _pack_answers([_own_answer(part) for part in signed.parts])
+
+
+def _pack_answers(answers: Sequence[SignedAnswer | None]) -> bytes | None:
+    complete = [answer for answer in answers if answer]
+    if len(complete) < len(answers):
+        return None
+    return parcel.pack_answer(replace(complete[0], other_parts=tuple(complete[1:])))
+
+
+def _own_answer(signed: "TokenSigned") -> SignedAnswer | None:
     token, sheet, public = signed.token, signed.sheet, signed.card.public
     if isinstance(token, ReviewRequest):
         own = [
@@ -255,8 +272,7 @@ def answer_to(signed: "TokenSigned") -> bytes | None:
             if public.verify_sheet(encoding(token.body), entry.signature)
         ]
         named, decision = token.digest[: parcel.NAMED_BY], signed.decision
-        reply = SignedAnswer(named, decision.username, decision.role, (own[-1],))
-        return parcel.pack_answer(reply)
+        return SignedAnswer(named, decision.username, decision.role, (own[-1],))
     if not isinstance(token, ServiceToken):
         return None
     # If our signatures were already present, other approvers may have signed after us.
@@ -271,21 +287,32 @@ def answer_to(signed: "TokenSigned") -> bytes | None:
             entry for entry in sheet.signatures if public.verify_sheet(encoded, entry.signature)
         ]
         sheet = replace(sheet, signatures=tuple(mine))
-    return last_answer(replace(token, approvals=tuple(ours)), sheet)
+    return _last_answer(replace(token, approvals=tuple(ours)), sheet)
 
 
-def last_answer(token: ServiceToken, sheet: SignedOperationRequest | None) -> bytes | None:
+def last_answer(
+    token: ServiceToken,
+    sheet: SignedOperationRequest | None,
+    other_parts: Sequence[tuple[ServiceToken, SignedOperationRequest | None]] = (),
+) -> bytes | None:
     """Pack the last signatures on a token and its sheet for transfer in a QR code.
 
-    Returns None if the token has no approvals.
+    ``other_parts`` has the other tokens of its transaction, with their sheets. Returns None if
+    a token has no approvals.
     """
+    return _pack_answers([_last_answer(*part) for part in ((token, sheet), *other_parts)])
+
+
+def _last_answer(
+    token: ServiceToken, sheet: SignedOperationRequest | None
+) -> SignedAnswer | None:
     if not token.approvals:
         return None
     ours = token.approvals[-1]
     over_sheet = [entry.signature for entry in sheet.signatures[-1:]] if sheet else []
     named = token.digest[: parcel.NAMED_BY]
     signatures = (ours.signature, *over_sheet)
-    return parcel.pack_answer(SignedAnswer(named, ours.username, ours.role or "", signatures))
+    return SignedAnswer(named, ours.username, ours.role or "", signatures)
 
 
 def rejection_parcel(path: Path) -> bytes:

@@ -730,11 +730,12 @@ class CeremonyPage(FileDropPage):
             files = replies
         elif content.answer:
             try:
-                ceremony = answered(content.answer, ceremonies)
+                parts = [(part, answered(part, ceremonies)) for part in content.answer.parts]
             except RefusedError as error:
                 dialog.fail(error)
                 return
-            target_id, files = ceremony.id, answer_files(content.answer, ceremony)
+            target_id = parts[0][1].id
+            files = tuple(file for part in parts for file in answer_files(*part))
         elif any(other.original in content.files.values() for other in ceremonies):
             dialog.fail(not_expected())
             return
