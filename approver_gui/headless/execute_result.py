@@ -23,6 +23,7 @@ from approver_gui.flows.ceremony.signatures import artefact_name
 from approver_gui.headless.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import finding_fields, show_rows
+from approver_gui.headless.transaction_result import TransactionResult, transaction_fields
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text
 
@@ -46,11 +47,16 @@ class FolderResult:
     halt: ApproverError | None  # the error that stopped the whole batch
 
 
-def outcome(result: FolderResult | batch.Deed) -> tuple[ExitCode, str]:
+Result = FolderResult | TransactionResult | batch.Deed
+
+
+def outcome(result: Result) -> tuple[ExitCode, str]:
     """Return the exit code and the summary message for a result.
 
     For a folder, the exit code is that of the file with the worst outcome.
     """
+    if isinstance(result, TransactionResult):
+        return _transaction_outcome(result)
     if not isinstance(result, FolderResult):
         code = _code(result.stage)
         if code is ExitCode.TOO_FEW:
@@ -64,6 +70,27 @@ def outcome(result: FolderResult | batch.Deed) -> tuple[ExitCode, str]:
     worst = next((candidate for candidate in _WORST_FIRST if candidate in codes), ExitCode.DONE)
     count = len(result.found.places) + len(result.left_out)
     return worst, f"Signed: {result.found.signed} of {count} files."
+
+
+def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:
+    stage, signed, parts = result.decisive.stage, result.status.signed, result.transaction.parts
+    if result.saved:
+        name, key = result.transaction.source.name, result.status.batch.items[0].wish.key
+        message = f"{safe_text(name)} was signed with {key.words()}."
+        return ExitCode.DONE, f"{message} The transaction has not been broadcast."
+    if not signed:
+        return outcome(result.decisive)
+    code, why = _code(stage), str(status_of(stage).why)
+    if isinstance(stage, OutcomeUnknown | SignatureUnverified):
+        why = str(status_of(stage).words)
+    elif halt := result.halt:
+        code, why = exit_code(halt), f"{halt.title}: {halt.detail}"
+    elif code is ExitCode.TOO_FEW:
+        code = ExitCode.CLUSTER  # The other code would mean that nothing was executed.
+    return code, (
+        f"Only {signed} of {parts} signatures were received, so no transaction was written."
+        f" {why} To try again, all tokens must be requested and approved again."
+    )
 
 
 def _code(stage: Stage) -> ExitCode:
@@ -95,7 +122,7 @@ def _code_of_file(file_status: batch.BatchFileStatus, halt: ApproverError | None
 def show(
     terminal: Terminal,
     arguments: Namespace,
-    result: FolderResult | batch.Deed,
+    result: Result,
     code: ExitCode,
     words: str,
 ) -> None:
@@ -105,6 +132,13 @@ def show(
         terminal.show_json({**head, **_fields(arguments, result)})
         return
     terminal.show(words)
+    if isinstance(result, TransactionResult):
+        if result.saved:
+            path = safe_text(str(result.saved))
+            terminal.show(f"Signed transaction, verified with the public key: {path}")
+        for line in transaction_objections(result.ceremonies):
+            terminal.show(line)
+        return
     if isinstance(result, FolderResult):
         rows = [(file.item.path.name, file.words) for file in result.found.places]
         rows += [
@@ -130,7 +164,9 @@ def show(
             terminal.show(f"{ceremony.operation.title()}: {line}" if is_folder else line)
 
 
-def _ceremonies(result: FolderResult | batch.Deed) -> list[Ceremony]:
+def _ceremonies(result: Result) -> list[Ceremony]:
+    if isinstance(result, TransactionResult):
+        return result.ceremonies
     if isinstance(result, FolderResult):
         return [place.deed for place in result.found.places if isinstance(place.deed, Ceremony)]
     return [result] if isinstance(result, Ceremony) else []
@@ -151,6 +187,11 @@ def objection_lines(ceremony: Ceremony) -> list[str]:
     return lines
 
 
+def transaction_objections(ceremonies: Iterable[Ceremony]) -> list[str]:
+    """Return the distinct warning lines for all tokens of a transaction."""
+    return list(dict.fromkeys(line for part in ceremonies for line in objection_lines(part)))
+
+
 def _objection_fields(executions: Iterable[batch.Deed | None]) -> dict[str, object]:
     ceremonies = [execution for execution in executions if isinstance(execution, Ceremony)]
     reasons = (ceremony.override_reason for ceremony in ceremonies)
@@ -169,13 +210,15 @@ def _objection_fields(executions: Iterable[batch.Deed | None]) -> dict[str, obje
     }
 
 
-def _fields(arguments: Namespace, result: FolderResult | batch.Deed) -> dict[str, object]:
+def _fields(arguments: Namespace, result: Result) -> dict[str, object]:
     """Return the JSON fields for a result.
 
     A folder has the same fields as a single operation, but most of them are empty.
     """
     if isinstance(result, FolderResult):
         executions, more = [file.deed for file in result.found.places], _folder_fields(result)
+    elif isinstance(result, TransactionResult):
+        executions, more = [*result.executions], _transaction_fields(result)
     else:
         executions, more = [result], _execution_fields(result)
     ceremonies = _ceremonies(result)
@@ -214,6 +257,18 @@ def _execution_fields(execution: batch.Deed) -> dict[str, object]:
     if isinstance(execution.stage, OutcomeUnknown):
         fields["checks"] = [*map(str, execution.stage.checks)]
     return fields
+
+
+def _transaction_fields(result: TransactionResult) -> dict[str, object]:
+    findings = (finding for part in result.ceremonies for finding in part.tally.findings)
+    return {
+        **_execution_fields(result.decisive),
+        "operation": str(batch.sentence_of(result.status.batch.items)),
+        "signature": str(result.saved) if result.saved else None,
+        "findings": [finding_fields(f) for f in findings if f.verdict is not Verdict.GOOD],
+        "transaction": transaction_fields(result),
+        **({"error": error_fields(result.halt)} if result.halt else {}),
+    }
 
 
 def _folder_fields(result: FolderResult) -> dict[str, object]:

@@ -70,6 +70,7 @@ FORMATS: Mapping[tuple[str, ...], str] = {
     **{(name,): name for name in _OWN_NAME},
     ("request",): "request",
     ("issued",): "issued",
+    ("address",): "address",
     ("receipt",): "receipt-verify",
     ("roster",): "policy",
     ("hsm",): "hsm-check",

@@ -2,16 +2,18 @@
 """The operation that a command runs, built from its options or from a stored request."""
 
 from argparse import Namespace
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
+from typing import cast
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.ceremony import artefacts, batch, operations, review_requests
 from approver_gui.flows.ceremony.ceremony import (
     LoggedIn,
 )
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, payload_of, read_source
@@ -22,6 +24,11 @@ from approver_gui.flows.ceremony.review_requests import (
     StoredRequest,
 )
 from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.ceremony.transactions import (
+    SignTransaction,
+    read_transaction_file,
+    transaction_operations,
+)
 from approver_gui.flows.ceremony.trust_anchors import AnchorChain, read_anchor
 from approver_gui.flows.cluster_state import KeyName, number_in, number_of
 from approver_gui.flows.files import read_file, unreadable
@@ -37,10 +44,28 @@ from approver_gui.text import say
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, parse_request
 
 _ADDED_OPTIONS = (
+    *("sign_transaction", "network"),
     *("form", "set_attribute", "change_password", "remove_mfa"),
     *("register_trust_anchor", "deregister_trust_anchor", "set_mtls_enforcement"),
 )
 """Options that are missing from the arguments of callers written for earlier versions."""
+_NOT_FOR_TRANSACTIONS = ("mechanism", "hash", "digest", "form", "certificate", "new_role")
+_NOT_FOR_REQUESTS = (
+    *("key", "network", "mechanism", "hash", "digest", "value", "reason", "new_role"),
+)
+
+
+def refuse_options(arguments: Namespace, names: Iterable[str], other: str) -> None:
+    """Raise UsageError if one of these options was given together with ``other``."""
+    for name in names:
+        value = getattr(arguments, name, None)
+        if value not in (None, "") and value is not False:
+            message = say("{option} is not allowed with {other}.")
+            raise UsageError(
+                say("Invalid combination of options"),
+                message.put(option=f"--{name.replace('_', '-')}", other=other),
+                say("See approver-gui execute --help."),
+            )
 
 
 def _anchor_number(reference: str) -> int:
@@ -67,18 +92,25 @@ class RequestedOperation:
         self._password = Secret("")
         self.form, self._certificate, self._public_pem = OutputForm.BASE64, b"", b""
         has_key = arguments.key is not None
+        self.is_transaction = arguments.sign_transaction is not None
+        signed = arguments.sign_transaction or arguments.sign
         key_options = (
-            arguments.sign,
+            signed,
             arguments.share,
             arguments.unshare,
             arguments.set_attribute,
         )
         needs_key = any(value is not None for value in key_options)
-        has_out = (arguments.sign if is_review else arguments.out) is not None
+        has_out = (signed if is_review else arguments.out) is not None
         has_value = arguments.value is not None
+        has_network = arguments.network is not None
+        sign = "--sign-transaction" if self.is_transaction else "--sign"
+        if self.is_transaction:
+            refuse_options(arguments, _NOT_FOR_TRANSACTIONS, sign)
         for option, is_given, others, is_required in (
-            ("--key", has_key, "--sign, --share, --unshare and --set-attribute", needs_key),
-            ("--out", has_out, "--sign", arguments.sign is not None),
+            ("--key", has_key, f"{sign}, --share, --unshare and --set-attribute", needs_key),
+            ("--out", has_out, sign, signed is not None),
+            ("--network", has_network, "--sign-transaction", self.is_transaction),
             ("--value", has_value, "--set-quorum", arguments.set_quorum is not None),
         ):
             if is_given is not is_required:
@@ -103,9 +135,14 @@ class RequestedOperation:
         """
         arguments = self._arguments
         self.form, self._certificate, self._public_pem = _output_options(
-            arguments, OutputForm.BASE64, signs=arguments.sign is not None
+            arguments,
+            OutputForm.BASE64,
+            signs=self.is_transaction or arguments.sign is not None,
         )
-        if arguments.sign and arguments.sign.is_dir():
+        if self.is_transaction:
+            path, network = arguments.sign_transaction, arguments.network
+            self._source = read_transaction_file(path, network, self._public_pem)
+        elif arguments.sign and arguments.sign.is_dir():
             self.folder_files = batch.files_in([arguments.sign])
         elif arguments.sign:
             self._source = read_source(arguments.sign)
@@ -156,6 +193,13 @@ class RequestedOperation:
         if arguments.share:
             return operations.ShareKeyWith(name, arguments.share)
         return operations.UnshareKeyFrom(name, arguments.unshare)
+
+    def transaction(self, flow: CoordinateFlow, state: LoggedIn) -> tuple[SignTransaction, ...]:
+        """Build one operation for each signature of the transaction."""
+        _key, name = self._key(state)
+        public_pem = self._public_pem or flow.export_public_key(name)
+        source = cast("FileSource", self._source)
+        return transaction_operations(name, source, self._arguments.network, public_pem)
 
     def signing(self, key: KeyName, payload: operations.Payload) -> SignPayload:
         """Return the operation that signs a payload with the output options."""
@@ -297,24 +341,14 @@ class ReviewedOperation:
     """The operation of the request, or of the batch of requests, given with --request."""
 
     def __init__(self, arguments: Namespace, reviews: ReviewRequests) -> None:
-        given = [
-            name
-            for name in ("key", "mechanism", "hash", "digest", "value", "reason")
-            if getattr(arguments, name) not in (None, "")
-            and getattr(arguments, name) is not False
-        ]
-        if arguments.new_role is not None:
-            given.append("new-role")
-        if given:
-            raise UsageError(
-                say("Invalid combination of options"),
-                say("{option} is not allowed with --request.").put(option=f"--{given[0]}"),
-                say("See approver-gui execute --help."),
-            )
+        refuse_options(arguments, _NOT_FOR_REQUESTS, "--request")
         self._arguments, self.reviews = arguments, reviews
         self.requests = read_requests(arguments.request, reviews.store)
         self.password: Secret | None = None
         signs = self.requests[0].sheet.payload is not None
+        self.is_transaction = self.requests[0].sheet.is_transaction
+        if self.is_transaction:
+            refuse_options(arguments, _NOT_FOR_TRANSACTIONS, "--sign-transaction")
         self.form, certificate, public_pem = _output_options(
             arguments, self.requests[0].output, signs=signs
         )
@@ -329,7 +363,8 @@ class ReviewedOperation:
         )
         # A folder with only one file is stored as a single request.
         has_folder = bool(self.requests[0].batch or (arguments.out and arguments.out.is_dir()))
-        self.is_batch = signs and arguments.request.is_dir() and has_folder
+        is_files = signs and not self.is_transaction
+        self.is_batch = is_files and arguments.request.is_dir() and has_folder
         for stored in self.requests:
             reviews.require_open(stored)
             review_requests.require_requester(stored, arguments.username, arguments.role)

@@ -25,6 +25,7 @@ from approver_gui.flows.ceremony.review_requests import (
     review_status,
     with_replies,
 )
+from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.cluster_identity import ClusterRecognition
 from approver_gui.flows.files import writing
 from approver_gui.flows.roster_keeper import PolicyMemory
@@ -44,6 +45,7 @@ from approver_gui.headless.passphrases import ask_secret
 from approver_gui.headless.roster_command import GivenRoster
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_comparison_words
+from approver_gui.headless.transaction_result import show_review
 from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import KEY_SERVICES
 from approver_gui.text import first_words, safe_text, say, utc
@@ -72,7 +74,9 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
     try:
         flow.open_session()
         state = flow.log_in(arguments.username, Role(arguments.role), password)
-        requested = _operations(options, state)
+        requested = _operations(options, flow, state)
+        if transaction := transaction_of(requested[0]):
+            show_review(terminal, transaction)
         for caution in cautions(requested[0], state.survey):
             terminal.remark(f"Caution: {caution}")
         period = timedelta(days=arguments.days)
@@ -96,7 +100,11 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
     return ExitCode.DONE
 
 
-def _operations(options: RequestedOperation, state: LoggedIn) -> list[Operation]:
+def _operations(
+    options: RequestedOperation, flow: CoordinateFlow, state: LoggedIn
+) -> list[Operation]:
+    if options.is_transaction:
+        return [*options.transaction(flow, state)]
     if not options.folder_files:
         return [options.operation(state)]
     files, key = options.together(state)

@@ -105,12 +105,7 @@ def finish_receipt(
 
     The approvals are not verified. Raises RefusedError or FileAccessError.
     """
-    sheet, source = receipt.sheet.sheet, read_source(file)
-    if sheet.payload is None:
-        raise _unusable(say("Nothing was signed in this operation."))
-    if (source.sha256, source.size) != (sheet.payload.sha256, sheet.payload.size):
-        message = say("The file is not the one that was approved as {name}.")
-        raise _unusable(message.put(name=sheet.payload.name))
+    sheet, source = receipt.sheet.sheet, read_approved_file(receipt, file)
     for finding in receipts.check_execution(receipt, receipts.read_signed_file(file, receipt)):
         if finding.check_id in ("Q3", "Q4") and finding.verdict is not Verdict.GOOD:
             raise _unusable(finding.words)
@@ -118,6 +113,17 @@ def finish_receipt(
     payload = payload_of(source, *algorithm, is_digest=sheet.argument("sent_as") == AS_DIGEST)
     pem = receipt.public_pem
     return finish(payload.bound(pem), form, certificate, pem, receipt.signature)
+
+
+def read_approved_file(receipt: receipts.ReceiptFile, file: Path) -> FileSource:
+    """Read the file that was signed. Raises RefusedError if it is not the receipt's payload."""
+    payload, source = receipt.sheet.sheet.payload, read_source(file)
+    if payload is None:
+        raise _unusable(say("Nothing was signed in this operation."))
+    if (source.sha256, source.size) != (payload.sha256, payload.size):
+        message = say("The file is not the one that was approved as {name}.")
+        raise _unusable(message.put(name=payload.name))
+    return source
 
 
 def _unusable(why: Sentence) -> RefusedError:

@@ -7,11 +7,15 @@ first use.
 """
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import chain
+from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
+from approver_gui.flows.ceremony.artefacts import read_approved_file
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     DirectOperation,
@@ -20,7 +24,11 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.objections import Acknowledgement, require_acknowledged
 from approver_gui.flows.ceremony.operations import KeyName, SignPayload
-from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource
+from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource, read_source
+from approver_gui.flows.ceremony.receipts import ENDING
+from approver_gui.flows.files import read_file, unreadable
+from approver_gui.flows.receipt import MAX_FILE_BYTES, ReceiptFile
+from approver_gui.flows.receipt import parse as parse_receipt
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Fact
 from approver_gui.payloads.preview import PayloadPreview
@@ -33,6 +41,9 @@ if TYPE_CHECKING:
     from approver_gui.coins.transactions import SignedTransaction
 
 Execution = TypeVar("Execution", bound=Ceremony | DirectOperation)
+_ANY_KEY = bytes.fromhex("0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798")
+"""The curve's generator, which is used to parse a file before the signing key is known."""
+_MALFORMED = "X2"
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -94,6 +105,29 @@ class SignTransaction(SignPayload):
     kind = SIGN_TRANSACTION
     will = say("Sign the transaction {payload} with {key}.")
     payload: TransactionPayload
+
+
+def read_transaction_file(path: Path, network: str, public_pem: bytes = b"") -> FileSource:
+    """Read a transaction file, and check as much as is possible without the cluster.
+
+    Raises RefusedError if the network is unknown, the file is too large or malformed, or the
+    given public key cannot sign it.
+    """
+    from approver_gui.coins.refusals import TransactionError
+    from approver_gui.coins.secp256k1 import public_key_of
+    from approver_gui.coins.transactions import read_transaction, require_size
+
+    with suppress(OSError):  # ``read_source`` explains the error
+        require_size(path.stat().st_size, network)
+    source = read_source(path)
+    require_size(source.size, network)
+    public_key = public_key_of(public_pem) if public_pem else _ANY_KEY
+    try:
+        read_transaction(source.data or b"", public_key, network)
+    except TransactionError as error:
+        if public_pem or error.finding.check_id == _MALFORMED:
+            raise
+    return source
 
 
 def transaction_operations(
@@ -197,3 +231,55 @@ def finished_transaction(
 
     data = transaction.review.preview.raw
     return finish_transaction(data, transaction.public_key, transaction.network, signatures)
+
+
+# --- Finishing from receipts ---
+
+
+def finish_from_receipts(receipt: ReceiptFile, path: Path, file: Path) -> "SignedTransaction":
+    """Rebuild a signed transaction from the unsigned ``file`` and the receipts of its tokens.
+
+    ``receipt`` was read from ``path``, and the others are searched for in the same folder. The
+    signatures are verified, but not the approvals. Raises RefusedError or FileAccessError.
+    """
+    from approver_gui.coins.secp256k1 import normalise, parse_public_key
+    from approver_gui.coins.transactions import finish_transaction, read_transaction
+
+    sheet, data = receipt.sheet.sheet, read_approved_file(receipt, file).data or b""
+    public_key, network = (
+        parse_public_key(sheet.argument("public_key")),
+        sheet.argument("network"),
+    )
+    missing = dict(enumerate(read_transaction(data, public_key, network).digests, 1))
+    signatures: dict[int, bytes] = {}
+    for other in chain([receipt], _receipts_next_to(path)):
+        part = other.sheet.sheet.part
+        if part in missing and (other is receipt or other.sheet.sheet.is_issued_with(sheet)):
+            with suppress(RefusedError):  # The folder may also have an undamaged copy.
+                normalise(public_key, missing[part], other.signature)
+                signatures[part] = other.signature
+                del missing[part]
+        if not missing:
+            ordered = [signatures[part] for part in sorted(signatures)]
+            return finish_transaction(data, public_key, network, ordered)
+    message = say(
+        "{folder} has no valid receipt for these signatures of the transaction: {parts}."
+    )
+    raise RefusedError(
+        say("Cannot finish from this receipt"),
+        message.put(folder=str(path.parent), parts=", ".join(map(str, missing))),
+        say("Put the receipts of all the transaction's tokens in one folder."),
+    )
+
+
+def _receipts_next_to(path: Path) -> Iterator[ReceiptFile]:
+    """Yield the receipts in a file's folder, skipping files that cannot be read."""
+    try:
+        files = sorted(
+            path.parent.glob("*.json"), key=lambda file: not file.match(f"*{ENDING}")
+        )
+    except OSError as error:
+        raise unreadable(path.parent, error) from error
+    for file in files:
+        with suppress(FileAccessError, TokenFileError):
+            yield parse_receipt(read_file(file, MAX_FILE_BYTES))

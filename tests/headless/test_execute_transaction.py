@@ -1,0 +1,358 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for signing a transaction with ``execute``, ``request create`` and ``finish``."""
+
+import base64
+import re
+from pathlib import Path
+
+import pytest
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec, utils
+
+from approver_gui.coins.secp256k1 import ORDER, public_key_of
+from approver_gui.coins.transactions import read_transaction
+from approver_gui.errors import FileAccessError, HsmRefusedError, RefusedError
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.headless.exit_codes import UsageError
+from approver_gui.hsm.requests import GenerateToken, Sign
+from approver_gui.hsm.types import Curve
+from approver_gui.keys.algorithms import KeyKind
+from approver_gui.tokens.operation_file import parse_operation
+from tests.coins import wallet
+from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.flows.ceremony.test_transactions import on_signature, zeroed
+from tests.flows.cluster_harness import USERS, _make, after, before, lost, refused, unknown
+from tests.headless.codes import CLUSTER, DONE, FILE, REFUSED, TOO_FEW, UNKNOWN
+from tests.headless.test_execute_command import Counter
+from tests.headless.test_request_command import create, save_replies
+from tests.hsm.approvers import approved, approved_sheet
+
+UNLIMITED = wallet.ethereum_payment(
+    wallet.USDC, 0, wallet.call_data("095ea7b3", wallet.PAYEE, 2**256 - 1)
+)
+
+
+class TransactionTerminal(Counter):
+    """A terminal whose cluster has a secp256k1 key, with a PSBT of three inputs."""
+
+    def __init__(self, folder, inputs=3, quorum=2) -> None:
+        super().__init__(folder)
+        _make(self.desk.cluster, "coin-key", KeyKind.K256, quorum)
+        self.point = public_key_of(self.public("coin-key"))
+        self.file, self.network = folder / "payment.psbt", "bitcoin"
+        self.file.write_bytes(wallet.bitcoin_payment(self.point, inputs))
+        for name in ("tokens", "out"):
+            (folder / name).mkdir()
+        self.token, self.out = folder / "tokens/token.json", folder / "out/signed"
+
+    @property
+    def options(self):
+        return "--sign-transaction", self.file, "--network", self.network, "--key", "coin-key"
+
+    def sign(self, *argv, **more):
+        return self.run(*self.options, "--out", self.out, *argv, **more)
+
+    def use_ethereum(self, data):
+        self.network = "eip155:1"
+        self.file.write_bytes(data)
+
+    def sheets(self):
+        folder = self.token if self.token.is_dir() else self.token.parent
+        paths = (path for path in folder.rglob("*.sheet.json") if "signed" not in path.name)
+        return {path: parse_operation(path.read_bytes()) for path in paths}
+
+    def approve(self, *parts, folder=None):
+        """Return an action in which two users approve some parts, or all by default."""
+
+        def put():
+            for path, file in self.sheets().items():
+                if parts and file.sheet.part not in parts:
+                    continue
+                token = path.with_name(path.name.replace(".sheet", ""))
+                stem = (folder or self.stick) / f"{token.stem}.signed"
+                Path(f"{stem}.json").write_bytes(approved(token.read_bytes(), *USERS[1:]))
+                Path(f"{stem}.sheet.json").write_bytes(approved_sheet(file, *USERS[1:]))
+
+        return put
+
+    def verified_signatures(self):
+        """Verify the partial signatures in the signed PSBT, and return how many there are."""
+        data, key = self.out.read_bytes(), self.public("coin-key")
+        public = serialization.load_pem_public_key(key)
+        assert isinstance(public, ec.EllipticCurvePublicKey)
+        digests = read_transaction(self.file.read_bytes(), self.point, "bitcoin").digests
+        for digest, rest in zip(digests, data.split(b"\x22\x02" + self.point)[1:], strict=True):
+            der = rest[1 : rest[0]]
+            public.verify(der, digest, ec.ECDSA(utils.Prehashed(hashes.SHA256())))
+            assert utils.decode_dss_signature(der)[1] <= ORDER // 2
+        return len(digests)
+
+
+@pytest.fixture
+def terminal(tmp_path):
+    return TransactionTerminal(tmp_path)
+
+
+def names_in(folder):
+    return sorted(path.name for path in folder.iterdir())
+
+
+def test_nothing_is_signed_until_every_token_has_its_quorum(terminal):
+    sent = []
+    script = [terminal.approve(1, 3), lambda: sent.append(terminal.desk.asked_for(Sign))]
+    ended = terminal.sign(meanwhile=[*script, terminal.approve(2)])
+    assert (ended.code, sent, terminal.verified_signatures()) == (DONE, [0], 3)
+    assert "Pay 1.5 BTC to bc1q" in ended.err
+    assert "Tokens with enough approvals: 2 of 3." in ended.err
+    assert ended.err.count("Comparison words") == 1
+    assert "unrelated" not in ended.err
+    assert names_in(terminal.out.parent) == [
+        "signed",
+        *(f"signed.{part}.receipt.json" for part in (1, 2, 3)),
+    ]
+    assert terminal.made.waiting() == ()
+
+
+def test_first_token_is_written_last_and_its_folder_is_watched(terminal):
+    folder = terminal.token.parent
+    ended = terminal.sign("--json", meanwhile=[terminal.approve(folder=folder)])
+    parts = ended.json["transaction"]["parts"]
+    names = ["token.json", "token.part2.json", "token.part3.json"]
+    assert [part["token"] for part in parts] == [str(folder / name) for name in names]
+    journal = terminal.desk.journal.path.read_text()
+    assert re.findall(r"tokens/(token[.\w]*)", journal) == names[::-1]
+    assert (folder / "payment.psbt").read_bytes() == terminal.file.read_bytes()
+
+
+def test_json_has_the_fields_of_a_single_operation_and_a_transaction(terminal, tmp_path):
+    terminal.token = terminal.token.parent
+    output = terminal.sign("--json", meanwhile=[terminal.approve()]).json
+    (tmp_path / "other").mkdir()
+    other = Counter(tmp_path / "other")
+    single = other.sign("--json", meanwhile=[other.hand_in("user2", "user3")]).json
+    assert output.keys() == {*single, "transaction"}
+    assert (output["stage"], output["signature"]) == ("executed", str(terminal.out))
+    assert (output["needed"], output["approvers"]) == (2, ["user2", "user3"])
+    transaction = output["transaction"]
+    assert (transaction["network"], transaction["verdict"]) == ("bitcoin", "good")
+    assert (transaction["public_key"], transaction["signed"]) == (terminal.point.hex(), 3)
+    assert Path(transaction["parts"][2]["token"]).parent.parent == terminal.token
+    assert transaction["parts"][2]["receipt"] == f"{terminal.out}.3.receipt.json"
+
+
+def test_comparison_words_equal_those_of_the_approver(terminal, console):
+    output = terminal.sign("--json", "--wait", 0).json
+    shown = console.run("inspect", terminal.token.with_name("token.part2.json")).out
+    assert output["transaction"]["comparison_words"] in " ".join(shown.split())
+
+
+def test_transaction_with_a_stop_is_shown_and_left_to_the_approvers(terminal):
+    terminal.use_ethereum(UNLIMITED)
+    ended = terminal.sign(meanwhile=[terminal.approve()])
+    assert ended.code == DONE
+    assert re.search(r"X11 +stop", ended.err, re.IGNORECASE)
+    assert terminal.out.read_text().startswith("0x02")
+    assert names_in(terminal.out.parent) == ["signed", "signed.receipt.json"]
+
+
+@pytest.mark.parametrize("options", [(), ("--wait", 4)])
+def test_time_runs_out_for_all_tokens_if_one_is_not_approved(terminal, options):
+    ended = terminal.sign("--json", *options, meanwhile=[terminal.approve(1, 2)])
+    assert (ended.code, terminal.desk.asked_for(Sign)) == (TOO_FEW, 0)
+    assert [part["stage"] for part in ended.json["transaction"]["parts"]] == ["void"] * 3
+    assert not terminal.out.exists()
+
+
+def test_key_without_approvals_signs_at_once(tmp_path):
+    terminal = TransactionTerminal(tmp_path, quorum=0)
+    output = terminal.sign("--json").json
+    assert (output["exit_code"], output["token"], terminal.verified_signatures()) == (
+        0,
+        None,
+        3,
+    )
+    assert names_in(terminal.token.parent) == []
+
+
+def test_key_without_approvals_needs_a_reason_to_sign_despite_a_stop(tmp_path):
+    terminal = TransactionTerminal(tmp_path, quorum=0)
+    terminal.use_ethereum(UNLIMITED)
+    with pytest.raises(RefusedError, match="reports a stop"):
+        terminal.sign("--override-reason", " ")
+    assert terminal.desk.asked_for(Sign) == 0
+    assert terminal.sign("--override-reason", "our own router").code == DONE
+    assert "our own router" in terminal.desk.journal.path.read_text()
+
+
+@pytest.mark.parametrize(
+    "option",
+    [("--mechanism", "ecdsa"), ("--hash", "sha256"), ("--digest",), ("--form", "der")],
+)
+def test_signing_options_are_refused_before_login(terminal, option):
+    with pytest.raises(UsageError, match=f"{option[0]} is not allowed with --sign-transaction"):
+        terminal.sign(*option)
+    assert terminal.desk.asked == []
+
+
+def test_network_is_required_with_a_transaction_and_refused_otherwise(terminal):
+    for operation in (
+        ("--sign-transaction", terminal.file),
+        ("--sign", terminal.file, "--network", "bitcoin"),
+    ):
+        with pytest.raises(UsageError, match="--network is required with"):
+            terminal.run(*operation, "--key", "coin-key", "--out", terminal.out)
+
+
+@pytest.mark.parametrize(
+    ("network", "data", "problem"),
+    [
+        ("dogecoin", b"psbt\xff", "not the name of a network"),
+        ("bitcoin", b"", "file is empty"),
+        ("bitcoin", wallet.bitcoin_payment()[:-9], "PSBT"),
+        ("eip155:1", wallet.bitcoin_payment(), "neither an Ethereum transaction"),
+        ("eip155:1", b"00" * 300_000, "larger than the limit"),
+    ],
+    ids=["network", "empty", "truncated", "other chain", "oversized"],
+)
+def test_unusable_file_is_refused_before_login(terminal, network, data, problem):
+    terminal.network = network
+    terminal.file.write_bytes(data)
+    with pytest.raises(RefusedError, match=problem):
+        terminal.sign()
+    assert terminal.desk.asked == []
+
+
+def test_key_on_another_curve_is_refused_before_any_token(terminal):
+    terminal.desk.make_pair("other-key", Curve.P256)
+    with pytest.raises(RefusedError, match="not a secp256k1 key"):
+        terminal.sign("--key", "other-key")
+    assert terminal.desk.asked_for(GenerateToken) == 0
+
+
+def test_given_public_key_is_checked_before_login_and_then_used(terminal):
+    pem = terminal.folder / "public.pem"
+    pem.write_bytes(wallet.KEY.pem)
+    with pytest.raises(RefusedError):
+        terminal.sign("--public-key", pem)
+    assert terminal.desk.asked == []
+    pem.write_bytes(terminal.public("coin-key"))
+    assert terminal.sign("--public-key", pem, meanwhile=[terminal.approve()]).code == DONE
+
+
+def test_no_token_file_is_written_if_the_cluster_allows_one_token(terminal):
+    terminal.desk.allow_one_key_token()
+    with pytest.raises(RefusedError, match="refused another token"):
+        terminal.sign()
+    assert names_in(terminal.token.parent) == []
+
+
+def test_refusal_of_the_first_signature_is_raised(terminal):
+    terminal.desk.troubles[Sign] = before(refused())
+    with pytest.raises(HsmRefusedError):
+        terminal.sign(meanwhile=[terminal.approve()])
+    assert terminal.desk.asked_for(Sign) == 1
+
+
+@pytest.mark.parametrize(
+    ("fault", "code"),
+    [
+        (before(refused()), CLUSTER),
+        (before(lost()), CLUSTER),
+        (after(unknown()), UNKNOWN),
+        (zeroed, REFUSED),
+    ],
+)
+def test_failure_after_the_first_signature_writes_no_file(terminal, fault, code):
+    terminal.desk.troubles[Sign] = on_signature(2, fault)
+    ended = terminal.sign(meanwhile=[terminal.approve()])
+    assert (ended.code, terminal.desk.asked_for(Sign), terminal.waits) == (code, 2, 2)
+    assert ended.out.startswith("Only 1 of 3 signatures were received")
+    assert "Nothing was" not in ended.out
+    assert names_in(terminal.out.parent) == []
+
+
+def test_transaction_can_be_finished_if_the_output_cannot_be_written(terminal, console):
+    def approve_and_block():
+        terminal.approve()()
+        terminal.out.mkdir()
+
+    with pytest.raises(FileAccessError, match="signed but not saved") as raised:
+        terminal.sign(meanwhile=[approve_and_block])
+    receipt = str(raised.value.hint).split()[3]
+    terminal.out.rmdir()
+    ended = console.run("finish", receipt, "--payload", terminal.file, "--out", terminal.out)
+    assert (ended.code, terminal.verified_signatures()) == (DONE, 3)
+
+
+def test_error_contains_the_transaction_if_no_copy_can_be_stored(terminal):
+    terminal.made = SignatureStore(terminal.file / "signatures")
+    with pytest.raises(FileAccessError, match="signed but not saved") as raised:
+        terminal.sign(meanwhile=[lambda: (terminal.approve()(), terminal.out.mkdir())])
+    terminal.out.rmdir()
+    terminal.out.write_bytes(base64.b64decode(str(raised.value.detail).split()[-1]))
+    assert terminal.verified_signatures() == 3
+
+
+# --- finish ---
+
+
+def finish(terminal, console, *options, part=2):
+    receipt, out = f"{terminal.out}.{part}.receipt.json", terminal.folder / "again"
+    return console.run("finish", receipt, "--payload", terminal.file, "--out", out, *options)
+
+
+def test_finish_rebuilds_the_same_file_from_any_receipt(terminal, console):
+    terminal.sign(meanwhile=[terminal.approve()])
+    ended = finish(terminal, console)
+    assert ended.out.startswith("Signed PSBT, verified with the public key")
+    assert (terminal.folder / "again").read_bytes() == terminal.out.read_bytes()
+
+
+def test_finish_refuses_a_missing_receipt_another_file_and_a_form(terminal, console):
+    terminal.sign(meanwhile=[terminal.approve()])
+    assert "--form is not allowed" in finish(terminal, console, "--form", "cms").err
+    assert finish(terminal, console, part=4).code == FILE
+    Path(f"{terminal.out}.3.receipt.json").write_text("{}")
+    ended = finish(terminal, console)
+    assert ended.code == REFUSED
+    assert "no valid receipt for these signatures of the transaction: 3." in ended.err
+    terminal.file.write_bytes(wallet.bitcoin_payment(terminal.point, 2))
+    assert "not the one that was approved" in finish(terminal, console).err
+    assert not (terminal.folder / "again").exists()
+
+
+# --- Review first ---
+
+
+def test_one_request_is_issued_again_after_its_tokens_expire(terminal):
+    request = create(terminal, *terminal.options)
+    assert names_in(terminal.stick) == ["payment.psbt", request.name]
+    options = ("--request", terminal.stick, "--out", terminal.out)
+    assert terminal.run(*options, meanwhile=[terminal.approve(1, 2)]).code == TOO_FEW
+    terminal.token = terminal.token.with_name("second.json")
+    ended = terminal.run(*options, meanwhile=[terminal.approve()])
+    assert (ended.code, terminal.verified_signatures()) == (DONE, 3)
+    assert "Pay 1.5 BTC to bc1q" in ended.err
+    assert terminal.desk.asked_for(GenerateToken) == 6
+    terminal.out.unlink()
+    with pytest.raises(RefusedError, match="no longer open"):
+        terminal.run(*options)
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+def test_rejection_of_the_request_is_recorded_for_every_token(terminal, is_late):
+    request = create(terminal, *terminal.options)
+    script = [lambda: save_replies(request, "user1", make=rejection_of), terminal.approve()]
+    if not is_late:
+        script.pop(0)()
+    options = ("--request", request, "--out", terminal.out, "--override-reason", "checked")
+    ended = terminal.run(*options, "--json", meanwhile=script)
+    assert "*** REJECTED *** user1 rejected this operation: wrong account" in ended.err
+    assert (len(ended.json["rejections"]), ended.json["override_reason"]) == (3, "checked")
+
+
+@pytest.mark.parametrize("option", [("--network", "bitcoin"), ("--form", "der")])
+def test_options_that_do_not_apply_are_refused_with_a_request(terminal, option):
+    request = create(terminal, *terminal.options)
+    with pytest.raises(UsageError, match=option[0]):
+        terminal.run("--request", request, "--out", terminal.out, *option)
