@@ -53,7 +53,7 @@ def test_arbitrary_files_round_trip_exactly(dice):
         {"../token.json": b""},
         {".hidden": b""},
         {"a\nb": b""},
-        {str(at): b"" for at in range(65)},
+        {str(at): b"" for at in range(parcel.MAX_FILES + 1)},
         {"large": bytes(200_000)},
     ],
 )

@@ -37,6 +37,9 @@ class WatchedKey:
         self._key = key
         self.signed: list[bytes] = []
 
+    def use(self, key: rsa_key.PrivateKey) -> None:
+        self._key = key
+
     def sign(self, digest: bytes) -> bytes:
         self.signed.append(digest)
         return self._key.sign(digest)

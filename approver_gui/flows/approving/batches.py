@@ -3,7 +3,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
@@ -15,8 +15,11 @@ from approver_gui.flows.approving.flow import (
     confirmable_together,
 )
 from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.files import read_file
 from approver_gui.signing.messages import Secret
+from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import say
+from approver_gui.tokens.codec import service_digest
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,13 +34,19 @@ class BatchResult:
 def open_confirmable(
     flow: ApproveFlow, first: TokenOpened, others: Sequence[Path]
 ) -> tuple[TokenOpened, ...]:
-    """Return a reviewed token, followed by the others that can be confirmed with it."""
+    """Return a reviewed token, followed by the others that can be confirmed with it.
+
+    A transaction is opened and returned once, however many of its tokens are given.
+    """
     if first.unnoted:
         return (first,)
-    tokens = [first]
+    tokens, covered = [first], set(first.related.all_digests)
     for path in others:
         with suppress(ApproverError):  # reported when the file is opened on its own
-            tokens.append(flow.open(path))
+            digest = service_digest(read_file(path, MAX_FILE_BYTES))
+            if digest is None or digest.hex() not in covered:
+                tokens.append(flow.open(path))
+                covered.update(tokens[-1].related.all_digests)
     return confirmable_together(tokens)
 
 
@@ -89,10 +98,10 @@ def save_all(
     for result in results:
         files.append(result)
         if isinstance(result, TokenSigned):
-            opened = result.opened
-            moved = replace(opened, path=folder / opened.path.name) if folder else opened
             try:
-                target = path or flow.propose_path(moved, result.decision.username)
+                target = path or flow.propose_path(
+                    result.opened, result.decision.username, folder
+                )
                 files[-1] = flow.save(result, target)
             except ApproverError as failure:
                 error = error or failure

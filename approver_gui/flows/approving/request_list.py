@@ -5,11 +5,12 @@ The list only decides what is offered first. It runs no checks and writes nothin
 journal, and a file that is folded away can still be opened.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import Enum
+from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError
@@ -65,6 +66,7 @@ class ListedRequest:
     is_request: bool = False
     digest: str = ""  # in hex; empty if the file is neither a token nor a request
     content: str = ""  # identifies the operation, as in the journal
+    other_digests: tuple[str, ...] = ()  # of the other tokens of its transaction, if listed
 
     @property
     def is_open(self) -> bool:
@@ -119,10 +121,12 @@ def list_files(
     """Describe files in the order for opening them: tokens, requests, then closed ones.
 
     The sheets and payloads of listed tokens are left out. A file that cannot be parsed is
-    listed under its own name, so that opening it reports the problem.
+    listed under its own name, so that opening it reports the problem. A transaction is listed
+    once, under its lowest token.
     """
     folders: dict[Path, _Sheets] = {}
     rows, companions = [], set[Path]()
+    parts: list[tuple[ListedRequest, OperationRequest]] = []
     for path in paths:
         try:
             token = parse(read_file(path, MAX_FILE_BYTES))
@@ -139,10 +143,40 @@ def list_files(
         if sheet and sheet.payload:
             companions.add(path.parent / sheet.payload.name)
         rows.append(listed(path, token, sheet))
-    rows = [row for row in rows if row.digest or row.path not in companions]
+        if sheet and sheet.is_transaction and sheet.token:
+            parts.append((rows[-1], sheet))
+    joined = {row.path: row for row in _transactions(parts)}
+    folded = {row.path for row, _sheet in parts} - joined.keys()
+    rows = [
+        joined.get(row.path, row)
+        for row in rows
+        if row.path not in (folded if row.digest else companions)
+    ]
     with suppress(JournalError):  # opening a file reports it
         rows = _with_history(rows, journal, now)
     return _in_order([row.at(now) for row in rows])
+
+
+def _transactions(
+    parts: Sequence[tuple[ListedRequest, OperationRequest]],
+) -> Iterator[ListedRequest]:
+    """Yield one row for each set of a transaction's tokens. A reissue has its own row."""
+    attempts: dict[object, list[dict[int, tuple[ListedRequest, OperationRequest]]]] = {}
+    seen = set()
+    for row, sheet in sorted(parts, key=lambda item: (item[1].made_at, item[1].part)):
+        folder = row.path.parent if row.path else None
+        if (folder, row.digest) in seen:  # a signed copy
+            continue
+        seen.add((folder, row.digest))
+        sets = attempts.setdefault((folder, row.content), [])
+        is_continued = bool(sets) and sheet.is_issued_with(sets[-1][min(sets[-1])][1])
+        if not is_continued or sheet.part in sets[-1]:
+            sets.append({})
+        sets[-1][sheet.part] = row, sheet
+    for tokens in chain.from_iterable(attempts.values()):
+        first, *others = (tokens[part][0] for part in sorted(tokens))
+        expires = min(filter(None, (row.expires for row in (first, *others))), default=None)
+        yield replace(first, expires=expires, other_digests=tuple(row.digest for row in others))
 
 
 def _sheets_next_to(path: Path) -> _Sheets:
@@ -210,7 +244,7 @@ def merged(
     rows = [row.at(now) for row in queued]
     known = {"", *(row.digest for row in rows)}
     for row in found:
-        if row.digest not in known:
+        if known.isdisjoint((row.digest, *row.other_digests)):
             known.add(row.digest)
             rows.append(row.at(now))
     arrived = {row.content for row in rows if row.is_open and not row.is_request}

@@ -5,6 +5,9 @@ The digests are computed again from the file. ``coins`` is imported on first use
 """
 
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from datetime import datetime
+from typing import TYPE_CHECKING
 
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
 from approver_gui.payloads.comparing import PayeeState
@@ -13,6 +16,23 @@ from approver_gui.signing.checks import Finding, doubt, good, stop
 from approver_gui.text import say
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest
+
+if TYPE_CHECKING:
+    from approver_gui.coins.review import TransactionReview
+
+
+def transaction_review(enclosed: AttachedSheet) -> "TransactionReview | None":
+    """Return the review of a sheet's transaction, or None if it is missing or unreadable."""
+    from approver_gui.coins.refusals import TransactionError
+    from approver_gui.coins.secp256k1 import parse_public_key
+    from approver_gui.coins.transactions import read_transaction
+
+    sheet, preview = enclosed.file.sheet, enclosed.picture
+    if preview and preview.transaction:
+        with suppress(TransactionError):  # check_transaction reports it
+            public_key = parse_public_key(sheet.argument("public_key"))
+            return read_transaction(preview.raw, public_key, sheet.argument("network"))
+    return None
 
 
 def check_transaction(enclosed: AttachedSheet | None) -> Iterator[Finding]:
@@ -63,8 +83,11 @@ def _check_digests(sheets: Iterable[OperationRequest], digests: tuple[bytes, ...
     return good("X1", say("This computer computed the same digests from the file."))
 
 
-def check_token_set(related: RelatedFiles) -> Iterator[Finding]:
-    """Yield a stop unless there is exactly one token for each signature of a transaction."""
+def check_token_set(related: RelatedFiles, now: datetime) -> Iterator[Finding]:
+    """Yield a stop unless there is exactly one token for each signature of a transaction.
+
+    A spare token that has expired is ignored, because it remains from an earlier attempt.
+    """
     enclosed = related.enclosed
     if enclosed is None or isinstance(related.token, ReviewRequest):
         return
@@ -78,12 +101,13 @@ def check_token_set(related: RelatedFiles) -> Iterator[Finding]:
             " with their sheets. Ask the coordinator for the complete folder."
         )
         yield stop("X1", message, parts=sheet.parts, count=count)
-    if enclosed.spare_tokens:
+    spare = (part for part in enclosed.spare_tokens if now < part.file.sheet.valid_until)
+    if names := tuple(part.path.name for part in spare):
         message = say(
             "The folder has more tokens for this transaction than it needs: {files}. Each"
             " token allows one signature of anything. Ask the coordinator which are current."
         )
-        yield stop("X1", message, files=enclosed.spare_tokens[:MOST_NAMED])
+        yield stop("X1", message, files=names[:MOST_NAMED])
 
 
 def check_payees(enclosed: AttachedSheet | None) -> Iterator[Finding]:

@@ -96,3 +96,9 @@ class Transaction:
         digest = bytes.fromhex(sheet.sheet.argument("digest"))
         signature = self.key.sign(digest)
         return ReceiptFile(sheet, token, NOW, "Signed.", signature, self.key.pem, digest)
+
+
+def problems(checked):
+    """Return the worst mark of each check that gave a warning or a stop."""
+    marks = sorted((finding.mark, finding.check_id) for finding in checked.findings)
+    return {check_id: mark for mark, check_id in marks if mark in ("doubt", "stop")}

@@ -1,0 +1,261 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the checks X1, X13 and X14 on an approver's computer."""
+
+import json
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.coins.bitcoin_scripts import key_scripts
+from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.earlier_payloads import MOST_ENTRIES
+from approver_gui.tokens import operation_file
+from approver_gui.tokens.sheet import SheetCluster, SheetKey
+from tests.builders import ISSUED_AT, approval_data
+from tests.coins.wallet import (
+    COIN,
+    COSIGNER,
+    KEY,
+    PAYEE,
+    PAYEE_SCRIPT,
+    bitcoin_payment,
+    ethereum_payment,
+    psbt,
+)
+from tests.flows.approving.operation import AT_ANY_RATE, a_sheet, key_token, lay
+from tests.flows.approving.transactions import Transaction, problems
+from tests.flows.harness import ACKNOWLEDGED
+
+THREE = Transaction(bitcoin_payment(inputs=3))
+NEW_PAYEE = {"X13": "doubt"}
+LOOK_ALIKE = f"{PAYEE[:6]}{'0' * 32}{PAYEE[-4:]}"
+TREASURY = SheetKey("0x220d", "treasury", KEY.fingerprint)
+
+
+def stops(opened, check_id="X1"):
+    stopped = (f for f in opened.findings if (f.check_id, f.mark) == (check_id, "stop"))
+    return " ".join(str(finding.words) for finding in stopped)
+
+
+def open_new(approver, transaction):
+    """Write a transaction with new tokens to a new folder, and open it."""
+    attempt = len(list(approver.stick.iterdir())) + 1
+    paths = replace(transaction, attempt=attempt).write(approver.stick / str(attempt))
+    return approver.restart().open(paths[0])
+
+
+def ether(to=PAYEE, chain=1, **options):
+    return Transaction(
+        ethereum_payment(to, chain=chain, **options), f"eip155:{chain}", "tx.txt"
+    )
+
+
+# --- X1 ---
+
+
+def test_correct_transaction_has_only_a_new_payee_from_any_of_its_files(approver):
+    THREE.write(approver.stick)
+    for path in approver.stick.iterdir():
+        opened = approver.flow.open(path)
+        assert problems(opened) == NEW_PAYEE
+        assert [part.file.sheet.part for part in opened.related.in_order] == [1, 2, 3]
+
+
+@pytest.mark.parametrize("opened_part", [1, 2])
+@pytest.mark.parametrize(
+    ("sheet", "words"),
+    [
+        (THREE.sheet(2, digest="00" * 32), "digest for signature 2 is not the one"),
+        (THREE.sheet(2, digest=THREE.digests[0].hex()), "digest for signature 2"),
+        (THREE.sheet(2, part="02"), "digest for signature 02"),
+        (THREE.sheet(2, part="3"), "needs 3 tokens, but this folder has only 2"),
+        (THREE.sheet(2, part="4"), "X1"),
+        (THREE.sheet(2, part="two"), "X1"),
+        (THREE.sheet(2, parts="2"), "needs"),
+        (THREE.sheet(2, network="bitcoin-test"), "needs 3 tokens"),
+        (replace(THREE.sheet(2), reason="Another reason"), "needs 3 tokens"),
+        (replace(THREE.sheet(2), needed=1), "needs 3 tokens"),
+    ],
+)
+def test_one_false_sheet_stops_the_whole_transaction(approver, opened_part, sheet, words):
+    paths = THREE.write(approver.stick)
+    THREE.write_part(approver.stick, 2, sheet)
+    opened = approver.flow.open(paths[opened_part - 1])
+    assert problems(opened)["X1"] == "stop"
+    assert words in f"X1 {stops(opened)}"
+    with pytest.raises(RefusedError):
+        approver.approve(opened, ACKNOWLEDGED)
+    assert not approver.store.signed
+
+
+def test_sheets_that_agree_on_too_few_parts_are_a_stop(approver):
+    (approver.stick / THREE.name).write_bytes(THREE.payload)
+    paths = [THREE.write_part(approver.stick, n, THREE.sheet(n, parts="2")) for n in (1, 2)]
+    assert "is 2 in the sheet, but 3 in the transaction" in stops(approver.flow.open(paths[0]))
+
+
+@pytest.mark.parametrize(
+    ("arguments", "fingerprint", "words"),
+    [
+        ({}, None, "does not match the key fingerprint"),
+        ({}, COSIGNER.fingerprint, "does not match the key fingerprint"),
+        ({"public_key": COSIGNER.point.hex()}, KEY.fingerprint, "does not match the key"),
+        ({"public_key": "02"}, KEY.fingerprint, "not a compressed point"),
+    ],
+)
+def test_public_key_must_have_the_fingerprint(approver, arguments, fingerprint, words):
+    transaction = replace(ether(), changes={"key": replace(TREASURY, fingerprint=fingerprint)})
+    (path,) = transaction.write(approver.stick)
+    transaction.write_part(approver.stick, 1, transaction.sheet(**arguments))
+    assert words in stops(approver.flow.open(path))
+
+
+@pytest.mark.parametrize("ending", [".json", ".sheet.json"])
+def test_missing_token_or_sheet_is_a_stop(approver, ending):
+    paths = THREE.write(approver.stick)
+    paths[2].with_suffix(ending).unlink()
+    assert "needs 3 tokens, but this folder has only 2" in stops(approver.flow.open(paths[0]))
+
+
+def test_spare_token_is_a_stop_until_it_expires(approver):
+    earlier = replace(THREE, attempt=1, issued_at=ISSUED_AT - timedelta(minutes=8))
+    spare = earlier.write(approver.stick)
+    paths = replace(THREE, attempt=2).write(approver.stick)
+    opened = approver.flow.open(paths[1])
+    assert spare[0].name in stops(opened)
+    approver.clock.move(minutes=2)
+    for later in (
+        approver.flow.refresh(opened),
+        approver.flow.open(approver.stick / THREE.name),
+    ):
+        assert problems(later) == NEW_PAYEE
+        assert [part.path for part in later.related.in_order] == paths
+
+
+def test_attempt_that_expired_long_ago_is_not_reported(approver):
+    replace(THREE, attempt=1, issued_at=ISSUED_AT - timedelta(days=1)).write(approver.stick)
+    opened = approver.flow.open(THREE.write(approver.stick)[0])
+    assert [f.check_id for f in opened.findings if f.mark != "good"] == ["X13"]
+
+
+@pytest.mark.parametrize("replacement", [None, bitcoin_payment(inputs=3, version=2)])
+def test_missing_or_replaced_payload_is_a_stop(approver, replacement):
+    paths = THREE.write(approver.stick, with_payload=False)
+    if replacement:
+        (approver.stick / THREE.name).write_bytes(replacement)
+    opened = approver.flow.open(paths[0])
+    assert problems(opened) == {"X1": "stop", **({"S3": "stop"} if replacement else {})}
+    (own_copy := approver.folder / "copy.psbt").write_bytes(THREE.payload)
+    located = approver.flow.locate_payload(opened, own_copy)
+    assert (problems(located), len(located.parts)) == (NEW_PAYEE, 3)
+
+
+def test_other_token_with_a_false_digest_is_a_stop(approver):
+    paths = THREE.write(approver.stick)
+    THREE.write_part(approver.stick, 3, token=replace(THREE.token(3), digest=bytes(32)))
+    assert stops(approver.flow.open(paths[0]), "T1").startswith(f"In {paths[2].name}, another")
+
+
+def test_other_token_that_has_expired_is_a_warning(approver):
+    paths = THREE.write(approver.stick)
+    older = replace(THREE, issued_at=ISSUED_AT - timedelta(minutes=9, seconds=30))
+    older.write_part(approver.stick, 3)
+    assert problems(approver.flow.open(paths[0])) == {**NEW_PAYEE, "T6": "doubt", "S4": "doubt"}
+
+
+@pytest.mark.parametrize("part", [1, 3])
+def test_second_sheet_for_any_token_is_a_stop(approver, part):
+    paths = THREE.write(approver.stick)
+    ordinary = operation_file.new(a_sheet(THREE.token(part)))
+    (approver.stick / "z.sheet.json").write_bytes(operation_file.dump(ordinary))
+    assert "2 different sheets" in stops(approver.flow.open(paths[0]), "S7")
+
+
+# --- X13 ---
+
+
+@pytest.mark.parametrize(
+    ("earlier", "transaction", "expected"),
+    [
+        (None, ether(), NEW_PAYEE),
+        (ether(), ether(nonce=8), {}),
+        (ether(), ether(chain=11155111), NEW_PAYEE),
+        (ether(), ether(LOOK_ALIKE), {"X13": "stop"}),
+        (ether(), ether(LOOK_ALIKE, chain=11155111), {"X13": "stop"}),
+        (ether(value=0), ether(), NEW_PAYEE),
+        (THREE, Transaction(), {}),
+    ],
+)
+def test_payee_is_compared_with_the_stored_history(approver, earlier, transaction, expected):
+    if earlier:
+        approver.approve(open_new(approver, earlier), AT_ANY_RATE)
+    assert problems(open_new(approver, transaction)) == expected
+
+
+def test_bitcoin_output_without_value_does_not_make_a_payee_known(approver):
+    own, other = key_scripts(KEY.point).p2wpkh, key_scripts(COSIGNER.point).p2wpkh
+    unpaid = psbt([(COIN, own)], [(0, PAYEE_SCRIPT), (COIN - 3000, other)])
+    approver.approve(open_new(approver, Transaction(unpaid)), AT_ANY_RATE)
+    assert problems(open_new(approver, Transaction())) == NEW_PAYEE
+
+
+def test_history_has_addresses_only_after_a_transaction(approver):
+    token = key_token()
+    ordinary = lay(approver.stick, token, a_sheet(token, key=TREASURY))
+    approver.approve(approver.flow.open(ordinary), AT_ANY_RATE)
+    (file,) = (p for p in approver.folder.glob("*/*.json") if "key_sha256" in p.read_text())
+    assert "addresses" not in file.read_text()
+    opened = open_new(approver, ether())
+    assert (opened.enclosed.compared.has_history, problems(opened)["X13"]) == (True, "doubt")
+    approver.approve(opened, AT_ANY_RATE)
+    stored = json.dumps(json.loads(file.read_text())).lower()
+    assert "addresses" in stored
+    assert PAYEE[2:] not in stored
+
+
+# --- X14 ---
+
+
+@pytest.mark.parametrize("is_set_aside", [False, True])
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({"key": TREASURY}, "stop"),
+        ({"key": SheetKey("0x220d")}, "stop"),
+        ({"key": TREASURY, "cluster": SheetCluster("Test", "cluster-other")}, "stop"),
+        (None, "stop"),
+        (
+            {
+                "key": replace(TREASURY, fingerprint=COSIGNER.fingerprint),
+                "cluster": SheetCluster("Test", "cluster-other"),
+            },
+            None,
+        ),
+    ],
+)
+def test_ordinary_signing_with_a_transaction_key_is_a_stop(
+    approver, changes, expected, is_set_aside
+):
+    approver.approve(open_new(approver, THREE), ACKNOWLEDGED)
+    if is_set_aside:
+        approver.journal.set_aside()
+    token = key_token()
+    path = approver.lay(token)
+    if changes:
+        path = lay(approver.stick, token, a_sheet(token, **changes))
+    assert problems(approver.restart().open(path)).get("X14") == expected
+
+
+def test_sheetless_token_is_a_stop_after_many_payloads_for_other_keys(approver):
+    approver.approve(open_new(approver, THREE), ACKNOWLEDGED)
+    approver.journal.set_aside()
+    for number in range(1, MOST_ENTRIES + 1):
+        (folder := approver.stick / f"key {number}").mkdir()
+        data = approval_data(service_code=5, key_handle=number, requester="user9")
+        token = key_token(data=data, key_reference=f"0x{number:x}")
+        path = lay(folder, token, a_sheet(token, key=SheetKey(f"0x{number:x}")))
+        opened = approver.flow.open(path)
+        assert problems(opened) == {}
+        approver.approve(opened)
+    assert problems(approver.open(key_token()))["X14"] == "stop"

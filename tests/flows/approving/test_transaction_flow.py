@@ -1,0 +1,253 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that the tokens of a transaction are listed, reviewed and signed as one decision."""
+
+import hashlib
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.codes import parcel
+from approver_gui.codes.series import CodeError, ReadCodes, split
+from approver_gui.errors import BadSignatureError, RefusedError
+from approver_gui.flows.approving.batches import open_confirmable, save_all
+from approver_gui.flows.approving.request_list import NextStep, list_files, listed, merged
+from approver_gui.flows.approving.token_queue import FileOutcome, with_folders
+from approver_gui.flows.code_exchange import (
+    ANSWER_VERSION,
+    OptionalPayload,
+    answer_to,
+    content_of,
+    keep_received,
+    pack_with_payloads,
+)
+from approver_gui.journal import Act
+from approver_gui.tokens import operation_file
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.sheet import SheetSignature
+from tests.builders import ISSUED_AT, NOW, a_file, a_signature, an_approval
+from tests.coins.wallet import bitcoin_payment
+from tests.flows.approving.transactions import Transaction, problems
+from tests.flows.harness import ACKNOWLEDGED, USER1
+from tests.keys.stand_ins import a_key, another_key, secret
+
+THREE = Transaction(bitcoin_payment(inputs=3))
+HUNDRED = Transaction(bitcoin_payment(inputs=100))
+
+
+def write_signed_copies(paths, username):
+    for path in paths:
+        token = parse(path.read_bytes()).with_approval(an_approval(username))
+        sheet = operation_file.parse_operation(path.with_suffix(".sheet.json").read_bytes())
+        sheet = sheet.signed(SheetSignature("", a_signature(username)))
+        copy = path.with_suffix(f".{username}.signed.json")
+        copy.write_bytes(a_file(token))
+        copy.with_suffix(".sheet.json").write_bytes(operation_file.dump(sheet))
+
+
+def rows_of(approver, paths=None):
+    paths = paths or with_folders([approver.stick])
+    return list_files(paths, approver.journal, approver.clock())
+
+
+def accept(approver, transaction=THREE):
+    path = transaction.write_request(approver.folder / "request")
+    approver.approve(approver.flow.open(path), ACKNOWLEDGED)
+
+
+# --- Signing and rejecting ---
+
+
+def test_one_approval_signs_and_saves_every_token_and_sheet(approver):
+    paths = THREE.write(approver.stick)
+    signed = approver.approve(approver.flow.open(paths[1]), ACKNOWLEDGED)
+    (folder := approver.folder / "out").mkdir()
+    ((saved,), error) = save_all(approver.flow, [signed], folder=folder)
+    assert (error, len(list(folder.iterdir()))) == (None, 6)
+    public = signed.card.public
+    for number, part in zip((2, 1, 3), saved.parts, strict=True):
+        token = parse(part.path.read_bytes())
+        sheet = operation_file.parse_operation(part.sheet_path.read_bytes())
+        assert part.path == folder / f"{paths[number - 1].stem}.user1.signed.json"
+        assert sheet.sheet == THREE.sheet(number)
+        assert public.verify(THREE.token(number).digest, token.approvals[0].signature)
+        encoded = operation_file.encoding(sheet.body)
+        assert public.verify_sheet(encoded, sheet.signatures[0].signature)
+
+
+def test_comparison_digest_covers_all_sheets_from_any_token(approver):
+    paths = THREE.write(approver.stick)
+    bodies = (operation_file.new(THREE.sheet(part)).body for part in (1, 2, 3))
+    expected = hashlib.sha256(b"".join(hashlib.sha256(body).digest() for body in bodies))
+    assert {approver.flow.open(path).comparison_digest for path in paths} == {expected.digest()}
+
+
+def test_no_token_is_approved_if_the_key_fails_midway(approver):
+    class FailingKey:
+        count, sign_sheet = 0, staticmethod(a_key().sign_sheet)
+
+        def sign(self, digest):
+            self.count += 1
+            return (a_key() if self.count < 3 else another_key()).sign(digest)
+
+    paths = THREE.write(approver.stick)
+    approver.flow.unlock("user1", secret())
+    approver.store.keys[-1].use(FailingKey())
+    with pytest.raises(BadSignatureError):
+        approver.flow.sign(approver.flow.open(paths[0]), ACKNOWLEDGED)
+    assert (len(approver.store.signed), approver.flow.unlocked) == (3, None)
+    assert Act.TOKEN_SIGNED not in approver.acts()
+    assert problems(approver.flow.open(paths[0])) == {"X13": "doubt"}
+
+
+@pytest.mark.parametrize("is_reviewed", [False, True])
+def test_reopened_transaction_is_reported_only_as_already_approved(approver, is_reviewed):
+    if is_reviewed:
+        accept(approver)
+    paths = THREE.write(approver.stick)
+    approver.approve(approver.flow.open(paths[0]), ACKNOWLEDGED)
+    for path in paths:
+        findings = approver.flow.open(path).findings
+        assert [(f.check_id, f.mark) for f in findings if f.mark != "good"] == [
+            ("T13", "doubt")
+        ]
+
+
+def test_earlier_approval_of_another_token_of_the_transaction_is_reported(approver):
+    paths = THREE.write(approver.stick)
+    approver.approve(approver.flow.open(write_alone(approver, THREE.token(3))))
+    findings = approver.flow.open(paths[0]).findings
+    (warning,) = (f for f in findings if (f.check_id, f.mark) == ("T13", "doubt"))
+    assert str(warning.words).startswith(f"In {paths[2].name}, another token")
+
+
+def write_alone(approver, token):
+    (folder := approver.folder / "alone").mkdir()
+    (path := folder / "token.json").write_bytes(a_file(token))
+    return path
+
+
+def test_rejecting_one_of_100_tokens_rejects_all(approver):
+    paths = HUNDRED.write(approver.stick)
+    approver.flow.reject(approver.flow.open(paths[49]), "\U0001f6d1 no " * 1000)
+    (entry,) = approver.journal.find(Act.TOKEN_REJECTED)
+    assert set(entry.texts("digests")) == {HUNDRED.token(n).digest.hex() for n in range(1, 101)}
+    assert problems(approver.flow.open(paths[99])) == {"T15": "doubt", "X13": "doubt"}
+    assert [row.outcome for row in rows_of(approver)] == [FileOutcome.REJECTED]
+
+
+# --- Review first ---
+
+
+def test_reviewed_transaction_is_confirmed_without_its_payload(approver):
+    accept(approver)
+    paths = THREE.write(approver.stick, with_payload=False)
+    assert [row.step for row in rows_of(approver)] == [NextStep.CONFIRM]
+    opened = approver.flow.open(paths[2])
+    assert (opened.is_confirmation, problems(opened)) == (True, {})
+    assert len(approver.approve(opened, USER1).parts) == 3
+    assert approver.flow.awaiting_token() == ()
+
+
+@pytest.mark.parametrize(
+    "changes", [{"network": "bitcoin-test"}, {"payload": bitcoin_payment(inputs=2)}]
+)
+def test_changed_transaction_needs_a_full_review(approver, changes):
+    accept(approver)
+    opened = approver.flow.open(replace(THREE, **changes).write(approver.stick)[0])
+    assert (opened.review, problems(opened)["V2"]) == (None, "doubt")
+
+
+def test_false_digest_is_a_stop_even_after_a_review(approver):
+    accept(approver)
+    paths = THREE.write(approver.stick, with_payload=False)
+    THREE.write_part(approver.stick, 3, THREE.sheet(3, digest="00" * 32))
+    opened = approver.flow.open(paths[0])
+    assert (opened.is_confirmation, problems(opened)) == (False, {"X1": "stop"})
+
+
+def test_reissued_tokens_of_a_reviewed_transaction_get_the_repeat_warning(approver):
+    accept(approver)
+    approver.approve(approver.flow.open(THREE.write(approver.stick / "first")[0]))
+    opened = approver.flow.open(replace(THREE, attempt=1).write(approver.stick / "second")[0])
+    assert (opened.is_confirmation, problems(opened)) == (True, {"V3": "doubt"})
+    with pytest.raises(RefusedError):
+        approver.approve(opened, USER1)
+
+
+def test_each_transaction_is_opened_once_for_a_joint_confirmation(approver):
+    other = Transaction(bitcoin_payment(inputs=2), name="other.psbt", attempt=1)
+    accept(approver)
+    accept(approver, other)
+    paths = [*THREE.write(approver.stick), *other.write(approver.stick)]
+    write_signed_copies(paths, "user2")
+    first, before = approver.flow.open(paths[0]), approver.acts().count(Act.TOKEN_OPENED)
+    copies = sorted(approver.stick.glob("*.signed.json"))
+    together = open_confirmable(approver.flow, first, [*paths[1:], *copies])
+    assert [[part.path for part in one.parts] for one in together] == [paths[:3], paths[3:]]
+    assert approver.acts().count(Act.TOKEN_OPENED) == before + 1
+
+
+# --- The list of requests ---
+
+
+def test_100_tokens_with_signed_copies_are_one_row(approver):
+    paths = HUNDRED.write(approver.stick)
+    for username in ("user2", "user3"):
+        write_signed_copies(paths, username)
+    for chosen in (None, sorted(approver.stick.iterdir(), reverse=True)):
+        (row,) = rows_of(approver, chosen)
+        assert (row.name, row.digest) == ("payment.psbt", HUNDRED.token(1).digest.hex())
+    opened = approver.flow.open(paths[70])
+    assert problems(opened) == {"X13": "doubt"}
+    assert [part.path for part in opened.related.in_order] == paths
+    queued = listed(opened.path, opened.token, opened.enclosed.file.sheet)
+    assert merged([queued], [row], [], NOW) == (queued,)
+
+
+def test_each_attempt_at_a_transaction_has_its_own_row(approver):
+    expired, replaced = (
+        replace(THREE, attempt=age, issued_at=ISSUED_AT - timedelta(minutes=age))
+        for age in (30, 2)
+    )
+    firsts = [attempt.write(approver.stick)[0] for attempt in (THREE, replaced, expired)]
+    outcomes = [FileOutcome.WAITING, FileOutcome.WAITING, FileOutcome.EXPIRED]
+    assert {row.path: row.outcome for row in rows_of(approver)} == dict(
+        zip(firsts, outcomes, strict=True)
+    )
+
+
+# --- QR codes ---
+
+
+def through_codes(content, version):
+    codes = ReadCodes()
+    for text in split(content, version).texts:
+        codes = codes.with_text(text)
+    return content_of(codes.content(parcel.is_whole))
+
+
+def test_100_tokens_and_their_approvals_travel_as_qr_codes(approver):
+    paths = HUNDRED.write(approver.stick, with_payload=False)
+    files = {path.name: path.read_bytes() for path in approver.stick.iterdir()}
+    payloads = [OptionalPayload(HUNDRED.name, path.name, HUNDRED.payload) for path in paths]
+    hand_out = pack_with_payloads(files, payloads)
+    assert (hand_out.included, hand_out.left_out) == ((HUNDRED.name,), ())
+    content = through_codes(hand_out.parcel, ANSWER_VERSION)
+    (row,) = rows_of(approver, keep_received(content, approver.folder / "received", NOW))
+    signed = approver.approve(approver.flow.open(row.path), ACKNOWLEDGED)
+    answer = through_codes(answer_to(signed), ANSWER_VERSION).answer
+    assert [(part.token, part.signatures) for part in answer.parts] == [
+        (
+            part.token.digest[: parcel.NAMED_BY],
+            (part.token.approvals[0].signature, part.sheet.signatures[0].signature),
+        )
+        for part in signed.parts
+    ]
+    assert len(answer.parts) == 100
+
+
+@pytest.mark.parametrize("body", [b"", b"\x05short", b"\x7f"])
+def test_invalid_answer_for_several_tokens_is_refused(body):
+    with pytest.raises(CodeError):
+        parcel.unpack_answer(parcel.ANSWERS + hashlib.sha256(body).digest()[:8] + body)
