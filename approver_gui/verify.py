@@ -93,7 +93,7 @@ def verify_receipt(
             the verdict is ``DOUBT`` at best.
         payload: The content or path of the file that should have been signed, or of the
             certificate, CSR or CRL that was finished from it. Without it, the result does not
-            show that the receipt is for your file.
+            show that the receipt is for your file. For a transaction, pass the unsigned file.
         hsm_key: The fingerprint that the HSM key must have; see :func:`key_fingerprint`.
 
     Raises:

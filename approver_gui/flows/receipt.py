@@ -153,8 +153,12 @@ PIECE_BYTES = 1024 * 1024
 MAX_ARTEFACT_BYTES = 32 * 1024 * 1024
 CLOCK_TOLERANCE = timedelta(minutes=2)
 """The allowance for a slow cluster response or a clock adjustment."""
+_LEAST_R_BYTES = 16  # A shorter value could occur in any file.
 _BAD_SIGNATURE_CHECKS = ("M11", "M12", "M13", "M14")
 _GOOD, _DOUBT, _STOP = Verdict.GOOD, Verdict.DOUBT, Verdict.STOP
+_NOT_VERIFIED = say("The cluster's signature does not verify with the key in the receipt.")
+_OTHER_KEY = say("The signature was created with a different key from the approved one.")
+_OTHER_FILE = say("The approved key signed something other than the approved file.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,7 +168,7 @@ class SeenPayload:
     size: int
     sha256: bytes
     digest: bytes  # the digest that a signature covers; empty if the receipt's key uses none
-    # set if the signature covers the data itself instead of a digest
+    # set for a transaction, and if the signature covers the data itself instead of a digest
     data: bytes = field(default=b"", repr=False)
     # Set if the file is a finished certificate, CSR or CRL: whether it has the receipt's
     # signature. The other fields then describe its signed part.
@@ -194,6 +198,7 @@ class CheckedReceipt:
     meets_rules: bool = True  # whether the approvers include the required people and roles
     # user name and reason of each verified rejection
     rejections: tuple[tuple[str, str], ...] = ()
+    position: tuple[int, int] = (0, 0)  # the part and parts of a transaction's signature
 
     @property
     def is_approved(self) -> bool:
@@ -216,7 +221,12 @@ class CheckedReceipt:
                     "{names} approved the operation. It created no signature that could prove"
                     " its result."
                 )
-                if self.is_signed:
+                if self.position[1] > 1:
+                    message = say(
+                        "{names} approved the transaction, and the approved key created"
+                        " signature {part} of {parts}. Each signature has its own receipt."
+                    ).put(part=self.position[0], parts=self.position[1])
+                elif self.is_signed:
                     message = say(
                         "{names} approved the operation, and the approved key signed the"
                         " approved file."
@@ -250,7 +260,7 @@ def verify(
 
     Raises:
         FileAccessError: If a file cannot be read.
-        TokenFileError: If the file is not a receipt.
+        TokenFileError: If the file is not a receipt, or ``payload`` is a signed transaction.
     """
     receipt = parse(read_file(file, MAX_FILE_BYTES))
     seen = read_signed_file(payload, receipt) if payload else None
@@ -294,6 +304,7 @@ def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
     """Compute the digests that are needed to compare a payload with a receipt.
 
     For a certificate, CSR or CRL that was finished from the payload, its signed part is used.
+    Raises TokenFileError if a signed transaction is given instead of the unsigned one.
     """
     wanted, kept = receipt.sheet.sheet.payload, bytearray()
     # PEM is a third larger than DER, and may follow a text dump.
@@ -306,6 +317,10 @@ def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
             yield piece
 
     seen = _hash(keeping(), receipt)
+    if wanted and receipt.sheet.sheet.is_transaction:
+        if seen.sha256 == wanted.sha256:
+            return replace(seen, data=bytes(kept))
+        _refuse_signed_transaction(bytes(kept), receipt.signature, wanted.name)
     how = _algorithm(receipt)
     if not wanted or not how or seen.sha256 == wanted.sha256 or seen.size > limit:
         return seen
@@ -316,6 +331,25 @@ def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
         draft, has_signature = finisher.signed_part(bytes(kept), receipt.signature)
         return replace(_hash([draft], receipt), has_signature=has_signature)
     return seen
+
+
+def _refuse_signed_transaction(untrusted: bytes, signature: bytes, name: str) -> None:
+    """Raise TokenFileError if a file contains the signature's r in binary, hex or base64."""
+    r = signature[: len(signature) // 2].lstrip(b"\0")
+    decoded = b""
+    with suppress(ValueError):
+        decoded = base64.b64decode(untrusted)
+    if len(r) >= _LEAST_R_BYTES and (
+        r in untrusted or r in decoded or r.hex().encode() in untrusted.lower()
+    ):
+        raise TokenFileError(
+            say("This file is already signed"),
+            say(
+                "A receipt is verified with the unsigned transaction, from which the digests"
+                " are computed."
+            ),
+            say("Choose the file that was approved as {name}.").put(name=name),
+        )
 
 
 def _hash(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
@@ -378,13 +412,21 @@ def check_receipt(
         is_signed=sheet.payload is not None,
         meets_rules=on_both.is_complete,
         rejections=tuple(dict.fromkeys(verified for _, verified in rejections if verified)),
+        position=(sheet.part, sheet.parts),
     )
 
 
-def check_execution(receipt: ReceiptFile, payload: SeenPayload | None) -> tuple[Finding, ...]:
-    """Check the HSM's signature and the claimed time. No roster is needed."""
+def check_execution(
+    receipt: ReceiptFile, payload: SeenPayload | None, *, is_digest_verified: bool = False
+) -> tuple[Finding, ...]:
+    """Check the HSM's signature and the claimed time. No roster is needed.
+
+    Set ``is_digest_verified`` if the digest in a transaction's sheet was computed from the file
+    earlier. The file is then not needed.
+    """
     compared = _payload(receipt, payload) if payload else ()
-    return (*compared, _signature(receipt, payload), *_claimed_time(receipt))
+    signature = _signature(receipt, payload, is_digest_verified=is_digest_verified)
+    return (*compared, signature, *_claimed_time(receipt))
 
 
 def _usernames(tally: ApprovalCount) -> tuple[str, ...]:
@@ -550,7 +592,15 @@ def _payload(receipt: ReceiptFile, seen: SeenPayload | None) -> Iterator[Finding
     yield Finding("Q3", verdict, message.put(name=wanted.name))
 
 
-def _signature(receipt: ReceiptFile, seen: SeenPayload | None) -> Finding:
+def _signature(
+    receipt: ReceiptFile, seen: SeenPayload | None, *, is_digest_verified: bool = False
+) -> Finding:
+    if receipt.sheet.sheet.is_transaction:
+        sheet = receipt.sheet.sheet
+        verdict, message = _wrong_signer(receipt) or _covered_transaction(
+            sheet, seen, is_digest_verified=is_digest_verified
+        )
+        return Finding("Q4", verdict, message)
     if wanted := receipt.sheet.sheet.payload:
         return Finding("Q4", *_signed(receipt, wanted.sha256, seen))
     if receipt.signature or receipt.public_pem or receipt.digest:
@@ -572,13 +622,9 @@ def _signed(
     with suppress(KeyStoreError):
         fingerprint = key_fingerprint(receipt.public_pem)
     if is_right is False or fingerprint is None:
-        return _STOP, say(
-            "The cluster's signature does not verify with the key in the receipt."
-        )
+        return _STOP, _NOT_VERIFIED
     if sheet.key is None or sheet.key.fingerprint != fingerprint:
-        return _STOP, say(
-            "The signature was created with a different key from the approved one."
-        )
+        return _STOP, _OTHER_KEY
     if is_right is None:
         return _DOUBT, say(
             "The signature can be verified only with the signed file. Provide that file."
@@ -595,8 +641,56 @@ def _signed(
             " file, provide that file too."
         )
     if not is_approved:
-        return _STOP, say("The approved key signed something other than the approved file.")
+        return _STOP, _OTHER_FILE
     return _GOOD, say("The approved key signed the approved file.")
+
+
+def _wrong_signer(receipt: ReceiptFile) -> tuple[Verdict, Sentence] | None:
+    """Return a stop unless the approved key signed the digest in a transaction's sheet."""
+    from approver_gui.coins.secp256k1 import normalise, public_key_of
+
+    sheet = receipt.sheet.sheet
+    try:
+        public_key = public_key_of(receipt.public_pem)
+        normalise(public_key, receipt.digest, receipt.signature)
+    except (KeyStoreError, RefusedError):
+        return _STOP, _NOT_VERIFIED
+    named = sheet.argument("public_key"), sheet.key.fingerprint if sheet.key else None
+    if named != (public_key.hex(), key_fingerprint(receipt.public_pem)):
+        return _STOP, _OTHER_KEY
+    if receipt.digest.hex() != sheet.argument("digest"):
+        return _STOP, _OTHER_FILE
+    return None
+
+
+def _covered_transaction(
+    sheet: OperationRequest, seen: SeenPayload | None, *, is_digest_verified: bool
+) -> tuple[Verdict, Sentence]:
+    """Check whether the digest in a sheet is that of the approved transaction."""
+    from approver_gui.coins.refusals import TransactionError
+    from approver_gui.coins.transactions import read_transaction
+
+    position = {"part": sheet.argument("part"), "parts": sheet.argument("parts")}
+    if seen and sheet.payload and seen.sha256 == sheet.payload.sha256:
+        public_key = bytes.fromhex(sheet.argument("public_key"))
+        try:
+            digests = read_transaction(seen.data, public_key, sheet.argument("network")).digests
+        except TransactionError as error:
+            message = say("The digests cannot be computed from the approved file. {why}")
+            return _STOP, message.put(why=error.finding.words)
+        computed = ((str(n), str(len(digests)), d.hex()) for n, d in enumerate(digests, 1))
+        if (*position.values(), sheet.argument("digest")) not in computed:
+            return _STOP, _OTHER_FILE
+    elif not is_digest_verified:
+        message = say(
+            "The approved key created signature {part} of {parts}. To check that it covers the"
+            " approved transaction, provide the unsigned file too."
+        )
+        return _DOUBT, message.put(**position)
+    message = say(
+        "The approved key created signature {part} of {parts} of the approved transaction."
+    )
+    return _GOOD, message.put(**position)
 
 
 def _algorithm(receipt: ReceiptFile) -> tuple[Mechanism, Hash] | None:

@@ -67,6 +67,11 @@ class ReceiptMatch:
             return say("This receipt does not match what you approved")
         if not self.is_match:
             return say("This receipt does not prove how your approval was used")
+        if (sheet := self.receipt.sheet.sheet).parts > 1:
+            message = say(
+                "The approved key signed what you approved (signature {part} of {parts})"
+            )
+            return message.put(part=sheet.part, parts=sheet.parts)
         if self.is_signed:
             return say("The approved key signed what you approved")
         return say("The receipt matches your approval, but cannot prove the result")
@@ -132,10 +137,11 @@ def match_receipt(
         findings.append(_sheet_finding(approval, approvals))
     if approval:
         findings.append(_own_signature_finding(receipt, same_sheet, keys))
+    is_verified = bool(journal and approval and _has_verified_digest(journal, approval))
     # Without a matching approval, "the approved file" in a passed check would be misleading.
     findings += (
         finding
-        for finding in check_execution(receipt, seen)
+        for finding in check_execution(receipt, seen, is_digest_verified=is_verified)
         if approval or finding.verdict is Verdict.STOP
     )
     if journal and approval:
@@ -169,6 +175,16 @@ def record_match(match: ReceiptMatch, journal: Journal) -> ReceiptMatch:
     except JournalError as error:
         return replace(match, journal_error=error)
     return replace(match, recorded_at=entry.at)
+
+
+def _has_verified_digest(journal: Journal, approval: Entry) -> bool:
+    """Return whether check X1 passed when a transaction's sheet was approved."""
+    if not approval.text("transaction_network"):
+        return False
+    for entry in journal.find(Act.APPROVAL_DECIDED, sheet=approval.text("sheet")):
+        if {mark for mark in entry.texts("findings") if mark.startswith("X1 ")} == {"X1 good"}:
+            return True
+    return False
 
 
 def _token_finding(receipt: ReceiptFile, approvals: Sequence[Entry]) -> Finding:
