@@ -7,9 +7,11 @@ QR codes are drawn in the terminal or saved as images, and are read from images.
 from argparse import Namespace
 from contextlib import suppress
 from hashlib import sha256
+from itertools import count
 from pathlib import Path
 
 from approver_gui.codes import parcel
+from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.codes.pictures import (
     ImageScanner,
     encode_grid,
@@ -42,6 +44,7 @@ from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken, parse
 from approver_gui.text import safe_text, say
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.rejection import is_rejection
+from approver_gui.tokens.sheet import SignedOperationRequest
 
 FORMAT = "approver-gui/code/1"
 
@@ -80,14 +83,19 @@ def _show(terminal: Terminal, arguments: Namespace) -> list[Path]:
 
 
 def _files(terminal: Terminal, arguments: Namespace) -> CodeSeries:
-    """Encode the named files, and the sheet and payload of each unsigned token among them."""
+    """Encode the named files, and the sheet and payload of each unsigned token among them.
+
+    The other tokens of a transaction are added too.
+    """
     paths: list[Path] = arguments.files
     files = {path.name: read_file(path, MAX_BYTES * 4) for path in paths}
-    payloads = []
+    payloads, covered = [], set[Path]()
     for path in () if arguments.no_payload else paths:
-        enclosed = _sheet_of_request(path, files[path.name])
+        enclosed = None if path in covered else _sheet_of_request(path, files[path.name])
         if enclosed is None:
             continue
+        covered.update(part.path for part in enclosed.other_parts)
+        _add_other_parts(terminal, files, enclosed)
         sheet = read_file(enclosed.path, MAX_FILE_BYTES)
         if sheet not in files.values():
             name = enclosed.path.name
@@ -110,6 +118,21 @@ def _files(terminal: Terminal, arguments: Namespace) -> CodeSeries:
     return split(hand_out.parcel)
 
 
+def _add_other_parts(
+    terminal: Terminal, files: dict[str, bytes], enclosed: AttachedSheet
+) -> None:
+    added = 0
+    for path in (
+        path for part in enclosed.other_parts for path in (part.path, part.sheet_path)
+    ):
+        if (data := read_file(path, MAX_FILE_BYTES)) not in files.values():
+            names = (f"{number}-{path.name}" if number else path.name for number in count())
+            files[next(name for name in names if name not in files)] = data
+            added += 1
+    if added:
+        terminal.remark(f"Added the transaction's other tokens and sheets (files: {added}).")
+
+
 def _sheet_of_request(path: Path, content: bytes) -> AttachedSheet | None:
     """Return the sheet of an unsigned service token, or None for any other file."""
     with suppress(FileAccessError, TokenFileError):
@@ -129,17 +152,45 @@ def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
 def _answer(path: Path) -> CodeSeries:
     if is_rejection(read_file(path, MAX_FILE_BYTES)):
         return split(rejection_parcel(path), ANSWER_VERSION)
-    token, sheet_path = _service_token(path), sheet_path_for(path)
-    sheet = (
-        parse_operation(read_file(sheet_path, MAX_FILE_BYTES)) if sheet_path.exists() else None
-    )
-    if answer := last_answer(token, sheet):
+    token, sheet = _service_token(path), _saved_sheet(path)
+    others = []
+    if token.approvals and sheet and sheet.sheet.parts > 1:
+        others = _other_signed_parts(path, token.approvals[-1].username, sheet.sheet.parts)
+    if answer := last_answer(token, sheet, others):
         return split(answer, ANSWER_VERSION)
     raise RefusedError(
         say("The token has not been signed"),
         say("{file} contains no approvals.").put(file=path.name),
         say("Sign the token first, or omit --answer."),
     )
+
+
+def _saved_sheet(token_path: Path) -> SignedOperationRequest | None:
+    path = sheet_path_for(token_path)
+    return parse_operation(read_file(path, MAX_FILE_BYTES)) if path.exists() else None
+
+
+def _other_signed_parts(
+    path: Path, username: str, parts: int
+) -> list[tuple[ServiceToken, SignedOperationRequest | None]]:
+    """Return the other tokens that a user signed. Raises RefusedError if any is missing."""
+    enclosed = collect_related_files(path).enclosed
+    others = [
+        (part.token, _saved_sheet(part.path))
+        for part in (enclosed.other_parts if enclosed else ())
+        if part.token.approvals and part.token.approvals[-1].username == username
+    ]
+    if len(others) + 1 < parts:
+        message = say(
+            "The transaction needs {parts} tokens, but this folder has only {count} that {user}"
+            " signed."
+        )
+        raise RefusedError(
+            say("Some signed tokens are missing"),
+            message.put(parts=parts, count=len(others) + 1, user=username),
+            say("Put all the signed files into one folder."),
+        )
+    return others
 
 
 def _service_token(path: Path) -> ServiceToken:
@@ -168,32 +219,43 @@ def _read(terminal: Terminal, arguments: Namespace) -> list[Path]:
     carried = content_of(content)
     files = dict(carried.files)
     if carried.answer:
-        if arguments.token is None:
-            raise RefusedError(
-                say("This QR code contains an approval"),
-                say("The QR code contains signatures by {user}.").put(
-                    user=carried.answer.username
-                ),
-                say("Specify the original token file with --token FILE."),
-            )
-        token, enclosed = (
-            _service_token(arguments.token),
-            collect_related_files(arguments.token).enclosed,
-        )
-        sheet = enclosed.file if enclosed else None
-        if not token.digest.startswith(carried.answer.token):
-            raise RefusedError(
-                say("This approval is for a different token"),
-                say("{user} did not sign {file}.").put(
-                    user=carried.answer.username, file=arguments.token.name
-                ),
-                say("Specify the token that was shown to this approver."),
-            )
-        files = dict(signed_files(carried.answer, arguments.token.name, token, sheet))
+        files = _answer_files(carried.answer, arguments.token)
     paths = [arguments.out / name for name in files]
     for path, data in zip(paths, files.values(), strict=True):
         write_file(path, data)
     return paths
+
+
+def _answer_files(answer: SignedAnswer, path: Path | None) -> dict[str, bytes]:
+    """Insert an approver's signatures into a token, or into all tokens of a transaction."""
+    if path is None:
+        raise RefusedError(
+            say("This QR code contains an approval"),
+            say("The QR code contains signatures by {user}.").put(user=answer.username),
+            say("Specify the original token file with --token FILE."),
+        )
+    token, enclosed = _service_token(path), collect_related_files(path).enclosed
+    originals = [(path.name, token, enclosed.file if enclosed else None)]
+    for other in enclosed.other_parts if enclosed else ():
+        originals.append((other.path.name, other.token, other.file))
+    files: dict[str, bytes] = {}
+    for part in answer.parts:
+        original = next(
+            (item for item in originals if item[1].digest.startswith(part.token)), None
+        )
+        if original is None:
+            message = say("{user} did not sign {file}.")
+            if any(token.digest.startswith(other.token) for other in answer.parts):
+                message = say(
+                    "{user} also signed a token that is not in the same folder as {file}."
+                )
+            raise RefusedError(
+                say("This approval is for a different token"),
+                message.put(user=part.username, file=path.name),
+                say("Specify the token that was shown to this approver."),
+            )
+        files.update(signed_files(part, *original))
+    return files
 
 
 def _incomplete_error(codes: ReadCodes) -> ApproverError:
