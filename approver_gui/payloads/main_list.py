@@ -6,7 +6,7 @@ from decimal import Decimal
 from itertools import zip_longest
 
 from approver_gui.payloads import amounts
-from approver_gui.payloads.display import grouped_account
+from approver_gui.payloads.display import grouped_account, grouped_address
 from approver_gui.payloads.payment_history import LastAmount
 from approver_gui.payloads.preview import (
     MOST_NAMED,
@@ -35,6 +35,7 @@ class MainList:
         payments: The payment in each row. Empty if the rows are not payments.
         currency: The currency of all payments, or None if there are several.
         comes_first: False if the payload has something more important, such as scripts.
+        is_transaction: Whether the payees are addresses, which have no names.
     """
 
     def __init__(self, preview: PayloadPreview) -> None:
@@ -49,7 +50,8 @@ class MainList:
         currencies = {payment.currency for payment in self.payments}
         self.currency = currencies.pop() if len(currencies) == 1 else None
         self.comes_first = True
-        if not self.sections:
+        self.is_transaction = preview.transaction is not None
+        if not self.sections and not self.is_transaction:
             self._choose_table(preview)
         self.other_sections = [
             section
@@ -60,6 +62,10 @@ class MainList:
             or section.text
             or section.left_out
         ]
+        if preview.transaction and not self.payments:
+            # The review already shows the key facts, so the fields of a call come before them.
+            summary, last = preview.transaction.key_facts, preview.parts[-1]
+            self.other_sections.sort(key=lambda item: item.rows == summary or item is last)
 
     def _choose_table(self, preview: PayloadPreview) -> None:
         longest = max(preview.parts, key=lambda section: len(section.lines), default=None)
@@ -93,6 +99,8 @@ class MainList:
 
     def account(self, row: int) -> str:
         payee = self.payments[row].payee
+        if self.is_transaction:
+            return grouped_address(payee.account)
         return f"{grouped_account(payee.account)} {payee.route}".strip()
 
     def amount(self, row: int, value: Decimal | None) -> Value:

@@ -4,7 +4,8 @@
 Only visible cells are formatted, so the table stays fast with 100,000 rows.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import partial
@@ -31,6 +32,8 @@ _PADDING, _ICON_WIDTH, _TICK_WIDTH, _ROW_PADDING = 22, 26, 34, 14
 _ROWS_MEASURED, _FIELDS_IN_CELL = 40, 12
 _LEAST_NAME, _LEAST_OPTIONAL = 110, 130
 """The minimum widths of the payee and of an optional column, at the default font size."""
+_GROUP = re.compile(r"[^,]{1,4},?|,")
+"""The pieces into which a word is broken if it is longer than a line."""
 _SortKey = tuple[int, Decimal, str]
 
 
@@ -42,6 +45,7 @@ class RowFlags:
     notes: RowMarks = field(default_factory=dict)
     needs_tick: frozenset[int] = frozenset()
     last_amounts: LastAmounts | None = None  # None if there is no history
+    stops: RowMarks = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +69,20 @@ def _joined(fields: Iterable[tuple[Value, Value]]) -> str:
     return "; ".join(f"{cell_text(name)}: {shortened(cell_text(text))}" for name, text in first)
 
 
+def _wrapped(text: str, metrics: QFontMetrics, width: int) -> Iterator[str]:
+    """Yield the lines of a text, without adding or omitting anything but spaces."""
+    line = ""
+    for word in text.split():
+        is_long = metrics.horizontalAdvance(word) > width
+        for piece in _GROUP.findall(word) if is_long else (word,):
+            if line and metrics.horizontalAdvance(line + piece) > width:
+                yield line.rstrip()
+                line = ""
+            line += piece
+        line += " "
+    yield line.rstrip()
+
+
 class ContentModel(QAbstractTableModel):
     """The filtered and sorted rows of a main list.
 
@@ -77,12 +95,17 @@ class ContentModel(QAbstractTableModel):
         super().__init__()
         self.entries, self.row_flags = entries, flags
         self.ticked: set[int] = set()  # payment numbers
+        marked = {*flags.warnings, *flags.stops}
         self.flagged = {
             row
-            for row, payment in enumerate(entries.payments if flags.warnings else ())
-            if payment.number in flags.warnings
+            for row, payment in enumerate(entries.payments if marked else ())
+            if payment.number in marked
         }
-        self.columns = self._payment_columns() if entries.payments else self._file_columns()
+        if entries.is_transaction:
+            self.columns = self._transaction_columns()
+        else:
+            self.columns = self._payment_columns() if entries.payments else self._file_columns()
+        self.text_widths: dict[int, int] = {}  # of a transaction's visible columns, which wrap
         self.is_stacked = False  # whether accounts and last amounts are on a second line
         self._font, self._name_scale = QFont(), 1.0
         self._search_texts: list[str] = []
@@ -137,6 +160,22 @@ class ContentModel(QAbstractTableModel):
         )
         return [*columns, further]
 
+    def _transaction_columns(self) -> list[_ListColumn]:
+        entries, flags = self.entries, self.row_flags
+        columns = [_ListColumn("", lambda _row: "", "tick")] if flags.needs_tick else []
+        columns += (
+            _ListColumn(tr("Address"), entries.account, "account"),
+            _ListColumn(
+                tr("Amount"),
+                lambda row: cell_text(entries.cells(row)[1]),
+                "amount",
+                lambda row: entries.payments[row].amount,
+            ),
+        )
+        if self.flagged or flags.notes:
+            columns.append(_ListColumn(tr("Finding"), self._status, "status"))
+        return columns
+
     def _file_columns(self) -> list[_ListColumn]:
         entries, (section,) = self.entries, self.entries.sections
 
@@ -173,9 +212,10 @@ class ContentModel(QAbstractTableModel):
         return self.entries.payments[row].number if self.entries.payments else 0
 
     def marks(self, row: int) -> list[RowMark]:
-        """Return a row's warnings followed by its notes."""
-        number = self.number(row)
-        return [*self.row_flags.warnings.get(number, ()), *self.row_flags.notes.get(number, ())]
+        """Return a row's stops, followed by its warnings and notes."""
+        number, flags = self.number(row), self.row_flags
+        kinds = flags.stops, flags.warnings, flags.notes
+        return [mark for marks in kinds for mark in marks.get(number, ())]
 
     def _last(self, row: int) -> LastAmount | None:
         return (self.row_flags.last_amounts or {}).get(self.number(row))
@@ -225,6 +265,8 @@ class ContentModel(QAbstractTableModel):
         if not flagged:
             return rows
         first = [row for row in rows if row in flagged]
+        if stops := self.row_flags.stops:
+            first.sort(key=lambda row: self.number(row) not in stops)
         return first if self._only_flagged else first + [r for r in rows if r not in flagged]
 
     def index_rows(self, count: int) -> bool:
@@ -267,10 +309,13 @@ class ContentModel(QAbstractTableModel):
         return font
 
     def shown(self, position: int, column: int) -> str:
-        return safe_text(shortened(self.columns[column].text(self.rows[position])))
+        text = self.columns[column].text(self.rows[position])
+        return safe_text(text if self.entries.is_transaction else shortened(text))
 
     def lines(self, position: int, column: int) -> list[str]:
         """Return a cell's text and, in a stacked table, that of the column after it."""
+        if column in self.text_widths:
+            return self._wrapped_lines(position, column)
         lines, row = [self.shown(position, column)], self.rows[position]
         kind = self.columns[column].kind if self.is_stacked else ""
         if kind == "name":
@@ -280,6 +325,16 @@ class ContentModel(QAbstractTableModel):
             if last != lines[0]:
                 lines.append(tr("was {amount}").format(amount=last))
         return lines
+
+    def _wrapped_lines(self, position: int, column: int) -> list[str]:
+        """Return a transaction's cell. The amount is below the address if it has no column."""
+        shown = self.columns[column]
+        texts = [self.shown(position, column)]
+        if shown.kind == "account" and column + 1 not in self.text_widths:
+            texts.append(self.shown(position, column + 1))
+        metrics = QFontMetrics(self.font_of(self.rows[position], shown))
+        width = self.text_widths[column]
+        return [line for text in texts for line in _wrapped(text, metrics, width)]
 
     def rowCount(self, parent: Index = _ROOT) -> int:
         return 0 if parent.isValid() else len(self.rows)
@@ -315,10 +370,17 @@ class ContentModel(QAbstractTableModel):
             return tr("Accept payment {number}").format(number=number)
         return Qt.CheckState.Checked if number in self.ticked else Qt.CheckState.Unchecked
 
-    def _decoration(self, row: int, kind: str, role: int) -> object:
+    def _decoration(self, row: int, kind: str, role: int) -> object:  # noqa: PLR0911
         """Return a cell's colour or icon."""
         is_flagged, is_status = row in self.flagged, kind == "status"
+        is_stopped = self.number(row) in self.row_flags.stops
         match role:
+            case _Role.BackgroundRole if is_stopped:
+                return QColor(colours().stop_back)
+            case _Role.ForegroundRole if is_stopped and is_status:
+                return QColor(colours().stop)
+            case _Role.DecorationRole if is_stopped and is_status:
+                return drawn("stop", colours().stop)
             case _Role.BackgroundRole if is_flagged:
                 return QColor(colours().doubt_back)
             case _Role.ForegroundRole if kind in ("last", "status", "optional"):
@@ -359,6 +421,9 @@ class ContentTable(QTableView):
         self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
         self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.setHorizontalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
+        if model.entries.is_transaction:  # a wrapped row can be taller than the table
+            self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
+            self.horizontalHeader().setStretchLastSection(True)
         self.verticalHeader().hide()
         self.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
         self.verticalHeader().setDefaultSectionSize(self.fontMetrics().height() + _ROW_PADDING)
@@ -430,7 +495,42 @@ class ContentTable(QTableView):
             self._needed[at] = max(self._needed[at], needed)
             if column.kind == "tick":
                 self._needed[at] = scaled(_TICK_WIDTH)
-        self._fit()
+        if model.entries.is_transaction:
+            self._fit_transaction(positions)
+        else:
+            self._fit()
+
+    def _fit_transaction(self, positions: range) -> None:
+        """Share the width, and wrap addresses and amounts that do not fit on one line."""
+        model, widths = self.rows, dict(enumerate(self._needed))
+        at = {column.kind: index for index, column in enumerate(model.columns)}
+        address, amount, status = at["account"], at["amount"], at.get("status", -1)
+        # The scroll bar's width is always reserved, because taller rows could make it appear.
+        room = self.contentsRect().width() - self.verticalScrollBar().sizeHint().width()
+        if status in widths and sum(widths.values()) > room:  # one word on each line
+            bold = self.font()
+            bold.setWeight(QFont.Weight.DemiBold)
+            metrics = QFontMetrics(bold)
+            words = {word for row in positions for word in model.shown(row, status).split()}
+            widest = max(map(metrics.horizontalAdvance, words), default=0)
+            widths[status] = widest + _ICON_WIDTH + _PADDING
+        if sum(widths.values()) - widths[address] * 2 // 5 > room:
+            del widths[amount]  # the address would need more than two lines next to it
+        widths[address] = max(
+            widths[address] + room - sum(widths.values()), scaled(_LEAST_NAME)
+        )
+        model.text_widths = {
+            index: width - _PADDING - _ICON_WIDTH * (index == status)
+            for index, width in widths.items()
+            if index != at.get("tick")
+        }
+        for index in range(len(model.columns)):
+            self.setColumnHidden(index, index not in widths)
+            self.setColumnWidth(index, widths.get(index, 0))
+        for position in positions:
+            lines = max(len(model.lines(position, index)) for index in model.text_widths)
+            self.setRowHeight(position, self.fontMetrics().lineSpacing() * lines + _ROW_PADDING)
+        self.viewport().update()
 
     def _fit(self) -> None:
         """Share the width. Optional columns are shown only if there is space for them."""

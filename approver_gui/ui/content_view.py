@@ -46,6 +46,8 @@ from approver_gui.ui.worker import Timer
 _INSET = 14
 _SEARCH_WIDTH, _NARROW = 150, 520
 _DETAIL_LINES = 3
+_FEW_PAYMENTS = 5
+"""A transaction with up to this many payments has no search field."""
 _ROWS_PER_STEP, _STEP_INTERVAL_MS = 2000, 1
 """The search index is built in steps, so that the window stays responsive."""
 _MOST_ACKNOWLEDGED = 20
@@ -71,7 +73,10 @@ class HeadlineView(QWidget):
 
     def show_overview(self, overview: OperationOverview) -> None:
         self.kicker.show_text(translate(overview.kicker))
-        self.headline.show_text(translate(overview.headline))
+        headline = translate(overview.headline)
+        if address := dict(overview.headline.values).get("address"):  # it starts a new line
+            headline = headline.replace(f" {address}", f"\n{address}")
+        self.headline.show_text(headline)
         self.detail.tell(translate(overview.detail))
         self.set_compact(self._is_compact)
 
@@ -193,7 +198,8 @@ class ContentView(Surface):
     def show_content(self, enclosed: AttachedSheet, warnings: Sequence[Finding] = ()) -> None:
         """Show an operation, with a tick for each row that one of ``warnings`` is about.
 
-        The ticks are kept only if the sheet and the warnings about rows are unchanged.
+        A row that a stop among ``warnings`` is about is only marked. The ticks are kept only if
+        the sheet and the warnings about rows are unchanged.
         """
         before, self._enclosed = self._enclosed, enclosed
         earlier_warnings, ticked = self.row_warnings, self._ticked
@@ -247,7 +253,9 @@ class ContentView(Surface):
         to_accept = marks_by_payment(finding.words for finding in self.row_warnings)
         marks = to_accept | marks_by_payment((*preview.doubts, *compared.doubts))
         notes = marks_by_payment(compared.notes)
-        flags = RowFlags(marks, notes, frozenset(to_accept), compared.last_amounts)
+        stops = marks_by_payment(f.words for f in warnings if f.verdict is Verdict.STOP)
+        last_amounts = None if entries.is_transaction else compared.last_amounts
+        flags = RowFlags(marks, notes, frozenset(to_accept), last_amounts, stops)
         model = ContentModel(entries, flags)
         self.table = ContentTable(translate(entries.sections[0].title), model)
         self._table_slot.addWidget(self.table)
@@ -282,9 +290,8 @@ class ContentView(Surface):
         has_notes_above = bool(entries and entries.comes_first)
         sections = entries.other_sections if entries is not None else ()
         self.sections.show_sections(preview, sections, with_notes=not has_notes_above)
-        self._compared.tell(
-            comparison_words(compared) if compared and not compared.found else ""
-        )
+        is_silent = compared is None or compared.found or sheet.is_transaction
+        self._compared.tell(comparison_words(compared) if compared and not is_silent else "")
         self._digest_box.setVisible(sheet.payload is not None)
         if sheet.payload:
             self.digest.show_text(grouped_hex(sheet.payload.sha256))
@@ -294,7 +301,9 @@ class ContentView(Surface):
         pages = {self.changes: self._changes_page, self.details: self._details_page}
         page = next((page for chip, page in pages.items() if chip.isChecked()), self._list_page)
         self._pages.setCurrentWidget(page)
-        self.search.setVisible(page is self._list_page)
+        entries = self.table.rows.entries if self.table else None
+        is_short = entries and entries.is_transaction and len(entries) <= _FEW_PAYMENTS
+        self.search.setVisible(page is self._list_page and not is_short)
         self._search()
 
     def _search(self) -> None:
@@ -335,7 +344,7 @@ class ContentView(Surface):
         coverage = translate(COVERAGE_WORDS[preview.coverage])
         if self.table is None or self._pages.currentWidget() is not self._list_page:
             has_rows = any(section.rows or section.lines for section in preview.parts)
-            return [coverage, hint] if has_rows else [coverage]
+            return [coverage, hint] if has_rows and not preview.transaction else [coverage]
         model = self.table.rows
         texts = [] if preview.coverage is Coverage.COMPLETE else [coverage]
         if self._indexer.isActive():
@@ -346,6 +355,8 @@ class ContentView(Surface):
         if self.flagged_count:
             message = tr("Flagged rows ticked: {count} of {total}.")
             texts.append(message.format(count=self.ticked_count, total=self.flagged_count))
+        if preview.transaction:  # its rows are never shortened, and it has no last amounts
+            return texts
         if (
             model.entries.payments
             and enclosed.compared

@@ -10,11 +10,16 @@ from dataclasses import replace
 from functools import partial
 from itertools import zip_longest
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
 
 from approver_gui.flows.approving.sheet import Comparison
-from approver_gui.payloads.display import TAB_WIDTH, unescaped_text
+from approver_gui.payloads.display import (
+    TAB_WIDTH,
+    escape_lines,
+    grouped_account,
+    unescaped_text,
+)
 from approver_gui.payloads.preview import (
     Field,
     PayloadPreview,
@@ -22,8 +27,16 @@ from approver_gui.payloads.preview import (
     Value,
 )
 from approver_gui.text import local_time, safe_text
-from approver_gui.ui.layouts import FlowLayout, clear, reading_order, set_tab_order, vbox
-from approver_gui.ui.page_stack import ScrollArea
+from approver_gui.ui.layouts import (
+    FlowLayout,
+    clear,
+    grid,
+    reading_order,
+    set_tab_order,
+    vbox,
+    widget_of,
+)
+from approver_gui.ui.page_stack import ScrollArea, scaled
 from approver_gui.ui.paged_text import PagedText
 from approver_gui.ui.tables import Column, Table
 from approver_gui.ui.theme import tr, translate
@@ -31,6 +44,7 @@ from approver_gui.ui.widgets import (
     MAX_LABEL_CHARACTERS,
     Label,
     button,
+    set_accessible,
 )
 from approver_gui.ui.worker import Timer
 
@@ -53,6 +67,7 @@ A larger preview is built one section at a time to keep the window responsive.
 """
 _MAX_NOTE_LABELS = 4
 _FIELDS_IN_CELL = 12
+_MAX_FIELD_LABELS, _SHORT_TEXT, _CAPTION_WIDTH = 16, MAX_LABEL_CHARACTERS, 130
 
 Cells = Sequence[Value]
 
@@ -178,7 +193,7 @@ def parts_of(
     if not start:
         yield from note_widgets(picture)
     for section in picture.parts[start:end]:
-        yield from _section_widgets(section)
+        yield from (_whole_section if picture.transaction else _section_widgets)(section)
 
 
 def note_widgets(preview: PayloadPreview) -> Iterator[QWidget]:
@@ -205,6 +220,35 @@ def _section_widgets(section: PreviewSection) -> Iterator[QWidget]:
     if section.left_out:
         message = tr("and {count} more; see the raw content").format(count=section.left_out)
         yield Label(message, role="muted", wrap=True)
+
+
+def _whole_section(section: PreviewSection) -> Iterator[QWidget]:
+    """Yield a transaction's section as wrapped text, so that no address is ever shortened."""
+    title = translate(section.title)
+    yield Label(title, role="strong", wrap=True)
+    others = section.other_fields or [()] * len(section.lines)
+    records: list[Sequence[Cells]] = [section.rows] if section.rows else []
+    for cells, fields in zip(section.lines, others, strict=True):
+        records.append([*zip_longest(section.columns, cells, fillvalue=""), *fields])
+    text = "\n\n".join(map(fields_text, records))
+    if len(records) == 1 and len(records[0]) <= _MAX_FIELD_LABELS and len(text) <= _SHORT_TEXT:
+        yield _field_labels(title, records[0])
+    elif text:
+        yield _paged(title, text, fixed=False)
+    if section.text:
+        yield _paged(title, section.text)
+
+
+def _field_labels(title: str, fields: Sequence[Cells]) -> QWidget:
+    rows, top = grid(12, 4), Qt.AlignmentFlag.AlignTop
+    for row, (heading, value) in enumerate(fields):
+        caption = Label(_one_line(heading), role="muted", wrap=True, focus=not row, align=top)
+        if not row:  # one Tab stop announces the whole section
+            set_accessible(caption, title, escape_lines(fields_text(fields)))
+        caption.setFixedWidth(scaled(_CAPTION_WIDTH))
+        rows.addWidget(caption, row, 0)
+        rows.addWidget(Label(grouped_account(_one_line(value)), wrap=True, align=top), row, 1)
+    return widget_of(rows)
 
 
 def _paged(title: str, text: str, *, fixed: bool = True) -> PagedText:

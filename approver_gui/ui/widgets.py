@@ -42,14 +42,16 @@ _LONG_RUN = re.compile(r"\S{17,}")
 _PIECE = re.compile(r"[/._:-]+|[^/._:-]{1,16}")
 _LONG_WORD = re.compile(r"\W*[^\W\d_]{1,26}\W*")
 _TIME = re.compile(r"\W*\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ\W*")
+_AMOUNT = re.compile(r"\d{1,3}(?:,\d{3})*(?:\.\d{1,18})?\W?")
+_LONGEST_AMOUNT = 32  # in characters; a longer amount can wrap after a comma
 
 
 def breakable(shown: str) -> str:
     """Insert zero-width spaces so that long names and paths can wrap.
 
     The text must already be escaped, so that any zero-width space in the input is visible. No
-    space is inserted into timestamps or long German words, or between a name and the full stop
-    after it.
+    space is inserted into timestamps, amounts or long German words, or between a name and the
+    full stop after it.
     """
     return _LONG_RUN.sub(_broken, shown)
 
@@ -58,6 +60,8 @@ def _broken(run: re.Match[str]) -> str:
     word = run.group()
     if _TIME.fullmatch(word) or _LONG_WORD.fullmatch(word):
         return word
+    if _AMOUNT.fullmatch(word):
+        return word if len(word) <= _LONGEST_AMOUNT else word.replace(",", ",\u200b")
     end = word[-1] if word.endswith((".", ":")) else ""
     return "\u200b".join(_PIECE.findall(word.removesuffix(end))) + end
 

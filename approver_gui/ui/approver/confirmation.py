@@ -17,12 +17,12 @@ from approver_gui.flows.approving.reviews import AcceptedRequest
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
 from approver_gui.text import local_time
-from approver_gui.tokens.statements import meaning
 from approver_gui.ui.approver.approve_dialogs import BatchApproval, OwnKeys, secret_caption
 from approver_gui.ui.approver.token_facts import (
     DecodedToken,
     TokenCountdown,
     approval_limit,
+    first_issued,
     is_low,
     prominent_notes,
 )
@@ -216,27 +216,29 @@ class ConfirmationView(QWidget):
         several = tr("Approve all {count}").format(count=len(tokens))
         self.approve.setText(tr("Approve") if is_alone else several)
         set_property(self.approve, "role", "doubt" if repeats else "primary")
-        times = (meaning(opened.token).issued_at for opened in tokens)
-        self._issued = min(filter(None, times), default=None)
+        self._issued = first_issued(*tokens)
         set_tab_order([*reading_order(self._summary), *reading_order(self._answer)])
 
     def _draw_banner(self, review: AcceptedRequest) -> None:
         """Show the match with the review. A low window shows only the more important line."""
         tokens, is_alone = self.tokens, len(self.tokens) == 1
+        count = sum(len(opened.parts) for opened in tokens)
         title = tr("Identical to the request that you reviewed at {time}")
         title = title.format(time=local_time(review.at))
         text = tr("Same content, same key, same cluster.")
         if not is_alone:
             title = tr("{count} tokens are identical to requests that you reviewed")
-            title = title.format(count=len(tokens))
+            title = title.format(count=count)
         repeats = [opened.repeat_warning for opened in tokens if opened.repeat_warning]
         if repeats and is_alone:
             text = translate(repeats[0].words)
         elif repeats:
             text = tr("You already approved {count} of them with another token.")
-            text = text.format(count=len(repeats))
+            text = text.format(count=sum(len(t.parts) for t in tokens if t.repeat_warning))
         if self._is_low:
             title, text = "", text if repeats else title
+        if count > len(tokens):
+            text += "\n" + tr("Your approval allows {count} signatures.").format(count=count)
         self.banner.tell(text, "doubt" if repeats else "good", title)
 
     # --- Approving ---

@@ -254,7 +254,7 @@ class DecisionSteps:
         signed = self._page.state
         if not isinstance(signed, TokenSigned):
             return
-        if len(self.results) > 1:
+        if len(self.results) > 1 or signed.other_parts:
             if folder := ask_folder(self._page, tr("Choose a folder for the signed files")):
                 self._save(self.results, folder=folder)
             return

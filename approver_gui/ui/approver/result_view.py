@@ -34,6 +34,7 @@ from approver_gui.ui.widgets import Heading, Icon, Label, button, is_enter
 
 Result = TokenSigned | TokenSaved
 _SMALLEST_CODE, _AROUND_CODE = 220, 90  # in pixels
+_MOST_NAMED = 3  # a transaction with more tokens is described by its first and last file
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,10 +44,26 @@ class OutgoingReply:
     opened: TokenOpened
     code: bytes  # the content of its QR code; empty if it must be returned as a file
     is_rejection: bool = False
+    files: tuple[str, ...] = ()  # the names of the saved tokens of a transaction with several
 
 
 def _signed(result: Result) -> TokenSigned:
     return result.signed if isinstance(result, TokenSaved) else result
+
+
+def _token_names(result: Result) -> tuple[str, ...]:
+    parts = result.parts if isinstance(result, TokenSaved) and result.other_parts else ()
+    return tuple(sorted(part.path.name for part in parts))
+
+
+def _describe_files(names: Sequence[str]) -> str:
+    if not names:
+        return ""
+    if len(names) > _MOST_NAMED:
+        message = tr("{count} signed tokens, each with its sheet: {first} to {last}")
+        return message.format(count=len(names), first=names[0], last=names[-1])
+    heading = tr("{count} signed tokens, each with its sheet:").format(count=len(names))
+    return "\n".join((heading, *names))
 
 
 class SavedView(QWidget):
@@ -72,12 +89,13 @@ class SavedView(QWidget):
         )
         self.words, self.stick = ComparisonPhrase(), EjectNotice()
         self._afterwards = Label(role="muted", wrap=True)
+        self.files = Label(role="small", wrap=True, focus=True)
         self.problem = MessagePanel("doubt")
         self.where = Label(role="small", wrap=True, focus=True)
         self.details = Disclosure(tr("Technical details"), self.where)
         card = Surface()
         parts = (self._pager, self.subject, self.status, self.words, self.stick, self.problem)
-        below = (self._afterwards, self.code.controls, None, self.details)
+        below = (self.files, self._afterwards, self.code.controls, None, self.details)
         vbox(card, *parts, *below, spacing=8, margin=GAP)
         self.next = button("", role="primary")
         self.save = button(tr("Save the signed file..."), role="primary")
@@ -125,8 +143,12 @@ class SavedView(QWidget):
         has_codes = is_saved and is_installed()
         replies = (
             *(
-                OutgoingReply(one.opened, (has_codes and answer_to(one)) or b"")
-                for one in signed
+                OutgoingReply(
+                    one.opened,
+                    (has_codes and answer_to(one)) or b"",
+                    files=_token_names(result),
+                )
+                for one, result in zip(signed, results, strict=True)
             ),
             *(OutgoingReply(*pair, is_rejection=True) for pair in rejections if has_codes),
         )
@@ -138,8 +160,16 @@ class SavedView(QWidget):
             self._show_saved(saved, is_request=is_request)
         else:
             self.headline.show_text(tr("Signed, but not saved yet"))
-            self.what.show_text(
-                tr("The signed file is only in memory. Save it so that you can return it.")
+            text = tr("The signed file is only in memory. Save it so that you can return it.")
+            if signed[0].other_parts:
+                text = tr(
+                    "Not all signed files were saved. Save them so that you can return them."
+                )
+            self.what.show_text(text)
+            self.save.setText(
+                tr("Save the signed files...")
+                if len(signed) > 1 or signed[0].other_parts
+                else tr("Save the signed file...")
             )
             self.stick.hide()
         self._mark.draw("good" if is_saved else "doubt")
@@ -161,6 +191,8 @@ class SavedView(QWidget):
         text = tr("Return the file to the coordinator.")
         if saved[0].sheet_path or saved[0].public_key_path:
             text = tr("Return both files to the coordinator.")
+        if saved[0].other_parts:
+            text = tr("Return the files to the coordinator.")
         if self.replies[0].code:
             text = tr("Show this QR code to the coordinator, or return the files.")
         if len(saved) > 1:
@@ -189,6 +221,7 @@ class SavedView(QWidget):
             self.status.show_status(
                 "good", tr("Accepted") if opened.is_request else tr("Approved")
             )
+        self.files.tell(_describe_files(reply.files))
         self.words.show_digest(opened.comparison_digest)
         position = tr("Reply {number} of {count}")
         self._position.show_text(position.format(number=self._at + 1, count=len(self.replies)))
@@ -202,7 +235,7 @@ class SavedView(QWidget):
 def _technical_details(signed: TokenSigned, saved: Sequence[TokenSaved]) -> str:
     message = tr("Signed as {user} with key {key}.")
     lines = [message.format(key=signed.card.name, user=signed.decision.username)]
-    for file in saved:
+    for file in (part for result in saved for part in result.parts):
         lines += ["", str(file.path), f"SHA-256 {grouped_hex(file.file_digest)}"]
         lines += [str(path) for path in (file.sheet_path, file.public_key_path) if path]
     return "\n".join(lines)

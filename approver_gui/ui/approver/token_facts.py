@@ -19,6 +19,7 @@ from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import approved_before
 from approver_gui.tokens.statements import (
     claimed_statements,
+    meaning,
     operation_statements,
     read_statements,
     records,
@@ -144,7 +145,12 @@ def is_low(view: QWidget) -> bool:
 
 def approval_limit(opened: TokenOpened) -> str:
     """Return a statement of what the cluster does not enforce about a token with a sheet."""
-    token = opened.token
+    token, count = opened.token, len(opened.parts)
+    if count > 1:
+        return tr(
+            "The cluster does not check what the {count} tokens are used for: the requester can"
+            " sign anything with this key, {count} times. Ask for the receipts."
+        ).format(count=count)
     if isinstance(token, ServiceToken) and service_of(token) == "key-usage":
         return tr(
             "The cluster does not check what the token is used for: the requester can sign"
@@ -154,6 +160,16 @@ def approval_limit(opened: TokenOpened) -> str:
         "The cluster does not check what the token is used for: the requester can run any"
         " operation of this service, once. Ask for the receipt."
     )
+
+
+def first_issued(*tokens: TokenOpened) -> datetime | None:
+    """Return the earliest issue time, including the other tokens of a transaction."""
+    times = (meaning(part.token).issued_at for opened in tokens for part in opened.parts)
+    return min(filter(None, times), default=None)
+
+
+def is_transaction(opened: TokenOpened) -> bool:
+    return opened.enclosed is not None and opened.enclosed.file.sheet.is_transaction
 
 
 def prominent_notes(opened: TokenOpened) -> list[Finding]:
