@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.airgap import detect_airgap
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.practice.session import PracticeStage
 from approver_gui.journal import Act
@@ -177,6 +178,43 @@ def test_certificate_sample_is_signed_after_a_payment_sample(both):
     both.reach(PracticeStage.FINISHED)
 
 
+def accept_transaction(player: Player) -> None:
+    """Skip to the last sample, tick its new payee, accept it and confirm its token."""
+    for name in ("suppliers", "SHA256SUMS", "issuing-ca", "safe-payment"):
+        player.click(player.banner.skip)
+        player.wait_for_request(name)
+    review, opened = player.page.review, player.page.state
+    assert review.headline.text().startswith("Pay 12,500 USDC to\n0x")
+    assert [f.check_id for f in opened.findings if f.verdict is not Verdict.GOOD] == ["X13"]
+    review.content.table.rows.toggle(0)
+    player.click(review.approve)
+    player.click(player.dialog().primary)
+    player.reach(PracticeStage.ACCEPTED)
+    player.click(player.banner.step)
+    player.wait(lambda: player.page.confirming)
+    player.click(player.page.confirmation.approve)
+
+
+def test_approver_alone_confirms_the_transaction(alone):
+    accept_transaction(alone)
+    alone.reach(PracticeStage.FINISHED)
+    assert "confirm every character of a new address" in alone.banner.text.text()
+
+
+@needs_coordinator
+def test_transaction_is_signed_by_the_wallet_key_and_its_receipt_matches(both):
+    accept_transaction(both)
+    both.reach(PracticeStage.APPROVED)
+    both.click(both.guide.banners[1].step)
+    both.reach(PracticeStage.FINISHED)
+    both.wait(lambda: both.page.match)
+    assert both.page.match.verdict is Verdict.GOOD
+    ceremony = both.practice.session.ceremony
+    assert ceremony.operation.key.label == "practice-wallet"
+    signed = finished_transaction(ceremony.operation, [ceremony])
+    assert len(bytes.fromhex(signed.data.decode().removeprefix("0x"))) == 65
+
+
 _RUN_UNTIL_OPEN = """
 import os, sys
 from PySide6.QtCore import QTimer
@@ -191,7 +229,7 @@ if sys.argv[1] == "1":
 def shown(window):
     def close():
         windows = [w for w in QApplication.topLevelWidgets() if isinstance(w, QMainWindow)]
-        print(len(windows), no_network.is_given_up())
+        print(len(windows), no_network.is_given_up(), "approver_gui.coins" in sys.modules)
         QTimer.singleShot(0, window.close)
 
     window.controller.approve.state_changed.connect(close)
@@ -219,5 +257,5 @@ def test_practice_is_offline_and_leaves_no_files(tmp_path, windows):
         timeout=TIMEOUT_MS / 1000,
         check=False,
     )
-    assert (result.returncode, result.stdout) == (0, f"{windows} True\n"), result.stderr
+    assert (result.returncode, result.stdout) == (0, f"{windows} True False\n"), result.stderr
     assert [*home.rglob("*"), *temporary.rglob("*")] == []

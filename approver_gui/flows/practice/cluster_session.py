@@ -20,13 +20,14 @@ from approver_gui.flows.ceremony.ceremony import (
     SignedOut,
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.ceremony.payload import of_data
+from approver_gui.flows.ceremony.operations import NewKeyConfig, SignPayload
+from approver_gui.flows.ceremony.payload import of_bytes, of_data
 from approver_gui.flows.ceremony.review_requests import (
     RequestStore,
     ReviewRequests,
     StoredRequest,
 )
+from approver_gui.flows.ceremony.transactions import transaction_operations
 from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import ClusterRecognition
 from approver_gui.flows.cluster_state import KeyName
@@ -38,18 +39,20 @@ from approver_gui.flows.practice.session import (
     REQUESTER,
     REVIEW_PERIOD,
     USER,
+    WALLET_LABEL,
     PracticeApprover,
     PracticeSession,
     PracticeStage,
 )
 from approver_gui.flows.rehearsal_cluster import FILE, NEEDED, RehearsalCluster, signed_by
+from approver_gui.flows.setup.login import Login
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import RefusedAnswer, Session
 from approver_gui.hsm.port import HsmSession, Request
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.journal import Journal
-from approver_gui.keys.algorithms import Hash, Mechanism
+from approver_gui.keys.algorithms import Hash, KeyKind, Mechanism
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.settings import AppFolders
 from approver_gui.signing.approval import Decision
@@ -64,6 +67,7 @@ if TYPE_CHECKING:
 
 A = TypeVar("A")
 _MAX_REPLY_BYTES = 1024 * 1024
+_NEW_ADDRESS = "X13", Verdict.DOUBT
 
 
 class _InProcessSession:
@@ -156,6 +160,9 @@ class ClusterPracticeSession(PracticeSession):
             self._register(approver)
         yield say("Generating the signing key...")
         cluster.make_key()
+        wallet = NewKeyConfig(REQUESTER, WALLET_LABEL, KeyKind.K256, (USER, COLLEAGUE))
+        owner = Login(REQUESTER, Role.CRYPTO_USER, cluster.passwords[REQUESTER])
+        cluster.setup.at_tool.make_key(owner, wallet)
 
     def _register(self, approver: PracticeApprover) -> None:
         with closing(approver.store.unlock(approver.name, approver.passphrase())) as key:
@@ -175,10 +182,16 @@ class ClusterPracticeSession(PracticeSession):
         return flow.log_in(REQUESTER, Role.CRYPTO_USER, Secret(self._password))
 
     def _operation(self, file: SampleFile) -> SignPayload:
-        keys = self._logged_in().survey.keys
-        key = next(key for key in keys if key.key_class == KeyClass.PRIVATE)
-        payload = of_data(file.name, file.data, Mechanism.RSA_PKCS, Hash.SHA256)
-        return SignPayload(KeyName(key.reference, key.label), payload)
+        key = next(
+            KeyName(key.reference, key.label)
+            for key in self._logged_in().survey.keys
+            if key.key_class == KeyClass.PRIVATE
+            and (key.label == WALLET_LABEL) == bool(file.network)
+        )
+        if file.network:
+            source, pem = of_bytes(file.name, file.data), self._flow.export_public_key(key)
+            return transaction_operations(key, source, file.network, pem)[0]
+        return SignPayload(key, of_data(file.name, file.data, Mechanism.RSA_PKCS, Hash.SHA256))
 
     def _draft(self, file: SampleFile, reason: str, at: datetime) -> OperationRequest:
         state = self._logged_in()
@@ -304,11 +317,13 @@ class ClusterPracticeSession(PracticeSession):
         self._delivered.append(token.path)
 
     def _reply(self, colleague: PracticeApprover, path: Path) -> None:
-        """Sign a file as a colleague, who approves only if no check warns or stops."""
+        """Sign a file as a colleague, who accepts no stop and no warning but a new payee's."""
         flow = colleague.flow
         opened = flow.open(path)
-        if opened.verdict is Verdict.GOOD:
-            decision = Decision(colleague.name, colleague.name, CRYPTO_USER)
+        concerns = {(f.check_id, f.verdict) for f in opened.findings}
+        if all(v is Verdict.GOOD or (check, v) == _NEW_ADDRESS for check, v in concerns):
+            reason = "" if opened.verdict is Verdict.GOOD else "Confirmed the address by phone"
+            decision = Decision(colleague.name, colleague.name, CRYPTO_USER, reason)
             signed = flow.approve(opened, decision, colleague.passphrase(), keep_unlocked=False)
             flow.save(signed, flow.propose_path(opened, colleague.name))
 

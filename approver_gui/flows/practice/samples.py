@@ -2,13 +2,16 @@
 """The sample requests for practice. To add one, add a row to ``SAMPLES``.
 
 All people and companies are fictitious. The IBANs have correct check digits, but their bank
-codes start with 0, which no German bank code does.
+codes start with 0, which no German bank code does. The Ethereum addresses are hashes of names,
+so they have no owner.
 """
 
 import hashlib
+import json
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
+from importlib.util import find_spec
 from itertools import product
 
 from approver_gui.incoming.file_types import SEQUENCE, element
@@ -31,6 +34,14 @@ _SUPPLIERS = (
 _TAMPERED_SUPPLIER = 3
 _CA_LIFE = timedelta(days=1095)
 _CA_KEY = "d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"  # RFC 8032, 7.1
+_USDC, _USDC_UNITS = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48", 12_500 * 10**6
+_SAFE_TYPES = {
+    "EIP712Domain": "uint256 chainId,address verifyingContract",
+    "SafeTx": (
+        "address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,uint256 baseGas,"
+        "uint256 gasPrice,address gasToken,address refundReceiver,uint256 nonce"
+    ),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +50,7 @@ class SampleFile:
 
     name: str
     data: bytes
+    network: str = ""  # set if the file is a transaction that needs one signature
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,6 +185,38 @@ def _issuing_ca(today: date) -> SampleFile:
     return SampleFile("issuing-ca.tbs", draft)
 
 
+def _address(name: str) -> str:
+    return hashlib.sha256(name.encode()).hexdigest()[:40]
+
+
+def _safe_payment(today: date) -> SampleFile:
+    """Build the typed data (EIP-712) with which an owner of a Safe approves a USDC transfer."""
+    payee, zero = _address(_SUPPLIERS[1][0]), "0x" + "00" * 20
+    transfer = f"0xa9059cbb{payee:0>64}{_USDC_UNITS:064x}"
+    message = {"to": _USDC, "value": 0, "data": transfer, "operation": 0, "safeTxGas": 0}
+    message |= {"baseGas": 0, "gasPrice": 0, "gasToken": zero, "refundReceiver": zero}
+    document = {
+        "types": {
+            name: [
+                dict(zip(("type", "name"), field.split(), strict=True))
+                for field in fields.split(",")
+            ]
+            for name, fields in _SAFE_TYPES.items()
+        },
+        "primaryType": "SafeTx",
+        "domain": {"chainId": 1, "verifyingContract": f"0x{_address(_COMPANY)}"},
+        "message": {**message, "nonce": 17},
+    }
+    data = json.dumps(document, indent=2).encode()
+    return SampleFile(f"safe-payment-{today}.json", data, "eip155:1")
+
+
+def available_samples() -> tuple[PracticeSample, ...]:
+    """Return the samples, without the transaction if the extra ``coins`` is not installed."""
+    has_coins = find_spec("Crypto") is not None
+    return tuple(sample for sample in SAMPLES if has_coins or sample.build is not _safe_payment)
+
+
 SAMPLES = (
     # The first sample has no warnings, so that it needs no ticks and no typed reason.
     PracticeSample(
@@ -205,5 +249,13 @@ SAMPLES = (
             " its public key with the key's owner."
         ),
         previous=_issuing_ca,
+    ),
+    PracticeSample(
+        say("USDC payment from the company's Safe to Sample Logistics AG"),
+        _safe_payment,
+        say(
+            "This request was genuine, but its payee was new. A transaction cannot be reversed,"
+            " so confirm every character of a new address with its owner."
+        ),
     ),
 )

@@ -21,7 +21,12 @@ from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.reviews import content_facts
 from approver_gui.flows.approving.sheet import sheet_path_for
 from approver_gui.flows.files import write_file
-from approver_gui.flows.practice.samples import MONTH, SAMPLES, PracticeSample, SampleFile
+from approver_gui.flows.practice.samples import (
+    MONTH,
+    PracticeSample,
+    SampleFile,
+    available_samples,
+)
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import LONGEST_IDLE_LOCK_S, AppFolders, Settings
@@ -32,6 +37,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.sheet import (
     AS_DATA,
+    SIGN_TRANSACTION,
     OperationRequest,
     SheetCluster,
     SheetKey,
@@ -41,10 +47,17 @@ from approver_gui.tokens.voters import CRYPTO_USER
 
 REQUESTER, USER, COLLEAGUE = "casey", "alex", "robin"
 CLUSTER_NAME, KEY_LABEL = "Practice", "practice-key"
+WALLET_LABEL = "practice-wallet"
 REVIEW_PERIOD = timedelta(days=2)
 COST = Argon2Parameters(memory_kib=1024, iterations=1, lanes=1)
 """A low cost is enough, because the passphrases are random and the keys protect nothing."""
 _SERVICE, _KEY_HANDLE = "key-usage", 0x220D
+_WALLET_HANDLE = 0x2211
+_WALLET_KEY = bytes.fromhex(  # the SubjectPublicKeyInfo of the base point of secp256k1
+    "3056301006072a8648ce3d020106052b8104000a03420004"
+    "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798"
+    "483ada7726a3c4655da4fbfc0e1108a8fd17b448a68554199c47d08ffb10d4b8"
+)
 _RECORD = struct.Struct(">HHIQ16s32sQQ")
 
 
@@ -95,9 +108,9 @@ class PracticeSession:
         folder: Path,
         clock: Callable[[], datetime],
         translate: Callable[[Sentence], str] = str,
-        samples: Sequence[PracticeSample] = SAMPLES,
+        samples: Sequence[PracticeSample] = (),
     ) -> None:
-        self.folder, self.clock, self.samples = folder, clock, samples
+        self.folder, self.clock, self.samples = folder, clock, samples or available_samples()
         self.exchange = folder / "exchange"
         self.index = 0
         self._translate = translate
@@ -134,12 +147,13 @@ class PracticeSession:
         now = self.clock().replace(microsecond=0)
         code = next(code for code, name in SERVICE_CODES.items() if name == _SERVICE)
         nonce, issued_s = secrets.token_bytes(16), int(now.timestamp())
-        data = _RECORD.pack(1, code, 1, _KEY_HANDLE, nonce, REQUESTER.encode(), issued_s, 0)
+        handle = _WALLET_HANDLE if self._sheet.is_transaction else _KEY_HANDLE
+        data = _RECORD.pack(1, code, 1, handle, nonce, REQUESTER.encode(), issued_s, 0)
         digest = hashlib.sha256(data).digest()
         sheet = replace(self._sheet, token=digest, made_at=now, valid_until=now + TOKEN_LIFE)
         path = self._folder_for(sheet.work) / f"token-{digest.hex()[:8]}.json"
         write_file(sheet_path_for(path), operation_file.dump(operation_file.new(sheet)))
-        write_file(path, _token_file(data, digest))
+        write_file(path, _token_file(data, digest, handle))
         self._has_token = True
         self._delivered.append(path)
 
@@ -174,7 +188,7 @@ class PracticeSession:
     def _draft(self, file: SampleFile, reason: str, at: datetime) -> OperationRequest:
         at = at.replace(microsecond=0)
         arguments = {"mechanism": "rsa-pkcs", "hash": "sha256", "sent_as": AS_DATA}
-        return OperationRequest(
+        sheet = OperationRequest(
             work=secrets.token_hex(16),
             cluster=SheetCluster(CLUSTER_NAME),
             service=_SERVICE,
@@ -190,6 +204,7 @@ class PracticeSession:
             made_at=at,
             valid_until=at + REVIEW_PERIOD,
         )
+        return _for_transaction(sheet, file) if file.network else sheet
 
     def _send(self, file: SampleFile, reason: str) -> OperationRequest:
         sheet = self._draft(file, reason, self.clock())
@@ -219,6 +234,22 @@ class PracticeSession:
                     history.remember(enclosed, approver.key_info.fingerprint, at)
 
 
+def _for_transaction(sheet: OperationRequest, file: SampleFile) -> OperationRequest:
+    from approver_gui.coins.transactions import read_transaction  # noqa: PLC0415
+
+    point = b"\x02" + _WALLET_KEY[-64:-32]  # compressed; y is even
+    (digest,) = read_transaction(file.data, point, file.network).digests
+    arguments = {"network": file.network, "public_key": point.hex(), "part": "1", "parts": "1"}
+    return replace(
+        sheet,
+        operation=SIGN_TRANSACTION,
+        arguments=(*arguments.items(), ("digest", digest.hex())),
+        key=SheetKey(
+            f"{_WALLET_HANDLE:#x}", WALLET_LABEL, hashlib.sha256(_WALLET_KEY).digest()
+        ),
+    )
+
+
 def _write_request(sheet: OperationRequest, file: SampleFile, folder: Path) -> Path:
     path = folder / f"{Path(file.name).stem}{request_file.REQUEST_ENDING}"
     write_file(folder / file.name, file.data)
@@ -226,11 +257,11 @@ def _write_request(sheet: OperationRequest, file: SampleFile, folder: Path) -> P
     return path
 
 
-def _token_file(approval_data: bytes, digest: bytes) -> bytes:
+def _token_file(approval_data: bytes, digest: bytes, handle: int) -> bytes:
     token = {
         "version": "2.0",
         "service": _SERVICE,
-        "key_reference": f"{_KEY_HANDLE:#018x}",
+        "key_reference": f"{handle:#018x}",
         "approval_data": base64.b64encode(approval_data).decode(),
         "token": base64.b64encode(digest).decode(),
         "signatures": [],
