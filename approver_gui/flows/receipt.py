@@ -679,7 +679,7 @@ def _covered_transaction(
             message = say("The digests cannot be computed from the approved file. {why}")
             return _STOP, message.put(why=error.finding.words)
         computed = ((str(n), str(len(digests)), d.hex()) for n, d in enumerate(digests, 1))
-        if (*position.values(), sheet.argument("digest")) not in computed:
+        if (position["part"], position["parts"], sheet.argument("digest")) not in computed:
             return _STOP, _OTHER_FILE
     elif not is_digest_verified:
         message = say(
