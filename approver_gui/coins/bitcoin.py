@@ -12,6 +12,7 @@ from approver_gui.coins.bitcoin_signing import Spend, input_digests, verify_inpu
 from approver_gui.coins.hashes import sha256
 from approver_gui.coins.networks import BITCOIN, BTC, BitcoinNetwork
 from approver_gui.coins.psbt import (
+    FINAL_SEQUENCE,
     FIRST_TIME,
     Fields,
     FieldType,
@@ -239,6 +240,11 @@ def _other_sections(psbt: Psbt) -> Iterator[PreviewSection]:
         lock_time = moment(transaction.lock_time)
     elif transaction.lock_time:
         lock_time = say("block {number}").put(number=grouped(transaction.lock_time))
+    if transaction.lock_time and all(
+        item.sequence == FINAL_SEQUENCE for item in transaction.inputs
+    ):
+        message = say("{lock_time} (not enforced, because every input's sequence is final)")
+        lock_time = message.put(lock_time=lock_time)
     rows: tuple[tuple[Value, Value], ...] = (
         (say("Lock time"), lock_time),
         (say("Transaction version"), str(transaction.version)),

@@ -4,7 +4,6 @@
 Source: BIP 13 (Base58Check), BIP 141 (SegWit), BIP 173 (Bech32) and BIP 350 (Bech32m).
 """
 
-from functools import lru_cache
 from typing import NamedTuple
 
 from approver_gui.coins.hashes import double_sha256, hash160, sha256
@@ -59,7 +58,6 @@ def parse_multisig(script: bytes) -> Multisig | None:
     return Multisig(needed, keys) if is_plain and 0 < needed <= len(keys) else None
 
 
-@lru_cache(maxsize=256)
 def script_address(script: bytes, network: BitcoinNetwork) -> str | None:
     """Return a script's address, or None if it is not one of the standard forms."""
     version = _SEGWIT_FORMS.get((script[:2], len(script)))

@@ -15,7 +15,7 @@ from approver_gui.coins.bitcoin_scripts import (
     p2wsh,
     parse_multisig,
 )
-from approver_gui.coins.hashes import double_sha256
+from approver_gui.coins.hashes import double_sha256, hash160
 from approver_gui.coins.psbt import (
     BitcoinTransaction,
     ByteReader,
@@ -32,9 +32,11 @@ from approver_gui.coins.psbt import (
 from approver_gui.coins.refusals import TransactionError, malformed
 from approver_gui.coins.secp256k1 import LowSignature
 from approver_gui.signing.checks import stop
-from approver_gui.text import say
+from approver_gui.text import grouped, say
 
 SIGHASH_ALL = 1
+_MAX_OUTPUT_BYTES = 1_000_000  # A block has no room for more (BIP 141).
+_FINAL_KEYS = {InputField.FINAL_SCRIPTSIG.key, InputField.FINAL_SCRIPTWITNESS.key}
 _MODIFIABLE = 0b11  # the flags that allow inputs and outputs to be added
 
 
@@ -57,6 +59,11 @@ def verify_inputs(psbt: Psbt, public_key: bytes) -> tuple[Spend, ...]:
         raise malformed(say("The transaction has no outputs."))
     if len({item.outpoint for item in transaction.inputs}) < len(transaction.inputs):
         raise malformed(say("The transaction spends the same output twice."))
+    if sum(len(output.encode()) for output in transaction.outputs) > _MAX_OUTPUT_BYTES:
+        message = say("The outputs have more than {limit} bytes and do not fit in a block.")
+        raise malformed(message, limit=grouped(_MAX_OUTPUT_BYTES))
+    if psbt.input_fields and all(_FINAL_KEYS & fields.keys() for fields in psbt.input_fields):
+        raise malformed(say("The transaction is already signed."))
     return tuple(verify_input(psbt, index, public_key) for index in range(len(psbt.previous)))
 
 
@@ -96,7 +103,7 @@ def verify_input(psbt: Psbt, index: int, public_key: bytes) -> Spend:
         raise TransactionError(stop("X4", message, number=number))
     if spent.script in own:
         return Spend(index, spent, own.p2pkh, is_segwit, is_ours=True)
-    if public_key[1:] not in script:
+    if public_key[1:] not in script and hash160(public_key) not in script:
         return Spend(index, spent, script, is_segwit, is_ours=False)
     multisig = parse_multisig(script) if witness_script else None
     if multisig is None or public_key not in multisig.keys:

@@ -48,6 +48,7 @@ def review_transaction(
             " control of the code at {contract}."
         )
         builder.findings.append(doubt("X12", message, contract=delegation.address))
+        builder.named.append(delegation.address)
     fee = transaction.gas_limit * transaction.gas_price
     builder.findings += (_check_fee(fee, chain.coin), _check_chain(chain, network))
     builder.facts += (

@@ -20,13 +20,19 @@ _RIGHTS = {
     "a22cb465": "setApprovalForAll",
     "39509351": "increaseAllowance",
     "d73dd623": "increaseApproval",
+    "cae9ca51": "approveAndCall",
+    "3177029f": "approveAndCall",
+    "959b8c3f": "authorizeOperator",
     "87517c45": "approve (Permit2)",
     "d4d9bdcd": "approveHash",
     "6a761202": "execTransaction",
     "468721a7": "execTransactionFromModule",
     "f2fde38b": "transferOwnership",
+    "13af4035": "setOwner",
     "2f2ff15d": "grantRole",
     "8f283970": "changeAdmin",
+    "99a88ec4": "upgrade",
+    "9623609d": "upgradeAndCall",
     "3659cfe6": "upgradeTo",
     "4f1ef286": "upgradeToAndCall",
 }
@@ -184,8 +190,13 @@ class CallReader:
 
     def _pay(self, to: str, units: int, asset: Asset, contract: str = "") -> None:
         self._builder.transfers.append(Transfer(to, units, asset))
+        if not units:  # Nothing is lost. Wallets cancel a transaction with such a payment.
+            return
         if to == contract:
             message = say("The tokens are sent to the token's own contract and will be lost.")
             self._add(stop("X8", message))
+        elif to in self._chain.token_contracts:
+            message = say("The payment goes to the contract of {token}, not to a wallet.")
+            self._add(stop("X8", message, token=self._chain.token(to).symbol))
         elif not int(to, 16):
             self._add(stop("X8", say("The payment goes to the zero address and will be lost.")))

@@ -131,22 +131,24 @@ def parse_transaction(untrusted: bytes) -> EthereumTransaction:
     """Parse the bytes that a key signs for a transaction. Raises TransactionError."""
     kind = _type_of(untrusted[0])
     items, names = decode_rlp(untrusted[1:] if kind else untrusted), _FIELDS[kind]
-    items = _list(items, "transaction")
+    wrong_fields = say("The data does not have the fields of a transaction of type {type}.")
+    if not isinstance(items, list):
+        raise malformed(wrong_fields, type=kind)
     if kind == 0 and len(items) == len(names) - _SIGNATURE_FIELDS:
         message = say("The transaction has no chain ID, so it would work on every chain.")
         raise TransactionError(stop("X9", message))
-    is_signed = (
-        len(items) == len(names) + _SIGNATURE_FIELDS if kind else any(items[len(names) - 2 :])
-    )
+    is_signed = len(items) == len(names) + _SIGNATURE_FIELDS
+    if kind == 0:  # Its r and s are empty until it is signed.
+        is_signed = len(items) == len(names) and items[-2:] != [b"", b""]
     if is_signed:
         raise malformed(say("The transaction is already signed."))
-    fields = dict(zip(names, _list(items, "transaction", len(names)), strict=True))
+    if len(items) != len(names):
+        raise malformed(wrong_fields, type=kind)
+    fields = dict(zip(names, items, strict=True))
 
     def number(name: str) -> int:
         return _number(fields[name], name)
 
-    if kind == 0 and (number("r") or number("s")):
-        raise _invalid("r")
     has_tip = "maxPriorityFeePerGas" in fields
     return EthereumTransaction(
         type=kind,

@@ -22,7 +22,7 @@ MAX_FIELDS = 50_000
 MAX_ITEMS = 500_000
 """The maximum number of inputs, outputs and witness items in all previous transactions."""
 FIRST_TIME = 500_000_000  # a smaller lock time is a block height
-_VERSION_2, _FINAL_SEQUENCE = 2, 0xFFFFFFFF
+_VERSION_2, FINAL_SEQUENCE = 2, 0xFFFFFFFF
 _LONG_COUNTS = {253: (2, 253), 254: (4, 2**16), 255: (8, 2**32)}  # size and smallest value
 T = TypeVar("T")
 Fields = Mapping[bytes, bytes]
@@ -311,7 +311,7 @@ def _assemble(
         return TxInput(
             read_field(fields, InputField.PREVIOUS_TXID, lambda value: value.take(32)),
             read_number(fields, InputField.OUTPUT_INDEX),
-            read_number(fields, InputField.SEQUENCE, _FINAL_SEQUENCE),
+            read_number(fields, InputField.SEQUENCE, FINAL_SEQUENCE),
         )
 
     def read_output(fields: Fields) -> TxOutput:

@@ -20,6 +20,7 @@ from approver_gui.payloads.preview import (
     TransactionFacts,
     Value,
     about_rows,
+    standing_for,
 )
 from approver_gui.signing.checks import Finding, Verdict, stop, worst_verdict
 from approver_gui.text import Sentence, grouped, say
@@ -194,6 +195,7 @@ def _capped(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     more, shown = say("More findings like these: {count}."), list[Finding]()
     for group in kinds.values():
         shown += group[:MOST_NAMED]
-        if len(group) > MOST_NAMED:
-            shown.append(replace(group[0], words=more.put(count=len(group) - MOST_NAMED)))
+        if hidden := [finding.words for finding in group[MOST_NAMED:]]:
+            words = standing_for(more.put(count=len(hidden)), hidden)
+            shown.append(replace(group[0], words=words))
     return tuple(shown)

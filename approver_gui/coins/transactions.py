@@ -26,7 +26,7 @@ from approver_gui.coins.refusals import TransactionError, malformed
 from approver_gui.coins.review import TransactionReview
 from approver_gui.coins.secp256k1 import normalise, parse_public_key
 from approver_gui.coins.typed_data import TypedData, parse_typed_data
-from approver_gui.incoming.text import ODD_BLANKS, ParseError, decode_text
+from approver_gui.incoming.text import CURLY_QUOTES, ODD_BLANKS, ParseError, decode_text
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview, with_text_check
 from approver_gui.signing.checks import stop
@@ -35,7 +35,9 @@ from approver_gui.text import Sentence, grouped, say
 MAX_PSBT_FILE_BYTES = 8 * 1024 * 1024
 MAX_ETHEREUM_BYTES = 64 * 1024  # of the transaction or the JSON, after decoding
 _MAX_ETHEREUM_FILE_BYTES = 8 * MAX_ETHEREUM_BYTES  # allows for hex, UTF-16 and line breaks
-_BLANKS = re.compile(rf"[\s{ODD_BLANKS}]+")
+_ASCII_BLANKS = b" \t\n\r\v\f"
+_OTHER_BLANKS = re.compile(rf"[\s{ODD_BLANKS}]+")
+_QUOTES = f"\"'{CURLY_QUOTES}"
 _PSBT_IN_BASE64 = "cHNidP"
 _FIRST_V = 27  # added to the recovery ID in a signature of typed data
 
@@ -185,9 +187,11 @@ def _text(untrusted: bytes) -> str:
 
 
 def _compact(text: str) -> str:
-    """Remove whitespace, and the quotes around a value that was copied from JSON."""
-    text = _BLANKS.sub("", text)
-    return text[1:-1] if len(text) > 1 and text[0] == text[-1] == '"' else text
+    """Remove whitespace, and the quotes around a value that was copied from JSON or code."""
+    text = text.encode().translate(None, _ASCII_BLANKS).decode()  # much faster than a pattern
+    if not text.isascii():
+        text = _OTHER_BLANKS.sub("", text)
+    return text[1:-1] if len(text) > 1 and text[0] in _QUOTES and text[-1] in _QUOTES else text
 
 
 def _from_hex(text: str) -> bytes:

@@ -14,10 +14,11 @@ from approver_gui.coins.hashes import keccak256
 from approver_gui.coins.refusals import TransactionError, malformed
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.incoming.text import ParseError
-from approver_gui.text import say
+from approver_gui.text import grouped, say
 
 DOMAIN = "EIP712Domain"
 MAX_TYPES = 100
+MAX_VALUES = 2_000  # more than the addresses that fit in a file
 _TOP_LEVEL = ("types", "primaryType", "domain", "message")
 _DOMAIN_FIELDS = {
     "name": "string",
@@ -34,6 +35,9 @@ _INTEGER_TYPES = {
     f"{sign}int{bits}": range(2**bits) if sign else range(-(2 ** (bits - 1)), 2 ** (bits - 1))
     for sign in ("", "u")
     for bits in range(8, 257, 8)
+}
+_VALUE_TYPES = {"address", "bool", "string", "bytes", *_INTEGER_TYPES} | {
+    f"bytes{size}" for size in range(1, WORD_BYTES + 1)
 }
 _Types = Mapping[str, Mapping[str, str]]
 """The type of each field of each struct, in the declared order."""
@@ -86,9 +90,11 @@ def parse_typed_data(untrusted: bytes) -> TypedData:
     """Parse typed data and compute its digest. Raises TransactionError."""
     try:
         document = strict_json(untrusted, may_be_mail=False)
+        if isinstance(document, str):  # as it is passed to eth_signTypedData_v4
+            document = strict_json(document.encode(errors="surrogatepass"), may_be_mail=False)
     except ParseError as error:
         raise malformed(say("The typed data cannot be read: {why}."), why=error.what) from error
-    if isinstance(document, dict) and "primaryType" not in document:
+    if not isinstance(document, dict) or "primaryType" not in document:
         message = say(
             "The JSON is not typed data (EIP-712), because it has no primaryType. A"
             " transaction must be exported in hex."
@@ -147,6 +153,8 @@ def _read_types(untrusted: object, domain: object) -> _Types:
                 raise error
             if not (_NAME.fullmatch(field) and _TYPE.fullmatch(kind)):
                 raise error
+            if (base := kind.partition("[")[0]) not in _VALUE_TYPES and base not in untrusted:
+                raise malformed(say("The type {name} is not defined."), name=base)
             types[name][field] = kind
     # Libraries such as ethers omit the domain's type, which follows from its fields.
     given = domain if isinstance(domain, dict) else {}
@@ -185,14 +193,20 @@ class _StructHasher:
             if not isinstance(value, list) or array[2] not in ("", str(len(value))):
                 raise _invalid(path, kind)
             if not value:
-                self.values[path] = TypedValue(kind, None)
+                self._record(path, TypedValue(kind, None))
             words = (self.encode(array[1], v, f"{path}[{n}]") for n, v in enumerate(value))
             return keccak256(b"".join(words))
         if kind in self._types:
             return self._struct(kind, value, path)
         shown, word = self._elementary(kind, value, path)
-        self.values[path] = TypedValue(kind, shown)
+        self._record(path, TypedValue(kind, shown))
         return word
+
+    def _record(self, path: str, value: TypedValue) -> None:
+        if len(self.values) == MAX_VALUES:
+            message = say("The typed data has more than {limit} values.")
+            raise malformed(message, limit=grouped(MAX_VALUES))
+        self.values[path] = value
 
     def _struct(self, name: str, value: object, path: str) -> bytes:
         members = self._types[name]
@@ -218,7 +232,7 @@ class _StructHasher:
             raw = bytes.fromhex(value[2:])
             if kind == "bytes":
                 return raw, keccak256(raw)
-            if kind == f"bytes{len(raw)}" and 0 < len(raw) <= WORD_BYTES:
+            if kind == f"bytes{len(raw)}":
                 return raw, raw.ljust(WORD_BYTES, b"\0")
             if kind == "address" and len(raw) == ADDRESS_BYTES:
                 address = checksum_address(raw)
