@@ -7,6 +7,7 @@ create it again.
 """
 
 import base64
+import hashlib
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -66,6 +67,19 @@ class KeptSignature:
     salt_bytes: int | None  # rsa-pkcs-pss salt length; None means the digest length
     public_pem: Annotated[bytes, Named("public_key"), _PEM] = field(repr=False)
     signature: bytes = field(repr=False)
+
+    @property
+    def is_transaction_part(self) -> bool:
+        """Whether the digest is from a transaction, and is not the file or the file's hash."""
+        hashes = (self.digest.hex(), hashlib.sha256(self.digest).hexdigest())
+        is_ecdsa = (self.mechanism, self.hash_function) == ("ecdsa", "sha256")
+        return is_ecdsa and self.sha256 not in hashes
+
+    @property
+    def result_id(self) -> tuple[str, ...]:
+        """A value that only the signatures of the same transaction have in common."""
+        shared = (self.sha256, self.public_pem.decode("ascii"))
+        return shared if self.is_transaction_part else (self.ceremony,)
 
     def forms(self) -> "SignatureEncodings | None":
         """Return the signature in every encoding, or None if it does not verify."""
@@ -148,6 +162,12 @@ class SignatureStore:
                 data = read_file(path, MAX_FILE_BYTES)
                 signatures.append(load(KeptSignature, data, format=FORMAT))
         return tuple(sorted(signatures, key=lambda kept: kept.at))
+
+    def dismiss(self, kept: KeptSignature) -> None:
+        """Stop offering a signature, and the other signatures of its transaction."""
+        for other in self.waiting():
+            if other.result_id == kept.result_id:
+                self.saved(other.ceremony)
 
     def saved(self, ident: str) -> None:
         """Stop offering a signature for saving, because it was saved or dismissed."""

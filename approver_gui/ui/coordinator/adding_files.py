@@ -129,6 +129,11 @@ class NewEvents:
     approved: tuple[str, ...] = ()  # names of the approvers whose approvals were received
     strangers: tuple[str, ...] = ()
 
+    def for_transaction(self) -> "NewEvents":
+        """Return the events of one token that also apply to its whole transaction."""
+        events = tuple(event for event in self.happenings if event.words != _ENOUGH)
+        return replace(self, happenings=events)
+
     def without_good(self) -> "NewEvents":
         """Return only the warnings and stops."""
         bad = (Verdict.DOUBT, Verdict.STOP)

@@ -49,8 +49,8 @@ class ApproverPreview(QWidget):
         self._facts, self._findings = vbox(), vbox()
         parts = (self.headline, self._facts, self._findings, self.content)
         self._body = widget_of(vbox(None, *parts, spacing=10, grows=3))
-        caption = Label(tr("Preview for approvers"), role="strong")
-        top = hbox(caption, self.file, self.status, spacing=16, grows=2)
+        self._caption, self._has_approvers = Label(role="strong"), True
+        top = hbox(self._caption, self.file, self.status, spacing=16, grows=2)
         vbox(self, Rule(), top, self.error, self._body, spacing=10, grows=3)
         self.hide()
 
@@ -59,8 +59,12 @@ class ApproverPreview(QWidget):
         """Whether every operation has been checked."""
         return all(draft in self._warning_counts for draft in self._drafts)
 
-    def show_drafts(self, drafts: Sequence[OperationDraft]) -> None:
+    def show_drafts(
+        self, drafts: Sequence[OperationDraft], *, has_approvers: bool = True
+    ) -> None:
         """Preview the operations, or hide the preview if there are none."""
+        self._has_approvers = has_approvers
+        self._caption.show_text(tr("Preview for approvers") if has_approvers else tr("Preview"))
         if drafts == self._drafts:
             return
         self._drafts = drafts
@@ -128,10 +132,16 @@ class ApproverPreview(QWidget):
         counts = [self._warning_counts.get(draft, 0) for draft in self._drafts]
         for index, count in enumerate(counts):
             self.file.setItemIcon(index, mark(Verdict.DOUBT) if count else QIcon())
+        warnings = self.preview.warnings if self.preview and len(counts) == 1 else ()
+        stops = sum(finding.verdict is Verdict.STOP for finding in warnings)
         if not self.is_complete:
             self.status.show_status("clock", tr("Checking..."))
+        elif stops:
+            self.status.show_status("stop", tr("Stops: {count}").format(count=stops))
         elif any(counts):
             self.status.show_status("doubt", tr("Warnings: {count}").format(count=sum(counts)))
+        elif not self._has_approvers:
+            self.status.show_status("note", tr("No warnings. Payees were not compared."))
         else:
             self.status.show_status(
                 "note", tr("No warnings. Approvers also check their history.")

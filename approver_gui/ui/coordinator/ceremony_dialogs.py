@@ -29,6 +29,8 @@ from approver_gui.flows.ceremony.sheets import (
     write_token_files,
 )
 from approver_gui.flows.ceremony.signatures import propose_name
+from approver_gui.flows.ceremony.transactions import comparison_digest as whole_digest
+from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.code_exchange import left_out_words
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest
@@ -37,7 +39,7 @@ from approver_gui.ui.blocks import ComparisonPhrase
 from approver_gui.ui.codes import LARGE_PX, CodePanel
 from approver_gui.ui.content_view import ContentView, HeadlineView
 from approver_gui.ui.coordinator.ceremony_parts import ObjectionPanels
-from approver_gui.ui.coordinator.ceremony_words import format_countdown
+from approver_gui.ui.coordinator.ceremony_words import format_countdown, sentence_of_whole
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.signing_form import OutputChoice
 from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
@@ -63,10 +65,12 @@ WORDS_A_LINE, TICK_MS = 4, 1000
 class ReadAloudDialog(PlainDialog):
     """A non-modal dialog that shows the token or payload digest for reading aloud."""
 
-    def __init__(self, ceremony: Ceremony, parent: QWidget | None) -> None:
+    def __init__(
+        self, ceremony: Ceremony, parent: QWidget | None, parts: Sequence[Ceremony] = ()
+    ) -> None:
         super().__init__(tr("Read aloud"), parent)
         self.resize(1000, 660)
-        self._digests = _digests(ceremony)
+        self._digests = _digests(ceremony, parts)
         names = [name for name, _ in self._digests]
         self.which = ComboBox(tr("Digest to read aloud"), names)
         self.which.currentIndexChanged.connect(self._show)
@@ -74,9 +78,9 @@ class ReadAloudDialog(PlainDialog):
         self.hex.setFont(_large(fixed_font(), SCALE))
         self.hex.setStyleSheet(f"font-size: {self.hex.font().pointSizeF():.1f}pt")
         self._words = grid(16, 8)
-        what = Label(translate(ceremony.operation.sentence()), wrap=True)
-        parts = (what, hbox(self.which, None), self.hex, self._words, None)
-        content = vbox(None, *parts, spacing=24, margin=24)
+        what = Label(translate(sentence_of_whole(ceremony)), wrap=True)
+        rows = (what, hbox(self.which, None), self.hex, self._words, None)
+        content = vbox(None, *rows, spacing=24, margin=24)
         self.finish = button(tr("Close"), self.reject)
         foot = hbox(None, self.finish, margin=(24, 12, 24, 12))
         vbox(self, ScrollArea(content), foot, spacing=0, grows=0)
@@ -102,21 +106,21 @@ class ReadAloudDialog(PlainDialog):
             self._words.setColumnStretch(2 * place + 1, 1)
 
 
-def _digests(ceremony: Ceremony) -> list[tuple[str, bytes]]:
+def _digests(ceremony: Ceremony, parts: Sequence[Ceremony]) -> list[tuple[str, bytes]]:
     """Return the label and value (32 to 64 bytes) of each digest to read aloud."""
     digests = [
         (
             tr("Comparison words (the first eight)"),
-            comparison_digest(ceremony.token, ceremony.sheet),
+            whole_digest(ceremony, parts),
         ),
         (tr("Token digest (signed by approvers)"), ceremony.token.digest),
     ]
-    if digests[0][1] == digests[1][1]:  # there is no sheet
+    if digests[0][1] == digests[1][1] or len(parts) > 1:  # no sheet, or no single token
         digests.pop()
     if isinstance(ceremony.operation, SignPayload):
         payload = ceremony.operation.payload
         label, digest = tr("SHA-256 of {name}"), payload.sha256
-        if payload.given is PayloadSource.DIGEST:
+        if payload.given is PayloadSource.DIGEST and not transaction_of(ceremony.operation):
             label, digest = tr("Digest in {name}"), payload.digest
         digests.append((label.format(name=payload.name), digest))
     return digests
@@ -167,11 +171,12 @@ class ConfirmExecutionDialog(TaskDialog):
             question = tr("Execute despite the rejection?")
         super().__init__(question, tr("Execute anyway"), parent, role="")
         self._ceremonies, self._execute = ceremonies, execute
-        if len(ceremonies) == 1:
-            self.note(translate(ceremonies[0].operation.sentence()))
+        is_one = len(ceremonies) == 1 or bool(transaction_of(ceremonies[0].operation))
+        if is_one:
+            self.note(translate(sentence_of_whole(ceremonies[0])))
         objections = ObjectionPanels()
         self.put_above(objections)
-        objections.show_ceremonies(ceremonies, with_titles=len(ceremonies) > 1)
+        objections.show_ceremonies(ceremonies, with_titles=not is_one)
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         if is_rejected:
             self.note(
@@ -366,10 +371,9 @@ class ShowCodeDialog(TaskDialog):
             " the QR code can read what will be signed, but cannot use it to approve."
         )
         note = Label(text, role="small", wrap=True)
-        side_panel, comparisons = (
-            QWidget(),
-            (part for ceremony in ceremonies for part in _comparison_widgets(ceremony)),
-        )
+        self._is_transaction = bool(transaction_of(ceremonies[0].operation))
+        side_panel, compared = QWidget(), ceremonies[:1] if self._is_transaction else ceremonies
+        comparisons = (part for c in compared for part in _comparison_widgets(c, ceremonies))
         vbox(
             side_panel,
             self.left,
@@ -419,7 +423,8 @@ class ShowCodeDialog(TaskDialog):
     def end(self, ident: str) -> None:
         """Remove the QR code of a token that can no longer be used."""
         if any(ceremony.id == ident for ceremony in self._live):
-            self._live = [ceremony for ceremony in self._live if ceremony.id != ident]
+            others = [ceremony for ceremony in self._live if ceremony.id != ident]
+            self._live = [] if self._is_transaction else others
             self._draw()
         if not self._live:
             self._clock.stop()
@@ -430,11 +435,13 @@ class ShowCodeDialog(TaskDialog):
         self._read()
 
 
-def _comparison_widgets(ceremony: Ceremony) -> tuple[QWidget, QWidget]:
+def _comparison_widgets(
+    ceremony: Ceremony, live: Sequence[Ceremony]
+) -> tuple[QWidget, QWidget]:
     """Return labels that show a token's operation and its comparison words."""
     phrase = ComparisonPhrase()
-    phrase.show_digest(comparison_digest(ceremony.token, ceremony.sheet))
-    return Label(translate(ceremony.operation.sentence()), wrap=True), phrase
+    phrase.show_digest(whole_digest(ceremony, live))
+    return Label(translate(sentence_of_whole(ceremony)), wrap=True), phrase
 
 
 class HandOutDialog(CopyDialog):

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The state of the Ceremony page, and its list of ceremonies and requests."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
@@ -12,20 +12,23 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.batch import (
     Batch,
     Deed,
+    overview,
 )
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     Collecting,
     CoordinateState,
+    Executed,
     ReadyToExecute,
 )
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEventLog,
+    NewEvents,
     first_events,
 )
-from approver_gui.ui.coordinator.ceremony_words import row_of
+from approver_gui.ui.coordinator.ceremony_words import headline, headline_of, row_of
 from approver_gui.ui.fields import SideList
 from approver_gui.ui.layouts import vbox
 from approver_gui.ui.theme import mark, tr, translate
@@ -62,6 +65,11 @@ class CeremonyPageState:
     def batch(self) -> Batch | None:
         """The selected batch, or None if no batch is selected."""
         return next((batch for batch in self.batches if batch.id == self.chosen), None)
+
+    @property
+    def has_files(self) -> bool:
+        """Whether the selection is a batch of separate files, and not a transaction."""
+        return self.batch is not None and self.batch.transaction is None
 
     def find(self, ident: str) -> Deed | None:
         return next((execution for execution in self.deeds if execution.id == ident), None)
@@ -112,6 +120,46 @@ class CeremonyPageState:
             (batch for batch in self.batches if execution and batch.has(execution)), None
         )
 
+    def selecting(self, ident: str) -> "CeremonyPageState":
+        """Return the state with an item selected. A transaction is selected as a whole."""
+        batch = self.batch_of(ident)
+        return replace(self, chosen=batch.id if batch and batch.transaction else ident)
+
+    def with_news(self, target_id: str, news: NewEvents) -> "CeremonyPageState":
+        """Return the state with events added to a log, and to the log of its batch."""
+        board = self.with_chronicle(target_id, self.chronicle(target_id).plus(news))
+        if batch := self.batch_of(target_id):
+            shared = news.for_transaction() if batch.transaction else news.without_good()
+            board = board.with_chronicle(batch.id, board.chronicle(batch.id).plus(shared))
+        return board
+
+    def headline(self, ceremony: Ceremony) -> Sentence:
+        """Return the headline for a ceremony, or for its batch if it has one."""
+        batch = self.batch_of(ceremony.id)
+        if batch is None:
+            return headline(ceremony)
+        return headline_of(overview(batch, self.deeds), is_acting=batch.id in self.stepping)
+
+    def newest_live(self) -> str:
+        """Return the ID of the newest live ceremony or its batch, or "" if there is none."""
+        if not (live := self.live):
+            return ""
+        batch = self.batch_of(live[-1].id)
+        return batch.id if batch else live[-1].id
+
+    def is_unsaved(self, execution_id: str, saved: Collection[str]) -> bool:
+        """Return whether an execution has a result, and its ID is not in ``saved``.
+
+        A transaction has one result, which is attributed to its first signature.
+        """
+        execution, batch = self.find(execution_id), self.batch_of(execution_id)
+        if execution is None or not isinstance(execution.stage, Executed):
+            return False
+        if batch and batch.transaction:
+            status = overview(batch, self.deeds)
+            return status.unsaved == len(batch.items) and status.places[0].deed is execution
+        return execution.stage.receipt.forms is not None and execution_id not in saved
+
     def with_batch(self, batch: Batch) -> "CeremonyPageState":
         """Return the state with a batch updated, or added and selected if it is new."""
         if all(other.id != batch.id for other in self.batches):
@@ -142,7 +190,7 @@ class CeremonyPageState:
         chronicles |= {other: self.chronicle(other) for other in others}
         if chosen not in chronicles:
             chosen = executions[-1].id if executions else others[-1] if others else ""
-        return replace(self, deeds=tuple(executions), chosen=chosen, chronicles=chronicles)
+        return replace(self, deeds=tuple(executions), chronicles=chronicles).selecting(chosen)
 
     def _updated_log(
         self, before: Deed | None, execution: Deed, now: datetime

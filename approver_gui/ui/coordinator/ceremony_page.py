@@ -18,19 +18,10 @@ from PySide6.QtWidgets import QPushButton, QWidget
 from approver_gui.codes.pictures import require_reader
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.flows.ceremony import receipts
-from approver_gui.flows.ceremony.batch import (
-    Batch,
-    BatchStatus,
-    BatchStep,
-    execute_one,
-    overview,
-    request_next_token,
-)
+from approver_gui.flows.ceremony.batch import Batch, BatchStatus, overview
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     CoordinateState,
-    Executed,
     LoggedIn,
     ReadyToExecute,
 )
@@ -57,6 +48,7 @@ from approver_gui.ui.coordinator.adding_files import (
     NewEvents,
     error_event,
 )
+from approver_gui.ui.coordinator.batch_steps import BatchRunner
 from approver_gui.ui.coordinator.ceremony_dialogs import (
     ConfirmExecutionDialog,
     ContentDialog,
@@ -78,11 +70,15 @@ from approver_gui.ui.coordinator.ceremony_parts import (
 )
 from approver_gui.ui.coordinator.ceremony_saving import ResultSaver
 from approver_gui.ui.coordinator.ceremony_view import BatchView, CeremonyView
-from approver_gui.ui.coordinator.ceremony_words import headline, headline_of
+from approver_gui.ui.coordinator.ceremony_words import headline
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch, alert_user
-from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.coordinator.request_actions import OpenRequests, RequestGroup
 from approver_gui.ui.coordinator.request_view import RequestView
+from approver_gui.ui.coordinator.transaction_view import (
+    HandOutTransactionDialog,
+    TransactionOutcomeView,
+    TransactionView,
+)
 from approver_gui.ui.dialogs import ask_files, ask_folder
 from approver_gui.ui.layouts import TurningSplitter, vbox, widget_of
 from approver_gui.ui.page_stack import PageStack
@@ -91,6 +87,7 @@ from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.window import FileDropPage
 from approver_gui.ui.worker import Timer
 
+SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 TICK_MS, KEPT_CONTENTS = 1000, 8
 MAX_IMAGES = 64
 """The number of dropped files that are checked for being an image of a QR code."""
@@ -118,11 +115,14 @@ class CeremonyPage(FileDropPage):
         self._context = context
         self.board = CeremonyPageState().after(context.state, context.clock())
         self._is_ticking = False
-        self._send_dialog: HandOutDialog | ShowCodeDialog | None = None
+        self._send_dialog: SendDialog | None = None
         self._saved: set[str] = set()
         self._contents: dict[str, AttachedSheet | None] = {}  # by ID; None while decoding
         self._content: AttachedSheet | None = None  # of the selection
-        self._numbers, self._stopped = count(1), set[str]()
+        self._numbers = count(1)
+        self._runner = BatchRunner(
+            context, lambda: self.board, self._set_state, self._on_batch_ended
+        )
         self.trouble, self._above = MessageBar(), QWidget()
         self.deeds, self._empty, self._file_at = CeremonyList(), QWidget(), 0
         self._views = PageStack(self._empty)
@@ -170,10 +170,11 @@ class CeremonyPage(FileDropPage):
         yield self.view
         yield self.outcome
         yield self.batch_view
+        yield self.transaction_view
 
     @property
     def _live_views(self) -> tuple[LiveView, ...]:
-        return (self.view, self.batch_view, self.request_view)
+        return (self.view, self.batch_view, self.request_view, self.transaction_view)
 
     @cached_property
     def request_view(self) -> RequestView:
@@ -235,7 +236,36 @@ class CeremonyPage(FileDropPage):
             (view.bar.again, self._on_retry_batch),
             (view.bar.save, self._on_save_batch),
             (view.bar.act, self._on_execute_batch),
-            (view.bar.stop, lambda: self._stopped.add(self.board.chosen)),
+            (view.bar.stop, lambda: self._runner.stopped.add(self.board.chosen)),
+        )
+        return view
+
+    @cached_property
+    def transaction_view(self) -> TransactionView:
+        view = TransactionView()
+        self._add_live_view(
+            view,
+            (view.act, self._on_execute_batch),
+            (view.hand_out, self._on_send_batch),
+            (view.show_code, self._on_show_code),
+            (view.read_aloud, self._on_read),
+            (view.view_content, self._on_view_content),
+        )
+        return view
+
+    @cached_property
+    def transaction_outcome(self) -> TransactionOutcomeView:
+        view = TransactionOutcomeView()
+        self._add_view(
+            view,
+            (view.new, self.operation_asked),
+            (view.login, self.login_asked),
+            (view.again, self._on_retry_batch),
+            (view.like, self._on_sign_more),
+            (view.away, self._on_close),
+            (view.save, self._on_save_batch),
+            (view.report, lambda: self.report_asked.emit(self.board.shown[-1].id)),
+            (view.view_content, self._on_view_content),
         )
         return view
 
@@ -302,7 +332,7 @@ class CeremonyPage(FileDropPage):
                 return
             now = self._context.clock()
             names = tuple(file.name if isinstance(file, Path) else file[0] for file in others)
-            if ceremony_id := self._newest_live():
+            if ceremony_id := self.board.newest_live():
                 self.adder.add(ceremony_id, others, are_found=True)
             if not are_found:
                 message = say("Not a reply to an open request, or damaged: {files}")
@@ -320,7 +350,7 @@ class CeremonyPage(FileDropPage):
     def show_ceremony(self, ident: str) -> None:
         """Show the ceremony, direct operation, batch or request with the given ID."""
         if any(item.id == ident for item in (*self.board.deeds, *self.board.batches)):
-            self._set_state(replace(self.board, chosen=ident, trouble=None))
+            self._set_state(replace(self.board.selecting(ident), trouble=None))
         elif any(row.id == ident for row in self.board.requests):
             self._select_request(ident)
         else:  # a request that has just been created, possibly in a batch
@@ -345,17 +375,9 @@ class CeremonyPage(FileDropPage):
             if self._send_dialog and ceremony.id not in live:
                 self._send_dialog.end(ceremony.id)
         changed = (*self.board.newly_rejected(before), *self.board.grown_ready(before))
-        for message in dict.fromkeys(map(self._headline, changed)):
+        for message in dict.fromkeys(translate(self.board.headline(c)) for c in changed):
             alert_user(self, message)
             self.said.emit(message)
-
-    def _headline(self, ceremony: Ceremony) -> str:
-        """Return the headline for a ceremony, or for its batch if it has one."""
-        batch = self.board.batch_of(ceremony.id)
-        if batch is None:
-            return translate(headline(ceremony))
-        status = overview(batch, self.board.deeds)
-        return translate(headline_of(status, is_acting=batch.id in self.board.stepping))
 
     def _fail(self, error: ApproverError) -> None:
         self._set_state(replace(self.board, acting="", trouble=error))
@@ -381,7 +403,8 @@ class CeremonyPage(FileDropPage):
         if ceremony and ceremony.is_live:
             self.view.show_time(ceremony, now)
         elif batch:
-            self.batch_view.show_time(overview(batch, self.board.deeds), now)
+            view = self.transaction_view if batch.transaction else self.batch_view
+            view.show_time(overview(batch, self.board.deeds), now)
         self.deeds.show_deeds(self.board, now)
         is_over = any(now >= ceremony.deadline.at for ceremony in self.board.live)
         if is_over and not self._is_ticking:
@@ -447,15 +470,8 @@ class CeremonyPage(FileDropPage):
         This is the selection if it accepts approvals, otherwise the newest live ceremony or its
         batch, otherwise an open request. Returns "" if there is none of these.
         """
-        return (
-            self._collecting_id() or self._newest_live() or next(iter(self.requests.groups), "")
-        )
-
-    def _newest_live(self) -> str:
-        if not (live := self.board.live):
-            return ""
-        batch = self.board.batch_of(live[-1].id)
-        return batch.id if batch else live[-1].id
+        live_id = self._collecting_id() or self.board.newest_live()
+        return live_id or next(iter(self.requests.groups), "")
 
     def _on_fresh(self, files: Sequence[File]) -> None:
         if target_id := self._waiting():
@@ -468,13 +484,7 @@ class CeremonyPage(FileDropPage):
             self._on_news(target_id, NewEvents(now, events))
 
     def _on_news(self, target_id: str, news: NewEvents) -> None:
-        board = self.board
-        batch = board.batch_of(target_id)
-        board = board.with_chronicle(target_id, board.chronicle(target_id).plus(news))
-        if batch:
-            log = board.chronicle(batch.id).plus(news.without_good())
-            board = board.with_chronicle(batch.id, log)
-        self._set_state(board)
+        self._set_state(self.board.with_news(target_id, news))
 
     def _on_progress(self, progress: ImportProgress | None) -> None:
         for view in self._live_views:
@@ -557,66 +567,21 @@ class CeremonyPage(FileDropPage):
 
     def sign_together(self, batch: Batch) -> None:
         """Request tokens for a batch's remaining files, and show the batch's status."""
-        self._begin_steps(replace(batch, id=f"files {next(self._numbers)}"))
+        self._runner.begin(replace(batch, id=f"files {next(self._numbers)}"))
 
     def _on_retry_batch(self) -> None:
         if status := self._batch_status():
-            self._begin_steps(status.batch.again(status.undone))
+            self._runner.retry(status)
 
     def _on_execute_batch(self) -> None:
         if status := self._batch_status():
-            self._confirm(status.live, partial(self._begin_steps, status.batch, status.ready))
+            self._confirm(status.live, partial(self._runner.begin, status.batch, status.ready))
 
-    def _begin_steps(
-        self,
-        batch: Batch,
-        ready: Sequence[int] | None = None,
-        acknowledged: Acknowledgement | None = None,
-    ) -> None:
-        self._stopped.discard(batch.id)
-        board = self.board.with_batch(batch)
-        self._set_state(replace(board, stepping=board.stepping | {batch.id}, trouble=None))
-        self._take_step(batch.id, ready, acknowledged)
-
-    def _take_step(
-        self, batch_id: str, ready: Sequence[int] | None, acknowledged: Acknowledgement | None
-    ) -> None:
-        """Run the next step of a batch, and continue until no steps remain.
-
-        A step either signs the first file that is ready or requests the next token.
-        """
-        batch = self._batch(batch_id)
-        if batch.is_sequential and not ready:
-            ready = None  # signing may have freed a slot for the next token
-        can_request = overview(batch, self.board.deeds).can_request
-        is_over = not can_request if ready is None else not ready
-        if is_over or batch_id in self._stopped:
-            self._end_steps(batch_id, None)
-            return
-
-        def step(flow: CoordinateFlow) -> BatchStep:
-            if ready:
-                return execute_one(flow, batch, ready[0], acknowledged=acknowledged)
-            return request_next_token(flow, batch)
-
-        def done(taken: BatchStep) -> None:
-            self._set_state(self.board.with_batch(self._batch(batch_id).after(taken)))
-            if taken.halt:
-                self._end_steps(batch_id, taken.halt)
-            else:
-                self._take_step(batch_id, None if ready is None else ready[1:], acknowledged)
-
-        self._context.do(step, done, lambda error: self._end_steps(batch_id, error))
-
-    def _end_steps(self, batch_id: str, halt: ApproverError | None) -> None:
-        board = self.board
-        self._set_state(replace(board, stepping=board.stepping - {batch_id}, trouble=halt))
-        if batch_id == board.chosen:
-            self.said.emit(self.batch_view.headline.text())
-            self.batch_view.headline.begin()
-
-    def _batch(self, batch_id: str) -> Batch:
-        return next(batch for batch in self.board.batches if batch.id == batch_id)
+    def _on_batch_ended(self, batch_id: str) -> None:
+        view = self._views.currentWidget()
+        if batch_id == self.board.chosen and isinstance(view, ScrolledView):
+            self.said.emit(view.headline.text())
+            view.headline.begin()
 
     # --- Cancelling and closing ---
 
@@ -627,13 +592,15 @@ class CeremonyPage(FileDropPage):
         live = [
             item.id for item in self.board.shown if isinstance(item, Ceremony) and item.is_live
         ]
-        if live and ask_to_cancel(self, is_batch=bool(self.board.batch)):
+        if self.board.batch and self.board.batch.transaction:
+            live = live[:1]  # The flow ends the other tokens too.
+        if live and ask_to_cancel(self, is_batch=self.board.has_files):
             self._step(lambda flow: [flow.forget(ceremony_id) for ceremony_id in live])
 
     def _on_close(self) -> None:
         selected_id, shown = self.board.chosen, self.board.shown
         unsaved = sum(self.is_unsaved(execution.id) for execution in shown)
-        if unsaved and not ask_to_remove(self, unsaved, is_batch=bool(self.board.batch)):
+        if unsaved and not ask_to_remove(self, unsaved, is_batch=self.board.has_files):
             return
         self._set_state(replace(self.board, trouble=None))
 
@@ -650,10 +617,7 @@ class CeremonyPage(FileDropPage):
 
     def is_unsaved(self, execution_id: str) -> bool:
         """Return whether a ceremony produced a signature that has not been saved."""
-        execution = self.board.find(execution_id)
-        if execution is None or not isinstance(execution.stage, Executed):
-            return False
-        return execution.stage.receipt.forms is not None and execution_id not in self._saved
+        return self.board.is_unsaved(execution_id, self._saved)
 
     def unsaved(self) -> int:
         return sum(self.is_unsaved(execution.id) for execution in self.board.deeds)
@@ -687,7 +651,7 @@ class CeremonyPage(FileDropPage):
                 )
             )
 
-    def _open_send_dialog(self, dialog: HandOutDialog | ShowCodeDialog | None) -> None:
+    def _open_send_dialog(self, dialog: SendDialog | None) -> None:
         """Open a dialog for sending tokens.
 
         A reference to the dialog is kept, so that it can be notified when a token can no longer
@@ -743,13 +707,14 @@ class CeremonyPage(FileDropPage):
         self._add_files(target_id, files)
 
     def _on_send_batch(self) -> None:
-        if status := self._batch_status():
-            batch_id = status.batch.id
-
-            def now() -> BatchStatus:
-                return overview(self._batch(batch_id), self.board.deeds)
-
-            HandOutBatchDialog(self._context, now, self.watch, self._on_handed_out, self).open()
+        status, done = self._batch_status(), self._on_handed_out
+        if status and status.batch.transaction:
+            self._open_send_dialog(
+                HandOutTransactionDialog(self._context, status, self.watch, done, self)
+            )
+        elif status:
+            now = partial(self._runner.status, status.batch.id)
+            HandOutBatchDialog(self._context, now, self.watch, done, self).open()
 
     def _on_handed_out(
         self,
@@ -774,6 +739,8 @@ class CeremonyPage(FileDropPage):
     def _on_read(self) -> None:
         if ceremony := self.board.ceremony:
             ReadAloudDialog(ceremony, self).show()
+        elif status := self._batch_status():
+            ReadAloudDialog(status.live[0], self, status.live).show()
 
     # --- Saving ---
 
@@ -801,7 +768,10 @@ class CeremonyPage(FileDropPage):
         self._add_event(execution_id, Verdict.GOOD, message.put(path=str(path)))
 
     def _on_save_batch(self) -> None:
-        if status := self._batch_status():
+        status = self._batch_status()
+        if status and status.batch.transaction:
+            self._saver.save_transaction(status, self._on_saved)
+        elif status:
             SaveBatchDialog(self._context, status, self.watch, self._on_saved, self).open()
 
     def _on_saved(self, batch: Batch) -> None:
@@ -810,13 +780,8 @@ class CeremonyPage(FileDropPage):
         self._saved.update(entry.deed.id for entry in places if entry.deed and entry.item.saved)
 
     def _on_receipt_code(self) -> None:
-        ceremony = self.board.deed
-        receipt = receipts.receipt_of(ceremony) if ceremony else None
-        if ceremony and receipt and self._has_codes():
-            try:
-                ReceiptCodeDialog(receipts.propose_name(ceremony), receipt, self).open()
-            except ApproverError as error:
-                self._fail(error)
+        if (execution := self.board.deed) and self._has_codes():
+            self._saver.show_receipt_code(execution)
 
     # --- Rendering ---
 
@@ -831,8 +796,9 @@ class CeremonyPage(FileDropPage):
         view: QWidget = self._empty
         before = self._views.currentWidget()
         self._content = None
-        if isinstance(execution, Ceremony):
-            self._content = self._decoded(execution.id, partial(ceremony_preview, execution))
+        first = board.shown[0] if batch and batch.transaction and board.shown else execution
+        if isinstance(first, Ceremony):
+            self._content = self._decoded(first.id, partial(ceremony_preview, first))
         if group := self.requests.groups.get(board.chosen):
             view, at = self.request_view, min(self._file_at, len(group.requests) - 1)
             stored = group.requests[at]
@@ -848,8 +814,9 @@ class CeremonyPage(FileDropPage):
             )
             self.request_view.show_request(self.requests.scene(group, at), state, at)
         elif batch:
-            view, status = self.batch_view, overview(batch, board.deeds)
-            self.batch_view.show_scene(status, self._view_state(batch.items[0].wish), now)
+            status = overview(batch, board.deeds)
+            view = batch_view = self._view_of(status)
+            batch_view.show_scene(status, self._view_state(batch.items[0].wish), now)
         elif isinstance(execution, Ceremony) and execution.is_live:
             view = self.view
             self.view.show_scene(execution, self._view_state(execution.operation), now)
@@ -869,6 +836,13 @@ class CeremonyPage(FileDropPage):
         if isinstance(view, ScrolledView) and view is not before and view.title.hasFocus():
             view.title.begin()
 
+    def _view_of(
+        self, status: BatchStatus
+    ) -> BatchView | TransactionView | TransactionOutcomeView:
+        if status.batch.transaction is None:
+            return self.batch_view
+        return self.transaction_view if status.live else self.transaction_outcome
+
     def _view_state(self, operation: Operation | Drill) -> CeremonyViewState:
         board, state = self.board, self._context.state
         cluster_state = state.survey if isinstance(state, LoggedIn) else None
@@ -880,6 +854,7 @@ class CeremonyPage(FileDropPage):
             caution=key_caution(operation, cluster_state) if cluster_state else None,
             content=self._content,
             reviewed=self.requests.reviewed(shown[0]) if shown else None,
+            is_request_open=bool(shown) and self.requests.is_open(shown[0]),
         )
 
     def _decoded(

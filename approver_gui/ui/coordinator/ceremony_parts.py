@@ -407,6 +407,7 @@ class ObjectionPanels(QWidget):
             titles = (translate(c.operation.title()) for c in ceremonies if c.token_only)
             title = ", ".join(titles) if with_titles else ""
             panels.append(("doubt", title, translate(token_only_words(names))))
+        panels = [*dict.fromkeys(panels)]  # the tokens of a transaction repeat a rejection
         if panels != self._shown:
             self._shown = panels
             clear(self._layout)
@@ -470,6 +471,7 @@ class CeremonyViewState:
     content: AttachedSheet | None = None  # None for a drill, or until the payload is decoded
     # who accepted the request, and when if known; None if there was no review
     reviewed: Mapping[str, datetime | None] | None = None
+    is_request_open: bool = False  # whether its request allows another token
 
 
 class ScrolledView(QWidget):

@@ -2,19 +2,24 @@
 """Saving a ceremony's result and its receipt to files that the coordinator chooses."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import receipts
+from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_transaction
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import OutputForm, propose_name, save
+from approver_gui.flows.ceremony.transactions import finished_transaction
+from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.dialogs import ask_new_file
 from approver_gui.ui.theme import tr
 
@@ -65,6 +70,44 @@ class ResultSaver:
             saved(path)
 
         self.context.worker.run(step, done, self.fail)
+
+    def save_transaction(self, status: BatchStatus, saved: Callable[[Batch], None]) -> None:
+        """Save a signed transaction as one file, and its receipts next to it."""
+        first, context = status.batch.items[0], self.context
+        executions = [entry.deed for entry in status.places if entry.deed]
+        items = tuple(replace(item, saved=None) for item in status.batch.items)
+        batch = replace(status.batch, items=items)  # a further copy can be saved
+        folder = (self.start_folder() or Path.home()) if first.review else first.path.parent
+
+        def propose() -> Path:
+            signed = finished_transaction(first.wish, executions)
+            stem = Path(portable_file_name(first.wish.payload.name)).stem
+            ending = signed.ending if signed else ""
+            return free_name(folder, stem.removesuffix(".unsigned"), ending)
+
+        def ask(proposed: Path) -> None:
+            if path := ask_new_file(self.parent, tr("Save the result"), str(proposed)):
+                job = partial(save_transaction, batch, executions, path.parent, name=path.name)
+                context.worker.run(
+                    partial(job, journal=context.journal, made=context.made), done, self.fail
+                )
+
+        def done(after: Batch) -> None:
+            if path := after.items[0].saved:
+                saved(after)
+                message = say("The result was saved to {path}, read back and compared.")
+                self.add_event(batch.id, Verdict.GOOD, message.put(path=str(path)))
+            if error := after.items[0].trouble:
+                self.fail(error)
+
+        context.worker.run(propose, ask, self.fail)
+
+    def show_receipt_code(self, execution: Ceremony | DirectOperation) -> None:
+        if receipt := receipts.receipt_of(execution):
+            try:
+                ReceiptCodeDialog(receipts.propose_name(execution), receipt, self.parent).open()
+            except ApproverError as error:
+                self.fail(error)
 
     def save_receipt(self, execution: Ceremony | DirectOperation) -> None:
         journal = self.context.journal

@@ -3,14 +3,17 @@
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from pathlib import Path
 from typing import assert_never
 
 from approver_gui.flows.ceremony.batch import (
     Batch,
+    BatchFile,
     BatchFileStatus,
     BatchStatus,
     Deed,
     overview,
+    sentence_of,
 )
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -28,6 +31,7 @@ from approver_gui.flows.ceremony.ceremony import (
 from approver_gui.flows.ceremony.objections import rejected_by
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import PayloadSource
+from approver_gui.flows.ceremony.transactions import SignTransaction
 from approver_gui.flows.cluster_state import Drill
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, grouped, grouped_hex, local_time, say, to_pgp_words
@@ -70,6 +74,13 @@ def headline(deed: Deed) -> Sentence:
         case _:
             assert_never(deed.stage)
     return message.put(act=operation.act(), name=operation.title())
+
+
+def sentence_of_whole(execution: Deed) -> Sentence:
+    """Describe an operation, or the whole transaction if it is a part of one."""
+    if isinstance(operation := execution.operation, SignTransaction):
+        return sentence_of([BatchFile(Path(), operation)])
+    return operation.sentence()
 
 
 def _live_rejected_by(execution: Deed) -> str:
@@ -215,11 +226,59 @@ _WHY_VOID = {
 # --- Batches ---
 
 
+def deciding_part(status: BatchStatus) -> Deed | None:
+    """Return the execution whose state describes a whole transaction, if there is one.
+
+    This is a rejected token, the token with the fewest approvals, or the worst outcome.
+    """
+    if status.live:
+        return max(
+            status.live,
+            key=lambda c: (
+                len(c.verified_rejections),
+                not c.tally.is_complete,
+                c.tally.missing,
+            ),
+        )
+    order = (SignatureUnverified, OutcomeUnknown, TokenUnusable, Executed)
+    executions = (entry.deed for entry in status.places if entry.deed)
+    return min(executions, key=lambda deed: order.index(type(deed.stage)), default=None)
+
+
+def _transaction_headline(status: BatchStatus, *, is_acting: bool) -> Sentence:
+    part, count, asked = deciding_part(status), len(status.places), status.batch.next
+    if is_acting and status.signed < count and (status.batch.at_once or asked is None):
+        return say("Signing: {done} of {count}").put(done=status.signed, count=count)
+    if is_acting and asked is not None:
+        return say("Requesting tokens: {done} of {count}").put(done=asked, count=count)
+    is_partial = not status.live and 0 < status.signed < count
+    if part is None or (is_partial and isinstance(part.stage, Executed | TokenUnusable)):
+        message = say("Not signed: {done} of {count} signatures were created")
+        return message.put(done=status.signed, count=count)
+    return headline(part)
+
+
+def _transaction_row(status: BatchStatus, now: datetime) -> Sentence:
+    part = deciding_part(status)
+    is_partial = (
+        part and isinstance(part.stage, Executed) and status.signed < len(status.places)
+    )
+    return say("not signed") if part is None or is_partial else status_text(part, now)
+
+
 def name_of_batch(found: BatchStatus) -> Sentence:
+    if found.batch.transaction:
+        return found.batch.items[0].wish.title()
     return say("{count} files").put(count=len(found.places))
 
 
 def headline_of(found: BatchStatus, *, is_acting: bool) -> Sentence:
+    if found.batch.transaction:
+        return _transaction_headline(found, is_acting=is_acting)
+    return _files_headline(found, is_acting=is_acting)
+
+
+def _files_headline(found: BatchStatus, *, is_acting: bool) -> Sentence:
     count, ready, live = len(found.places), len(found.ready), len(found.live)
     if is_acting and found.can_request:
         message = say("Requesting tokens: {done} of {count}")
@@ -245,6 +304,8 @@ def headline_of(found: BatchStatus, *, is_acting: bool) -> Sentence:
 
 
 def batch_status_text(found: BatchStatus, now: datetime) -> Sentence:
+    if found.batch.transaction:
+        return _transaction_row(found, now)
     deadline = found.deadline
     if deadline is None:
         template = say("{signed} of {count} signed")

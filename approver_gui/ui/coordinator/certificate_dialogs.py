@@ -21,7 +21,7 @@ from approver_gui.flows.root_ca import (
 )
 from approver_gui.pki.ca_folder import CsrSummary, read_csr
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.operation_forms import KeyChoice
+from approver_gui.ui.coordinator.operation_forms import KeyChoice, is_secp256k1
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.fields import ComboBox, FileField, NumberField
 from approver_gui.ui.panels import MessagePanel
@@ -42,7 +42,7 @@ class OrderDialog(TaskDialog):
     ) -> None:
         super().__init__(question, tr("Continue to preview"), parent)
         self._context, self._ca = context, ca
-        self.key = self.field(tr("Cluster key"), KeyChoice())
+        self.key = self.field(tr("Cluster key"), KeyChoice(lambda key: not is_secp256k1(key)))
         if isinstance(state := context.state, LoggedIn):
             self.key.offer_keys(state.survey.keys, manage=False)
             self.key.choose(root_ca.remembered_key(ca, state.survey))

@@ -54,6 +54,7 @@ from approver_gui.text import local_time
 from approver_gui.ui.cluster_badge import ClusterBadge
 from approver_gui.ui.coordinator.ceremony_words import format_countdown
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.operation_forms import is_secp256k1
 from approver_gui.ui.dialogs import TaskDialog, ask_new_file
 from approver_gui.ui.fields import ComboBox, SearchableComboBox
 from approver_gui.ui.layouts import FlowLayout, clear, hbox, vbox
@@ -93,9 +94,9 @@ class TitledTable(QWidget, Generic[R]):
             title.addWidget(self.bar, 1)
         self._layout = vbox(self, title, self._nothing, self.view, spacing=8)
 
-    def add_action(self, action: QPushButton) -> None:
-        """Add a button below the table."""
-        self._layout.addLayout(hbox(action, None))
+    def add_action(self, *actions: QPushButton) -> None:
+        """Add a row of buttons below the table."""
+        self._layout.addLayout(FlowLayout(*actions))
 
     def show_rows(self, rows: Sequence[R]) -> None:
         if self.bar:
@@ -152,7 +153,7 @@ def keys_of(page: "ClusterPage") -> TitledTable[Key]:
         (
             Column(tr("Label"), lambda key: key.label),
             Column(tr("Key"), lambda key: _short(key.reference), font=fixed_font()),
-            Column(tr("Kind"), lambda key: f"{key.key_type} {key.key_class}"),
+            Column(tr("Kind"), _kind),
             Column(tr("Approvals"), _unless_inconsistent(quorum, *QUORUM_FIELDS), icon=risk),
             Column(
                 tr("Non-extractable"),
@@ -240,6 +241,10 @@ def hsms_of() -> TitledTable[HsmInfo]:
 
 def _warning_icon(*, is_there: bool) -> QIcon:
     return mark(Verdict.DOUBT) if is_there else QIcon()
+
+
+def _kind(key: Key) -> str:
+    return f"{'ec-secp256k1' if is_secp256k1(key) else key.key_type} {key.key_class}"
 
 
 def _role(user: User) -> str:
@@ -409,7 +414,8 @@ class ClusterPage(Page):
         self.tokens, self.users, self.keys = tokens_of(self), users_of(self), keys_of(self)
         self.hsms, self.values = hsms_of(), values_of()
         self.save_key = button(tr("Save public key..."), self.save_public_key)
-        self.keys.add_action(self.save_key)
+        self.addresses = button(tr("Show addresses..."), self.show_addresses)
+        self.keys.add_action(self.save_key, self.addresses)
         for bar in (self.tokens.bar, self.users.bar, self.keys.bar):
             if bar:
                 bar.report_to(self.said, self.trouble)
@@ -463,6 +469,17 @@ class ClusterPage(Page):
                 lambda _none: self.said.emit(message),
                 self.trouble.fail,
             )
+
+    def show_addresses(self) -> None:
+        """Show the Bitcoin and Ethereum addresses of the selected key."""
+        from approver_gui.ui.coordinator.address_dialog import AddressDialog  # noqa: PLC0415
+
+        key = self.keys.view.current()
+        if key is None or not is_secp256k1(key) or number_of(key) is None:
+            self.said.emit(tr("Select a key of the type ec-secp256k1 in the list first."))
+            self.keys.view.setFocus()
+            return
+        AddressDialog(self.context, KeyName(key.reference, key.label), self).open()
 
     def delete_tokens(self) -> None:
         if is_admin(self.context.state):
@@ -563,6 +580,7 @@ class ClusterPage(Page):
         for listing in (self.keys, self.tokens):
             listing.setVisible(is_in)
         self.save_key.setVisible(bool(seen.keys))
+        self.addresses.setVisible(any(map(is_secp256k1, seen.keys)))
         self.tokens.show_rows(cluster_state.tokens)
         self.values.show_rows(cluster_state.quorum_values)
         self.hsms.show_rows(cluster_state.hsms)

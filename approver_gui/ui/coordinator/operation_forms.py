@@ -35,6 +35,7 @@ from approver_gui.hsm.types import (
     Role,
     Service,
 )
+from approver_gui.keys.algorithms import kind_of
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.fields import NewHsmPasswordField
 from approver_gui.ui.dialogs import SecretField
@@ -95,10 +96,22 @@ class OperationForm(QWidget):
         """Clear the form after its operation has been requested."""
 
 
+def is_secp256k1(key: Key) -> bool:
+    return key.key_type == "ec" and kind_of("ec", dict(key.attributes)) is KeyKind.K256
+
+
+def may_sign_transactions(key: Key) -> bool:
+    """Return whether a key is on the curve secp256k1, or on a curve that is not reported."""
+    return key.key_type == "ec" and kind_of("ec", dict(key.attributes)) in (KeyKind.K256, None)
+
+
 class KeyChoice(SearchableComboBox):
     """A list of the private keys that are owned by or shared with the user."""
 
-    _seen: Sequence[Key] | None = None
+    def __init__(self, is_offered: Callable[[Key], bool] = lambda _key: True) -> None:
+        super().__init__()
+        self._is_offered = is_offered
+        self._seen: Sequence[Key] | None = None
 
     def offer_keys(self, keys: Sequence[Key], *, manage: bool) -> None:
         """List the keys to manage or use, starting with those that need approvals."""
@@ -109,6 +122,7 @@ class KeyChoice(SearchableComboBox):
             (key.manage_quorum if manage else key.use_quorum, KeyName(key.reference, key.label))
             for key in keys
             if key.key_class == KeyClass.PRIVATE and number_of(key) is not None
+            if self._is_offered(key)
         ]
         private.sort(key=lambda entry: (not entry[0], entry[1].label))
         approved, free = tr("{label} ({key}), {count} approvals"), tr("{label} ({key})")
@@ -399,6 +413,10 @@ class AttributeForm(OperationForm):
         self.value.clear()
 
 
+def _kind_label(kind: KeyKind) -> str:
+    return f"{kind.value} (Bitcoin, Ethereum)" if kind is KeyKind.K256 else kind.value
+
+
 class NewKeyForm(OperationForm):
     """A form for a new key's label, type, sharing and two quorum values.
 
@@ -437,7 +455,7 @@ class NewKeyForm(OperationForm):
     ) -> None:
         """List the key types that the cluster supports, and its crypto users."""
         self._users = tuple(users)
-        self.kind.offer([(kind, kind.value) for kind in possible_kinds(survey)])
+        self.kind.offer([(kind, _kind_label(kind)) for kind in possible_kinds(survey)])
         self.owner.offer_names(owners)
         self._offer_shares()
 
@@ -452,7 +470,7 @@ class NewKeyForm(OperationForm):
 
     def fill(self, wished: NewKeyConfig) -> None:
         self.label.setText(wished.label)
-        self.kind.setCurrentText(wished.kind.value)
+        self.kind.choose(wished.kind)
         self.owner.setCurrentText(wished.owner)
         for name in self._users:
             if name != self.owner.currentText():
@@ -466,7 +484,7 @@ class NewKeyForm(OperationForm):
         return NewKeyConfig(
             self.owner.currentText(),
             self.label.text().strip(),
-            KeyKind(self.kind.currentText()),
+            KeyKind(self.kind.thing()),
             self.shares.ticked(),
             VALUES[self.manage.currentIndex()],
             VALUES[self.use.currentIndex()],

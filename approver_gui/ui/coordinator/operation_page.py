@@ -22,13 +22,14 @@ from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.checks import cautions, needed, require_allowed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.drafts import OperationDraft, draft_of
-from approver_gui.flows.ceremony.operations import Operation, SignPayload, join_names
+from approver_gui.flows.ceremony.operations import LEAST_M, Operation, SignPayload, join_names
 from approver_gui.flows.ceremony.review_requests import (
     DEFAULT_REVIEW,
     RequestListing,
     placeholder_password,
 )
 from approver_gui.flows.ceremony.sheets import SheetPurpose
+from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.hsm.types import Role
 from approver_gui.signing.approval import is_reason
 from approver_gui.signing.checks import TOKEN_LIFE
@@ -56,6 +57,7 @@ from approver_gui.ui.coordinator.operation_forms import (
     ShareForm,
 )
 from approver_gui.ui.coordinator.signing_form import SignForm
+from approver_gui.ui.coordinator.transaction_form import ConfirmStopDialog, TransactionForm
 from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import FlowLayout, clear, hbox, vbox, widget_of
 from approver_gui.ui.page_stack import ScrollArea, scaled
@@ -108,6 +110,11 @@ def preview_of_files(
     first: OperationPreview, items: Sequence[BatchFile], state: LoggedIn
 ) -> OperationPreview:
     """Return the preview of a batch, based on the preview of its first file."""
+    if transaction_of(items[0].wish):
+        message = say("{approvers} Each of them decides once for all {count} signatures.")
+        approvers = message.put(approvers=first.approvers, count=len(items))
+        first = replace(first, sentence=sentence_of(items))
+        return replace(first, approvers=approvers) if first.needed else first
     first = replace(first, sentence=sentence_of(items), button=sign_files_words(items))
     if not first.needed:
         return first
@@ -225,7 +232,7 @@ class OperationForms:
     """The form of each operation, which can be built in advance of the page."""
 
     def __init__(self, context: CoordinatorContext) -> None:
-        self.sign = SignForm(context)
+        self.sign, self.transaction = SignForm(context), TransactionForm(context)
         self.share, self.unshare = ShareForm(gives=True), ShareForm(gives=False)
         self.attribute, self.password = AttributeForm(), PasswordForm()
         self.create_user, self.delete_user = CreateForm(), DeleteForm()
@@ -251,6 +258,7 @@ class OperationPage(FileDropPage):
         self._preview: OperationPreview | None = None
         forms = forms or OperationForms(context)
         self.sign, self.share, self.unshare = forms.sign, forms.share, forms.unshare
+        self.transaction = forms.transaction
         self.attribute, self.password = forms.attribute, forms.password
         self.create_user, self.delete_user = forms.create_user, forms.delete_user
         self.quorum, self.new_key = forms.quorum, forms.new_key
@@ -258,6 +266,7 @@ class OperationPage(FileDropPage):
         self.deregister_anchor, self.enforcement = forms.deregister_anchor, forms.enforcement
         self._titles: dict[OperationForm, str] = {
             self.sign: tr("Sign a file"),
+            self.transaction: tr("Sign a transaction"),
             self.share: tr("Share a key with a user"),
             self.unshare: tr("Stop sharing a key with a user"),
             self.attribute: tr("Set an attribute of a key"),
@@ -279,6 +288,8 @@ class OperationPage(FileDropPage):
             form.setVisible(form is self.sign)
             form.changed.connect(self._on_changed)
         self.sign.failed.connect(self._fail)
+        self.sign.as_transaction.clicked.connect(self._on_as_transaction)
+        self.transaction.failed.connect(self._fail)
         self.register_anchor.failed.connect(self._fail)
         self._build()
         self.panel.reason.textChanged.connect(lambda _text: self._render())
@@ -322,7 +333,8 @@ class OperationPage(FileDropPage):
         self._render()
 
     def _offer_kinds(self, state: LoggedIn) -> None:
-        key_forms = (self.sign, self.new_key, self.share, self.unshare, self.attribute)
+        signing = (self.sign, self.transaction)
+        key_forms = (*signing, self.new_key, self.share, self.unshare, self.attribute)
         user_forms = (self.create_user, self.delete_user, self.quorum)
         kinds = user_forms if state.who.role == Role.ADMIN else key_forms
         offered: tuple[OperationForm, ...] = (*kinds, self.password)
@@ -355,8 +367,19 @@ class OperationPage(FileDropPage):
 
     def start_like(self, before: SignPayload) -> None:
         """Open the signing form with an earlier operation's settings and no files."""
-        self.choose(self.sign)
-        self.sign.fill(before)
+        if transaction_of(before):
+            self.choose(self.transaction)
+            self.transaction.fill(before.key)
+        else:
+            self.choose(self.sign)
+            self.sign.fill(before)
+
+    def _on_as_transaction(self) -> None:
+        """Move the key and the file from the signing form to the transaction form."""
+        key, paths = self.sign.key.name(), self.sign.files.paths
+        self.sign.clear()
+        self.choose(self.transaction)
+        self.transaction.fill(key, paths[0] if len(paths) == 1 else None)
 
     def start_draft(self, draft: "PreparedDraft") -> None:
         """Open the signing form with a draft, its key and the key's certificate."""
@@ -379,9 +402,13 @@ class OperationPage(FileDropPage):
         form, preview, reason = self._form(), self._preview, self.panel.reason.text()
         at_once = preview is not None and not preview.needed
         files = self._files()
-        if len(files) > 1:
+        if len(files) > 1 or form is self.transaction:
             batch = Batch("", files, at_once=at_once, reason=reason)
-            self._begin(lambda flow: _ask_first(flow, batch), self.many_begun)
+            if at_once and batch.transaction and (stops := self.transaction.stops()):
+                dialog = ConfirmStopDialog(stops, self)
+                dialog.open_for(lambda why: self._begin_batch(replace(batch, reason=why)))
+            else:
+                self._begin_batch(batch)
             return
         field = form.password()
         wanted = self._build_operation(field.take() if field else Secret(""))
@@ -395,6 +422,9 @@ class OperationPage(FileDropPage):
             return flow.request(wanted, reason).ceremonies[-1].id
 
         self._begin(step, self.begun)
+
+    def _begin_batch(self, batch: Batch) -> None:
+        self._begin(lambda flow: _ask_first(flow, batch), self.many_begun)
 
     def _on_review(self) -> None:
         operations, reviews = self._operations(), self._context.reviews
@@ -421,12 +451,19 @@ class OperationPage(FileDropPage):
 
     def _on_trust_new_key(self) -> None:
         """Trust the selected key's current public key from now on."""
-        recognition, key = self._context.meeting, self.sign.key.name()
+        form = self.transaction if self._form() is self.transaction else self.sign
+        recognition, key = self._context.meeting, form.key.name()
         self.anew.hide()
+
+        def trusted(_none: object) -> None:
+            self.trouble.show_trouble(None)
+            if form is self.transaction:
+                self.transaction.retry()
+
         if recognition is not None and key is not None:
             self._context.do(
                 lambda _flow: recognition.trust_anew(key.short),
-                lambda _none: self.trouble.show_trouble(None),
+                trusted,
                 self._fail,
             )
 
@@ -445,7 +482,7 @@ class OperationPage(FileDropPage):
             missing = no_reason(self.panel.reason.text())
         is_direct = bool(preview and not preview.needed and not preview.refusal)
         is_direct |= self._form() is self.new_key
-        can_review = bool(drafts) and not missing
+        can_review = bool(drafts) and not missing and not is_direct
         self.review.setVisible(not is_direct)
         self.review.setEnabled(can_review and not self._is_requesting)
         self.review.setAccessibleDescription(missing)
@@ -453,7 +490,7 @@ class OperationPage(FileDropPage):
         if not missing and (missing := self._form().missing()) and can_review:
             missing = tr("To request the token now: {missing}").format(missing=missing)
         self._preview = preview
-        self.approver_preview.show_drafts(drafts)
+        self.approver_preview.show_drafts(drafts, has_approvers=not is_direct)
         self.panel.show_prospect(preview)
         self.back.setVisible(bool(state.ceremonies or state.runs or self._has_open_requests))
         self._footer.waiting.setVisible(self._is_requesting)
@@ -505,7 +542,7 @@ class OperationPage(FileDropPage):
         """Return a message about missing input, the summary and the drafts to preview.
 
         The summary is None if input is missing. There are no drafts unless the operation can
-        be sent to approvers.
+        be sent to approvers or is a transaction.
         """
         if not isinstance(state, LoggedIn):
             return tr("You are not logged in."), None, ()
@@ -516,9 +553,12 @@ class OperationPage(FileDropPage):
             preview = preview_of(operations[0], state)
             if len(operations) > 1:
                 preview = preview_of_files(preview, self._files(), state)
-            if preview.refusal or not preview.needed:
+            is_transaction = self._form() is self.transaction
+            if is_transaction:  # Every part has the same content.
+                operations = operations[:1]
+            if preview.refusal or not (preview.needed or is_transaction):
                 return (translate(preview.refusal.hint) if preview.refusal else ""), preview, ()
-            purpose = SheetPurpose(self._reason_for_preview(), preview.needed)
+            purpose = SheetPurpose(self._reason_for_preview(), preview.needed or LEAST_M)
             return "", preview, tuple(draft_of(item, state, purpose) for item in operations)
         except RefusedError as error:
             return translate(error.detail), None, ()
@@ -540,7 +580,8 @@ class OperationPage(FileDropPage):
 
     def _files(self) -> tuple[BatchFile, ...]:
         """Return the files to sign, or an empty tuple if another form is selected."""
-        return self.sign.wishes() if self._form() is self.sign else ()
+        form = self._form()
+        return form.wishes() if isinstance(form, SignForm | TransactionForm) else ()
 
     def _fit_button(self) -> None:
         back_width = self.back.sizeHint().width() + 12 if self.back.isVisibleTo(self) else 0
@@ -566,9 +607,9 @@ class OperationPage(FileDropPage):
         self._fit_button()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        if self._form() is self.sign:
+        if self._form() in (self.sign, self.transaction):
             accept_files(event)
 
     def take_files(self, paths: Sequence[Path]) -> None:
-        if self._form() is self.sign:
-            self.sign.take_all(paths)
+        if isinstance(form := self._form(), SignForm | TransactionForm):
+            form.take_all(paths)

@@ -241,6 +241,7 @@ class OpenRequests(QObject):
             is_expired=is_expired,
             signs=sheet.payload is not None,
             obstacle=obstacle,
+            tokens=sheet.parts if sheet.is_transaction else len(group.requests),
         )
 
     def _lines(self, group: RequestGroup) -> Iterator[ApproverLine]:
@@ -407,8 +408,10 @@ class OpenRequests(QObject):
             self._issue(group)
 
     def _issue(self, group: RequestGroup, password: Secret | None = None) -> None:
+        is_batch = len(group.requests) > 1 or group.requests[0].sheet.is_transaction
+
         def step(flow: CoordinateFlow) -> object:
-            if len(group.requests) > 1:
+            if is_batch:
                 return self.reviews.batch(group.requests, flow.require_login())
             return self.reviews.issue(flow, group.requests[0], password)
 
@@ -419,7 +422,7 @@ class OpenRequests(QObject):
                 if password:
                     password.wipe()
                 self.failed.emit(result)
-            elif len(group.requests) > 1:
+            elif is_batch:
                 self.batch_prepared.emit(result)
 
         self.acting = group.id

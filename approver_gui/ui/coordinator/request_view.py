@@ -54,6 +54,7 @@ class RequestScene:
     is_expired: bool
     signs: bool
     obstacle: str  # why no token can be requested now, or ""
+    tokens: int = 1  # the number of tokens to request
 
 
 class RequestView(LiveView):
@@ -121,7 +122,7 @@ class RequestView(LiveView):
         self.period.tell(period.format(time=local_time(request.until)))
         for control in (self.show_code, self.hand_out):
             control.setEnabled(not (scene.is_acting or request.is_expired))
-        self.act.setText(tr("Request tokens") if is_batch else tr("Request token"))
+        self.act.setText(tr("Request tokens") if request.tokens > 1 else tr("Request token"))
         self.act.setEnabled(not (scene.is_acting or request.obstacle))
         set_property(
             self.act, "role", "primary" if is_enough and not request.rejections else ""

@@ -4,6 +4,7 @@
 Each file is read once. That copy, or the digest of a large file, is what is sent later.
 """
 
+import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
@@ -38,11 +39,12 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import grouped, grouped_hex
 from approver_gui.ui.blocks import Disclosure, icon_button
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.operation_forms import KeyChoice, OperationForm
+from approver_gui.ui.coordinator.operation_forms import KeyChoice, OperationForm, is_secp256k1
 from approver_gui.ui.dialogs import ask_file, ask_files, ask_folder
 from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox
+from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
 from approver_gui.ui.page_stack import scaled
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.tables import Column, Table
 from approver_gui.ui.theme import mark, tr, translate
 from approver_gui.ui.widgets import DigestLabel, ElidedLabel, FormRows, Label, button
@@ -58,6 +60,14 @@ DIGEST_BYTES = 8
 MAX_PEM_BYTES = 64 * 1024
 MakePayload = Callable[[FileSource], Payload]
 KnownFiles = Mapping[Path, FileSource | None]
+_PSBT = re.compile(rb'psbt\xff|(?:\xef\xbb\xbf)?[\s"]*(?:cHNidP|(?:0x)?70736274(?:ff|FF))')
+_HEAD_BYTES = 64 * 1024
+
+
+def looks_like_transaction(untrusted: bytes) -> bool:
+    """Return whether a file appears to be a PSBT or typed data, without parsing it."""
+    head = untrusted[:_HEAD_BYTES]
+    return bool(_PSBT.match(head)) or (b'"primaryType"' in head and b'"domain"' in head)
 
 
 class OutputChoice(ComboBox):
@@ -174,6 +184,7 @@ class SignForm(OperationForm):
         self._certificate_row = hbox(self.choose_certificate, self.certificate, grows=1)
         caption = tr("Key's certificate")
         self.form.captioned(caption, self.choose_certificate, self._certificate_row)
+        self._add_transaction_note()
         options = FormRows(details := QWidget())
         self.options = Disclosure(tr("Signing options and technical details"), details)
         self.form.addRow(self.options)
@@ -204,6 +215,13 @@ class SignForm(OperationForm):
         self.is_digest.toggled.connect(lambda _on: self._hash_again())
         self._draw()
 
+    def _add_transaction_note(self) -> None:
+        self.as_transaction = button(tr("Sign as a transaction"))
+        self.transaction_note = MessagePanel("note")
+        hint = vbox(None, self.transaction_note, FlowLayout(self.as_transaction))
+        self._transaction_row = widget_of(hint)
+        self.form.addRow(self._transaction_row)
+
     # --- Signing options ---
 
     def show_state(self, state: LoggedIn) -> None:
@@ -214,6 +232,7 @@ class SignForm(OperationForm):
     def _on_key(self) -> None:
         self._offer_mechanisms()
         self._choose_draft_algorithm()
+        self._draw_transaction_note()
         self.changed.emit()
 
     def _choose_draft_algorithm(self) -> None:
@@ -379,7 +398,24 @@ class SignForm(OperationForm):
 
         self._run(lambda: read_file(path, MAX_PEM_BYTES), done)
 
+    def _draw_transaction_note(self) -> None:
+        key, text = self._chosen(), ""
+        sources = (file.source for file in self.files.picks)
+        if any(source and looks_like_transaction(source.data or b"") for source in sources):
+            text = tr(
+                "This file looks like a transaction. A wallet cannot use a signature of the"
+                " file itself."
+            )
+        elif key and is_secp256k1(key):
+            text = tr(
+                "This key is for Bitcoin and Ethereum. If you sign a transaction as an"
+                " ordinary file, approvers cannot see what it pays."
+            )
+        self.transaction_note.tell(text)
+        self.form.setRowVisible(self._transaction_row, bool(text))
+
     def _draw(self) -> None:
+        self._draw_transaction_note()
         only = self.files.only
         source, payload = (only.source, only.payload) if only else (None, None)
         text = tr("No file selected")

@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QAbstractScrollArea, QWidget
 
 from tests.journeys.test_small_screen import complaints
-from tests.ui.coordinator.scenes import Scene, every_page, every_setup
+from tests.ui.coordinator.scenes import Scene, every_page, every_setup, every_transaction_page
 from tests.ui.coordinator.setup.conftest import stage
 from tests.ui.dressing import letters
 
@@ -45,6 +45,12 @@ def layout_problems(scenes: Iterator[Scene], size: tuple[int, int]) -> str:
 @pytest.mark.parametrize("screen", [DOUBLED, SMALLEST])
 def test_every_page_fits_small_screen(coordinator_ui, window_size):
     assert layout_problems(every_page(coordinator_ui, window_size), window_size) == ""
+
+
+@pytest.mark.parametrize("screen", [DOUBLED, SMALLEST])
+def test_transaction_pages_fit_small_screen(coordinator_ui, window_size):
+    scenes = every_transaction_page(coordinator_ui, window_size)
+    assert layout_problems(scenes, window_size) == ""
 
 
 @pytest.mark.parametrize(

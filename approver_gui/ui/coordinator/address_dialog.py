@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The dialog that shows the Bitcoin and Ethereum addresses of a secp256k1 key.
+
+This module imports ``coins``, so it is itself imported on first use.
+"""
+
+from PySide6.QtGui import QTextOption
+from PySide6.QtWidgets import QWidget
+
+from approver_gui.coins.secp256k1 import public_key_of
+from approver_gui.coins.transactions import key_addresses
+from approver_gui.errors import ApproverError
+from approver_gui.flows.cluster_state import KeyName
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.transaction_form import NetworkChoice
+from approver_gui.ui.dialogs import TaskDialog
+from approver_gui.ui.layouts import clear, hbox, vbox
+from approver_gui.ui.theme import fixed_font, tr, translate
+from approver_gui.ui.widgets import Label, button, copy_text, text_view
+
+LINES, PADDING_PX = 2, 24
+
+
+class CopyableValue(QWidget):
+    """A captioned value that wraps without added characters, and a button that copies it."""
+
+    def __init__(self, caption: str, value: str) -> None:
+        super().__init__()
+        self.text = text_view(caption, value)
+        self.text.setFont(fixed_font())
+        self.text.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
+        self.text.setFixedHeight(self.text.fontMetrics().lineSpacing() * LINES + PADDING_PX)
+        self.copy = button(tr("Copy"), lambda: copy_text(value, self.copy))
+        self.copy.setAccessibleDescription(caption)
+        line = hbox(self.text, self.copy, grows=0)
+        vbox(self, Label(caption, role="small", wrap=True), line, spacing=2)
+
+
+class AddressDialog(TaskDialog):
+    """A dialog that exports a public key and shows its addresses on the chosen network."""
+
+    def __init__(self, context: CoordinatorContext, key: KeyName, parent: QWidget) -> None:
+        title = tr("Addresses of {key}").format(key=translate(key.words()))
+        super().__init__(title, tr("Close"), parent)
+        self._context, self._public_key = context, b""
+        self.cancel.hide()
+        self.note(
+            tr(
+                "The key cannot leave AWS, and its owner can delete it. Use it as one cosigner"
+                " of a multisig or a Safe."
+            )
+        )
+        self.network = NetworkChoice()
+        self.captioned(tr("Network"), self.network, self.network.list)
+        self.network.changed.connect(self._render)
+        self.values: list[CopyableValue] = []
+        self._rows = vbox(spacing=8)
+        self.put_below(self._rows)
+        context.do(
+            lambda flow: public_key_of(flow.export_public_key(key)), self._on_key, self.fail
+        )
+
+    def _on_key(self, public_key: bytes) -> None:
+        self._public_key = public_key
+        self._render()
+
+    def _render(self) -> None:
+        if not self._public_key:
+            return
+        addresses, network = {}, self.network.name()
+        self.trouble.show_trouble(None)
+        try:
+            addresses = key_addresses(self._public_key, network) if network else {}
+        except ApproverError as error:  # the extra that provides the hash functions is missing
+            self.trouble.show_trouble(error)
+        clear(self._rows)
+        values = [(_caption(form), address) for form, address in addresses.items()]
+        values.append((tr("Compressed public key"), self._public_key.hex()))
+        self.values = [CopyableValue(*value) for value in values]
+        for row in self.values:
+            self._rows.addWidget(row)
+
+    def act(self) -> None:
+        self.succeed()
+
+
+def _caption(form: str) -> str:
+    if form == "account":
+        return tr("Address")
+    text = tr("Address ({form}, recommended)") if form == "p2wpkh" else tr("Address ({form})")
+    return text.format(form=form.upper())
