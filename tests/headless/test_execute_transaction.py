@@ -20,7 +20,7 @@ from approver_gui.keys.algorithms import KeyKind
 from approver_gui.tokens.operation_file import parse_operation
 from tests.coins import wallet
 from tests.flows.ceremony.test_review_requests import rejection_of
-from tests.flows.ceremony.test_transactions import on_signature, zeroed
+from tests.flows.ceremony.test_transactions import on_request, zeroed
 from tests.flows.cluster_harness import USERS, _make, after, before, lost, refused, unknown
 from tests.headless.codes import CLUSTER, DONE, FILE, REFUSED, TOO_FEW, UNKNOWN
 from tests.headless.test_execute_command import Counter
@@ -263,7 +263,7 @@ def test_refusal_of_the_first_signature_is_raised(terminal):
     ],
 )
 def test_failure_after_the_first_signature_writes_no_file(terminal, fault, code):
-    terminal.desk.troubles[Sign] = on_signature(2, fault)
+    terminal.desk.troubles[Sign] = on_request(2, fault)
     ended = terminal.sign(meanwhile=[terminal.approve()])
     assert (ended.code, terminal.desk.asked_for(Sign), terminal.waits) == (code, 2, 2)
     assert ended.out.startswith("Only 1 of 3 signatures were received")

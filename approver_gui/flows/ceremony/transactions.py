@@ -44,6 +44,7 @@ Execution = TypeVar("Execution", bound=Ceremony | DirectOperation)
 _ANY_KEY = bytes.fromhex("0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798")
 """The curve's generator, which is used to parse a file before the signing key is known."""
 _MALFORMED = "X2"
+_SIGNATURE_BYTES = 64
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -215,6 +216,21 @@ def comparison_digest(ceremony: Ceremony, ceremonies: Iterable[Ceremony]) -> byt
     """
     parts = latest_parts(ceremony.operation, ceremonies).values() or (ceremony,)
     return codec.combined_digest([codec.comparison_digest(c.token, c.sheet) for c in parts])
+
+
+def padded_signature(operation: object, signature: bytes) -> bytes:
+    """Return a transaction's signature with 32 bytes each for r and s.
+
+    AWS does not say whether leading zeros are always sent. Any other signature is unchanged.
+    """
+    if isinstance(operation, SignTransaction) and len(signature) < _SIGNATURE_BYTES:
+        with suppress(RefusedError):  # The caller reports that it does not verify.
+            from approver_gui.coins.secp256k1 import normalise
+
+            payload = operation.payload
+            verified = normalise(payload.transaction.public_key, payload.content, signature)
+            return verified.r.to_bytes(32) + verified.s.to_bytes(32)
+    return signature
 
 
 def finished_transaction(
