@@ -44,6 +44,7 @@ _CMS_DIGESTS = {  # Ed25519 and ML-DSA name SHA-512, although they sign the cont
     name: bytes.fromhex(f"300b06096086480165030402{n:02x}")
     for name, n in (("sha256", 1), ("sha384", 2), ("sha512", 3), ("shake256", 3))
 }
+_SECP256K1 = bytes.fromhex("06052b8104000a")
 _PEM_START = b"-----BEGIN "
 _UNREADABLE = (ValueError, IndexError, *NOT_UNDERSTOOD)
 _GIVE_CERTIFICATE = say(
@@ -125,6 +126,11 @@ class Finisher:
 
     def check_pem(self, name: str, untrusted: bytes) -> Draft:
         """Parse a draft. Raises RefusedError if this key cannot finish it."""
+        if children(self._spki)[0].endswith(_SECP256K1):
+            raise cannot_finish(
+                say("Most X.509 software rejects signatures made with a secp256k1 key."),
+                say("Use a key of another type, such as ec-secp256r1."),
+            )
         draft = read_draft(untrusted)
         if draft is None:
             message = say("{name} is not a draft of a certificate, CSR or CRL.")

@@ -160,9 +160,13 @@ def _draft(
 
     signer_key = "issuer" if "issuer" in order else "public_key"
     half = next((v for kind, v in _PRIVATE_HALVES.items() if isinstance(signer, kind)), None)
-    if half is None or (
-        isinstance(signer, ec.EllipticCurvePublicKey) and signer.curve.name not in set(Curve)
-    ):
+    curve = signer.curve.name if isinstance(signer, ec.EllipticCurvePublicKey) else None
+    if curve == Curve.K256:
+        message = say(
+            "secp256k1 keys are for Bitcoin and Ethereum, and most X.509 software rejects them"
+        )
+        raise order.error(signer_key, message)
+    if half is None or (curve and curve not in set(Curve)):
         raise order.error(signer_key, say("a cluster cannot sign with a key of this type"))
     half.register(StandInKey)
     for value, is_critical in extensions:

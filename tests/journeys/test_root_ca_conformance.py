@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 from tooling.pki_check import TOOLS_VARIABLE
 
+from approver_gui.errors import RefusedError
+from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
 from tests.headless.codes import DONE
 from tests.headless.console import Console
@@ -107,7 +109,9 @@ class Authority:
 
 
 @needs_tools
-@pytest.mark.parametrize("kind", KeyKind, ids=lambda kind: kind.value)
+@pytest.mark.parametrize(
+    "kind", [kind for kind in KeyKind if kind is not KeyKind.K256], ids=lambda kind: kind.value
+)
 def test_openssl_verifies_and_pkilint_accepts_every_result(tmp_path, kind):
     ca = Authority(tmp_path, root=kind, issuing=kind, other=KeyKind.P256, leaf=kind)
     for key in ("root", "other"):
@@ -144,6 +148,15 @@ def test_openssl_verifies_and_pkilint_accepts_every_result(tmp_path, kind):
 
     names = (*certificates, "first.crl", "second.crl")
     assert ca.lint(*names) == [f"{name}: 0" for name in names]
+
+
+def test_secp256k1_key_is_refused_before_any_token(tmp_path):
+    ca = Authority(tmp_path, coin=KeyKind.K256, other=KeyKind.P256)
+    with pytest.raises(AssertionError, match="secp256k1 keys are for Bitcoin and Ethereum"):
+        ca.create("coin.pem", ROOT.format(key="coin"), "coin", has_certificate=False)
+    with pytest.raises(RefusedError, match="rejects signatures made with a secp256k1 key"):
+        ca.create("other.csr", CSR.format(key="other"), "coin", has_certificate=False)
+    assert ca.terminal.desk.asked_for(GenerateToken) == 0
 
 
 @needs_tools

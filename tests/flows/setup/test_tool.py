@@ -296,7 +296,7 @@ def test_new_key_is_refused_for_unknown_users_and_gets_a_caution_for_unregistere
 
 def test_each_key_kind_maps_to_its_generation_parameters():
     asked = [tool.request(replace(WISH, kind=kind)) for kind in KeyKind]
-    pairs = (2048, 3072, 4096, Curve.P256, Curve.P384, Curve.P521)
+    pairs = (2048, 3072, 4096, Curve.P256, Curve.P384, Curve.P521, Curve.K256)
     pairs += ("ML-DSA-44", "ML-DSA-65", "ML-DSA-87", Curve.ED25519)
     assert (
         tuple(request.rsa_bits or request.curve or request.mldsa for request in asked) == pairs
