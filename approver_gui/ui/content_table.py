@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import partial
-from itertools import islice
+from itertools import islice, product
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPoint, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
@@ -438,7 +438,16 @@ class ContentTable(QTableView):
         self.customContextMenuRequested.connect(self._open_menu)
         self._needed = [0] * len(model.columns)
         self.verticalScrollBar().valueChanged.connect(lambda _value: self._measure())
+        self._find_longest()
+        model.modelReset.connect(self._find_longest)
         model.modelReset.connect(self._measure)
+
+    def _find_longest(self) -> None:
+        """Find a transaction's longest address, so that rows do not grow while scrolling."""
+        model, payments = self.rows, self.rows.entries.payments
+        rows = model.rows if model.entries.is_transaction else ()
+        lengths = [len(payments[row].payee.account) for row in rows]
+        self._longest = (lengths.index(max(lengths)),) if lengths else ()
 
     def _sort(self, column: int, order: Qt.SortOrder) -> None:
         self.horizontalHeader().setSortIndicatorShown(column >= 0)
@@ -527,9 +536,10 @@ class ContentTable(QTableView):
         for index in range(len(model.columns)):
             self.setColumnHidden(index, index not in widths)
             self.setColumnWidth(index, widths.get(index, 0))
-        for position in positions:
-            lines = max(len(model.lines(position, index)) for index in model.text_widths)
-            self.setRowHeight(position, self.fontMetrics().lineSpacing() * lines + _ROW_PADDING)
+        cells = product((*positions, *self._longest), model.text_widths)
+        lines = max((len(model.lines(*cell)) for cell in cells), default=1)
+        height = self.fontMetrics().lineSpacing() * lines + _ROW_PADDING
+        self.verticalHeader().setDefaultSectionSize(height)
         self.viewport().update()
 
     def _fit(self) -> None:

@@ -324,6 +324,9 @@ class ContentView(Surface):
         if self.table and selected:
             model = self.table.rows
             row = model.rows[selected[0].row()]
+            entries, is_stopped = model.entries, model.number(row) in model.row_flags.stops
+            if entries.is_transaction and not is_stopped:  # the cells already show their values
+                self._detail_box.setVisible(len(entries.fields(row)) > len(entries.cells(row)))
             findings = [(mark.message,) for mark in model.marks(row)]
             self.row_detail.show_text(fields_text([*findings, *model.entries.fields(row)]))
             if layout := self._list_page.layout():

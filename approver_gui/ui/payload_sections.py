@@ -248,6 +248,7 @@ def _field_labels(title: str, fields: Sequence[Cells]) -> QWidget:
         caption.setFixedWidth(scaled(_CAPTION_WIDTH))
         rows.addWidget(caption, row, 0)
         rows.addWidget(Label(grouped_account(_one_line(value)), wrap=True, align=top), row, 1)
+    rows.setContentsMargins(0, 0, 0, 0)
     return widget_of(rows)
 
 

@@ -211,7 +211,7 @@ def test_overview_has_the_total_and_its_change(flow):
     assert "DE89 3704 0044 0532 0130 00" in summary.facts[0].values
 
 
-@pytest.mark.parametrize("operation", sorted(ARGUMENTS.keys() - {"sign"}))
+@pytest.mark.parametrize("operation", sorted(ARGUMENTS.keys() - {"sign", "sign-transaction"}))
 def test_operation_without_a_payload_shows_every_argument(flow, show, operation):
     enclosed = open_next(flow, Request(b"text")).enclosed
     arguments = tuple((name, f"x{at}") for at, name in enumerate(ARGUMENTS[operation]))

@@ -59,10 +59,9 @@ def _token_names(result: Result) -> tuple[str, ...]:
 def _describe_files(names: Sequence[str]) -> str:
     if not names:
         return ""
-    if len(names) > _MOST_NAMED:
-        message = tr("{count} signed tokens, each with its sheet: {first} to {last}")
-        return message.format(count=len(names), first=names[0], last=names[-1])
     heading = tr("{count} signed tokens, each with its sheet:").format(count=len(names))
+    if len(names) > _MOST_NAMED:
+        names = (names[0], "\u2026", names[-1])
     return "\n".join((heading, *names))
 
 
@@ -193,7 +192,9 @@ class SavedView(QWidget):
             text = tr("Return both files to the coordinator.")
         if saved[0].other_parts:
             text = tr("Return the files to the coordinator.")
-        if self.replies[0].code:
+            if self.replies[0].code:
+                text = tr("Show all QR codes to the coordinator, or return the files.")
+        elif self.replies[0].code:
             text = tr("Show this QR code to the coordinator, or return the files.")
         if len(saved) > 1:
             headline = (

@@ -124,6 +124,20 @@ def test_small_table_wraps_whole_addresses_and_amounts(stage, qapp, transaction,
         assert review.area.horizontalScrollBar().maximum() == 0
 
 
+def test_last_of_many_wrapped_rows_can_be_scrolled_into_view(stage, qapp):
+    outputs = [(1000, b"\x51\x20" + hashlib.sha256(bytes(n)).digest()) for n in range(299)]
+    payload = wallet.psbt(
+        [(303_000, key_scripts(KEY.point).p2wpkh)], [*outputs, (1000, TAPROOT)]
+    )
+    with letters(qapp, 1.5):
+        table = open_transaction(stage, Transaction(payload), SMALL).content.table
+        table.setCurrentIndex(table.rows.index(0, 1))
+        stage.bot.keyClick(table, Qt.Key.Key_End, Qt.KeyboardModifier.ControlModifier)
+        stage.window.grab()
+        assert table.rowAt(table.viewport().height() - 1) in (299, -1)
+        assert joined(visible_cells(table, 299)[0]) == f"{TAPROOT_ADDRESS}0.00001BTC"
+
+
 def test_amount_wraps_only_if_it_is_very_long_and_then_after_a_comma():
     assert breakable("1,234.000000000000000001") == "1,234.000000000000000001"
     assert breakable(f"{10**30:,}") == "1" + ",\u200b000" * 10
@@ -211,8 +225,8 @@ def test_result_summarises_many_files(approver):
     approver.take(Transaction(wallet.bitcoin_payment(inputs=5)).write(approver.stick)[2])
     approver.approve("Confirmed by telephone")
     assert approver.page.done.files.text().replace("\u200b", "") == (
-        "5 signed tokens, each with its sheet:"
-        " 001-payment-0.user1.signed.json to 005-payment-0.user1.signed.json"
+        "5 signed tokens, each with its sheet:\n"
+        "001-payment-0.user1.signed.json\n\u2026\n005-payment-0.user1.signed.json"
     )
     assert approver.page.done.where.accessibleName().count(".signed.json") == 5
 
