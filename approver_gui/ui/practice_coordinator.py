@@ -80,6 +80,8 @@ class ClusterPracticeGuide(PracticeGuide):
             self.controller.show_request([request])
         if ceremony and ceremony.id != self._shown_ceremony:
             self._shown_ceremony = ceremony.id
+            if (batch := self.session.batch) and batch.has(ceremony):
+                self.controller.sign_together(batch)
             self.controller.show_ceremony(ceremony.id)
         if self.progress.stage is PracticeStage.APPROVED is not before.stage:
             bring_forward(self.coordinator)

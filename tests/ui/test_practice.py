@@ -209,6 +209,7 @@ def test_transaction_is_signed_by_the_wallet_key_and_its_receipt_matches(both):
     both.reach(PracticeStage.FINISHED)
     both.wait(lambda: both.page.match)
     assert both.page.match.verdict is Verdict.GOOD
+    assert both.guide.controller.ceremony.board.batch.transaction
     ceremony = both.practice.session.ceremony
     assert ceremony.operation.key.label == "practice-wallet"
     signed = finished_transaction(ceremony.operation, [ceremony])

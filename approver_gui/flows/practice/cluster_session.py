@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, TypeVar, cast
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony import receipts, sheets
+from approver_gui.flows.ceremony.batch import Batch, request_next_token
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     Executed,
@@ -105,6 +106,8 @@ class ClusterPracticeSession(PracticeSession):
 
     request: StoredRequest | None = None
     """The coordinator's record of the current sample."""
+    batch: Batch | None = None
+    """The latest transaction for which :meth:`issue_token` has requested a token."""
 
     @property
     def connection(self) -> Embedded:
@@ -225,9 +228,17 @@ class ClusterPracticeSession(PracticeSession):
         return self.request.sheet
 
     def issue_token(self) -> None:
-        if self.request:
-            self._exchange_files()
+        if self.request is None:
+            return
+        self._exchange_files()
+        if not self.request.sheet.is_transaction:
             self._reviews.issue(self._flow, self.request)
+            return
+        batch = self._reviews.batch([self.request], self._logged_in())
+        step = request_next_token(self._flow, batch)
+        if step.halt:
+            raise step.halt
+        self.batch = batch.after(step)
 
     def execute(self) -> None:
         if ceremony := self.ceremony:
