@@ -135,6 +135,22 @@ def ethereum_payment(to=PAYEE, value=ETHER, data=b"", *, chain=1, nonce=7, price
     return f"0x02{rlp(fields).hex()}\n".encode()
 
 
+def unsigned_transaction(kind, **changes):
+    """Return a payment of 1 ETH of any type in hex. ``gasPrice`` is the maximum price."""
+    call = "gasPrice gasLimit to value data"
+    names = {
+        0: f"nonce {call} chainId r s",
+        1: f"chainId nonce {call} accessList",
+        2: f"chainId nonce tip {call} accessList",
+        4: f"chainId nonce tip {call} accessList authorizationList",
+    }
+    fields = {"chainId": 1, "nonce": 7, "tip": 10**9, "gasPrice": 30 * 10**9, "r": 0, "s": 0}
+    fields |= {"gasLimit": 21_000, "to": PAYEE, "value": ETHER, "data": b"", "accessList": []}
+    fields |= {"authorizationList": [[1, SAFE, 0, 1, 2**255, 2**254]], **changes}
+    prefix = f"{kind:02x}" if kind else ""
+    return f"0x{prefix}{rlp([fields[name] for name in names[kind].split()]).hex()}\n".encode()
+
+
 def typed_data(signature, message, **domain):
     """Return typed data with one struct, such as ``Mail(address to,string text)``."""
     name, _, members = signature.removesuffix(")").partition("(")
