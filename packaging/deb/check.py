@@ -71,8 +71,9 @@ def _passes(release: str, name: str, dist: Path) -> bool:
         _bootstrap(release, system)
         shutil.copytree(dist, system / "root/handed")
         shutil.copy(ROOT / "packaging/deb/installed_check.py", system / "root")
-        # An unprivileged user runs this one.
-        Path(shutil.copy(ROOT / "packaging/deb/page_check.py", system / "opt")).chmod(0o644)
+        for script in ("deb/page_check.py", "tooling/sample_transaction.py"):
+            # An unprivileged user runs these.
+            Path(shutil.copy(ROOT / "packaging" / script, system / "opt")).chmod(0o644)
         _fetch(system)
         tell(f"testing the package on {name} without a network")
         isolated = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child")

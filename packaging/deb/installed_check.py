@@ -21,7 +21,12 @@ PERSON, HOME = "ann", Path("/home/ann")
 TREE = Path("/usr/lib/approver-gui/approver_gui")
 SAMPLE = TREE / "_resources/samples/user-service.unsigned.json"
 APPROVER = "/usr/libexec/approver-gui/approver"
-PAGE_CHECK = "/opt/page_check.py"
+PAGE_CHECK, SAMPLE_TRANSACTION = "/opt/page_check.py", "/opt/sample_transaction.py"
+SENDERS = {
+    "bitcoin": "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
+    "ethereum": "0x7E5F4552091A69125d5DfCb7b8C2659029395Bdf",
+}
+"""The addresses of the sample transactions' key, which need RIPEMD-160 and Keccak."""
 PASSPHRASE = secrets.token_urlsafe(16)
 PATIENCE_S = 240
 _SESSION = (
@@ -50,6 +55,7 @@ def main() -> int:
         upgrade,
         installed_is_what_was_verified,
         sign_a_token,
+        read_transactions,
         cards,
         refused_by_the_kernel,
         window_on_a_screen,
@@ -143,6 +149,16 @@ def sign_a_token() -> str:
     signatures = json.loads(out.read_text("utf-8"))["signatures"]
     _check(len(signatures) == 1, f"there are {len(signatures)} signatures")
     return "one signature"
+
+
+def read_transactions() -> str:
+    """Inspect the tokens of a Bitcoin and an Ethereum transaction."""
+    _run_script(SAMPLE_TRANSACTION, str(HOME / "transactions"))
+    for name, sender in SENDERS.items():
+        token = HOME / "transactions" / name / "1.json"
+        output = _run_as_user("approver-gui", "inspect", str(token))
+        _check(f"From:{sender}" in "".join(output.split()), output)
+    return " and ".join(SENDERS)
 
 
 def cards() -> str:
@@ -269,12 +285,17 @@ def _rehearsal_folder() -> Path:
 
 def _open_pages(*arguments: str, password: str = "") -> int:
     """Run ``page_check.py`` with the system's Python and return the number of pages opened."""
+    return len(_run_script(PAGE_CHECK, *arguments, given=f"{password}\n").splitlines())
+
+
+def _run_script(script: str, *arguments: str, given: str = "") -> str:
+    """Run a Python script as the test user, with the installed modules."""
     launcher = (
         f"import runpy, sys; sys.path.insert(0, {str(TREE.parent)!r});"
-        f" runpy.run_path({PAGE_CHECK!r}, run_name='__main__')"
+        f" runpy.run_path({script!r}, run_name='__main__')"
     )
     python = ("env", "QT_QPA_PLATFORM=offscreen", "/usr/bin/python3", "-ISBc", launcher)
-    return len(_run_as_user(*python, *arguments, given=f"{password}\n").splitlines())
+    return _run_as_user(*python, *arguments, given=given)
 
 
 def _window(

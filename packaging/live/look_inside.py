@@ -53,8 +53,21 @@ _QUESTIONS: Mapping[str, str] = {
         "known = {words[0]: int(words[1]) >> 10 for words in lines}\n"
         "print(known['MemTotal:'] - known['MemAvailable:'], 'of', known['MemTotal:'], 'MiB')"
     ),
+    "transaction": (  # the example in EIP-155, and the key of the example in BIP 173
+        "import sys; sys.path.insert(0, '/usr/lib/approver-gui')\n"
+        "from approver_gui.coins.transactions import key_addresses, read_transaction\n"
+        "x = '79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798'\n"
+        "key = bytes.fromhex('02' + x)\n"
+        "file = b'ec098504a817c80082520894' + b'35' * 20 + b'880de0b6b3a764000080018080'\n"
+        "print(read_transaction(file, key, 'eip155:1').digests[0].hex())\n"
+        "print(key_addresses(key, 'bitcoin')['p2wpkh'])"
+    ),
 }
 """The Python snippets to run on the console, keyed by what they report."""
+_TRANSACTION = [
+    "daf5a779ae972f972197303d7b574746c7ef83eadac0f2791ad23db92e4c8e53",
+    "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
+]
 
 
 @dataclass
@@ -94,8 +107,8 @@ def look_inside(iso: Path, folder: Path, *, has_kvm: bool) -> None:
     """Boot the live system and check its security guarantees.
 
     Raises:
-        SetUpError: If it has a network interface, a network socket or an unexpected mount, or
-            the I2C HID driver does not load.
+        SetUpError: If it has a network interface, a network socket or an unexpected mount,
+            the I2C HID driver does not load, or a transaction cannot be read.
     """
     with switched_on(folder, start_words(iso, folder), has_kvm=has_kvm) as machine:
         machine.wait_for_change("first-page")
@@ -111,6 +124,7 @@ def look_inside(iso: Path, folder: Path, *, has_kvm: bool) -> None:
         (results["interfaces"] == "lo", "there is a network interface"),
         (not results["sockets"], "there is a network socket"),
         ("i2c_hid_acpi" in results["modules"].split(), "the I2C HID driver does not load"),
+        (results["transaction"].split() == _TRANSACTION, "a transaction cannot be read"),
         (mounted <= allowed, f"unexpected file systems are mounted: {mounted - allowed}"),
     ):
         if not holds:

@@ -50,6 +50,14 @@ _QT_PLUGINS = (
     "wayland-decoration-client/*",
     "wayland-shell-integration/libxdg-shell",
 )
+CRYPTO_KEPT = (
+    *("*.py", "*/*.py", "Math/*", "Util/*", "PublicKey/_ed25519*"),
+    *(f"Hash/_{name}*" for name in ("RIPEMD160", "SHA512", "keccak")),
+)
+"""The parts of pycryptodome that transactions and Ed25519ph need, on Linux and on Windows.
+
+The patterns include the variants of a native module that only some processors load.
+"""
 _KEPT: Mapping[str, Sequence[str]] = {
     "PySide6": (
         "__init__.py",
@@ -65,14 +73,7 @@ _KEPT: Mapping[str, Sequence[str]] = {
     ),
     "shiboken6": ("*.py", "*.so", "*.so.*"),
     "cffi": (),  # omit the compiler; only _cffi_backend is needed at run time
-    "Crypto": (  # only the parts that Ed25519ph needs
-        "*.py",
-        "Hash/_SHA512.abi3.so",
-        "Hash/_keccak.abi3.so",
-        "Math/*.so",
-        "PublicKey/_ed25519.abi3.so",
-        "Util/*.so",
-    ),
+    "Crypto": CRYPTO_KEPT,
 }
 """The files to keep from partly included packages. Qt's network code is omitted."""
 _DROPPED = (

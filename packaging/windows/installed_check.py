@@ -49,6 +49,11 @@ START_FAILURES = (
 Each has a file, its new content (None removes it), the low byte of the exit code and the cause
 shown.
 """
+SENDERS = {
+    "bitcoin": "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
+    "ethereum": "0x7E5F4552091A69125d5DfCb7b8C2659029395Bdf",
+}
+"""The addresses of the sample transactions' key, which need RIPEMD-160 and Keccak."""
 PATIENCE_S = 240
 
 
@@ -61,6 +66,7 @@ def main() -> int:
         register_the_context_menu,
         make_a_key,
         sign_a_token,
+        read_transactions,
         carry_it_as_a_picture,
         ask_for_cards,
         refuse_to_replace_what_runs,
@@ -134,6 +140,17 @@ def sign_a_token() -> str:
     output = _sign(_own() / "approver-gui.exe")
     _wine(_own() / "approver-gui.exe", "journal", "verify")
     return output
+
+
+def read_transactions() -> str:
+    """Inspect the tokens of a Bitcoin and an Ethereum transaction."""
+    script = Path(__file__).absolute().parents[1] / "tooling/sample_transaction.py"
+    with TemporaryDirectory() as scratch:
+        _wine(_own() / "program/python.exe", "-B", f"Z:{script}", f"Z:{scratch}")
+        for name, sender in SENDERS.items():
+            output = _wine(_own() / "approver-gui.exe", "inspect", f"Z:{scratch}/{name}/1.json")
+            _require(f"From:{sender}" in "".join(output.split()), output)
+    return " and ".join(SENDERS)
 
 
 def carry_it_as_a_picture() -> str:

@@ -24,7 +24,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 from release.bill import bill
 from release.package import facts, pack_python, sign
-from release.tree import compile_for, fetch, interpreters, lay, pinned
+from release.tree import CRYPTO_KEPT, compile_for, fetch, interpreters, lay, pinned
 from tooling.environment import base_interpreter
 from tooling.machine import SetUpError, packages_of_missing_programs, require, tell
 from tooling.pip_source import obtain
@@ -46,7 +46,7 @@ _PROGRAMS = {
     "rsvg-convert": "librsvg2-bin",
     "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32",
 }
-_LEFT_OUT = ("jeepney", "pexpect", "ptyprocess", "pycparser", "pycryptodome", "secretstorage")
+_LEFT_OUT = ("jeepney", "pexpect", "ptyprocess", "pycparser", "secretstorage")
 """Packages that only other systems or the coordinator need."""
 _QT = ("Core", "Gui", "PrintSupport", "Svg", "Widgets")
 KEPT: Mapping[str, Sequence[str]] = {
@@ -61,6 +61,7 @@ KEPT: Mapping[str, Sequence[str]] = {
     ),
     "shiboken6": ("*.py", "Shiboken.pyd", "shiboken6.abi3.dll"),
     "cffi": (),  # omit the compiler; only _cffi_backend is needed at run time
+    "Crypto": CRYPTO_KEPT,
 }
 """The files to keep from wheels that are only partly included."""
 _FROM_CONDA = (

@@ -25,6 +25,7 @@ from windows.environment import Windows
 BRIEF = (
     *("tests/signing", "tests/tokens", "tests/journal", "tests/keys"),
     *("tests/test_files.py", "tests/test_settings.py", "tests/headless/test_sign_command.py"),
+    "tests/coins/test_transactions.py",
 )
 """The short selection of tests that fits within the gate's time limit."""
 _COMMANDS = (
@@ -32,8 +33,14 @@ _COMMANDS = (
     *("keys_command", "sheets"),
 )
 CORE = (
-    *BRIEF,
-    *("tests/codes", "tests/flows/approving", "tests/incoming", "tests/payloads"),
+    *(path for path in BRIEF if not path.startswith("tests/coins/")),
+    *(
+        "tests/codes",
+        "tests/coins",
+        "tests/flows/approving",
+        "tests/incoming",
+        "tests/payloads",
+    ),
     *("tests/flows/test_files.py", "tests/flows/test_key_management.py"),
     *(f"tests/test_{name}.py" for name in ("airgap", "app", "no_network", "text")),
     *(f"tests/headless/test_{name}.py" for name in _COMMANDS),

@@ -10,18 +10,23 @@ import sys
 from datetime import date
 from pathlib import Path
 
+import _cffi_backend
+import Crypto
 import PySide6
 import pytest
+from deb.installed_check import SENDERS
 from deb.manual import commands, completion, manual
 from deb.package import TEMPLATES, TREE, About, add_manual, close, dress
 from release import icu
 from release.bill import bill
 from release.package import facts, sign
 from release.tree import _KEPT, is_kept, pinned
+from windows.package import KEPT as KEPT_ON_WINDOWS
 
 from approver_gui import __version__
 from approver_gui.dependencies import RELEASED_AT
 from approver_gui.headless.command_line import COMMANDS, command_parser
+from tests.headless.console import Console
 
 ROOT = Path(__file__).parents[2]
 ABOUT = About("1.2.3", "amd64", "Somebody <somebody@example.org>", 1_700_000_000)
@@ -69,6 +74,39 @@ def test_package_keeps_only_files_needed_at_run_time():
 def test_every_qt_keep_pattern_matches_a_file():
     (folder,) = PySide6.__path__
     assert [rule for rule in _KEPT["PySide6"] if not list(Path(folder).glob(rule))] == []
+
+
+_USE_CRYPTO = """
+import sys
+sys.path[:0] = sys.argv[1:]
+from approver_gui.coins.hashes import hash160, keccak256
+from Crypto.Signature import eddsa
+from approver_gui.keys import ed25519ph
+public = eddsa.import_private_key(bytes(32)).public_key().export_key(format="raw")
+print(keccak256(b"").hex()[:8], hash160(b"").hex()[:8])
+print(ed25519ph.verifies(public, bytes(64), ed25519ph.sign(bytes(32), bytes(64))))
+"""
+
+
+@pytest.mark.parametrize("kept", [_KEPT, KEPT_ON_WINDOWS], ids=["Debian", "Windows"])
+def test_kept_parts_of_pycryptodome_suffice_for_transactions_and_ed25519ph(tmp_path, kept):
+    packages = Path(Crypto.__file__).parents[1]
+    for path in (*packages.glob("Crypto/**/*.*"), Path(_cffi_backend.__file__)):
+        if is_kept(name := path.relative_to(packages).as_posix(), kept):
+            (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(path, tmp_path / name)
+    command = [sys.executable, "-ISBc", _USE_CRYPTO, tmp_path, ROOT]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.stdout.split() == ["c5d24601", "b472a266", "True"], done.stderr
+    assert not list(tmp_path.glob("Crypto/Cipher/*.so"))
+
+
+def test_sample_transactions_show_the_senders_that_the_installed_checks_expect(tmp_path):
+    script = ROOT / "packaging/tooling/sample_transaction.py"
+    subprocess.run([sys.executable, script, tmp_path], env={"PYTHONPATH": ROOT}, check=True)
+    for name, sender in SENDERS.items():
+        ended = Console(tmp_path / "home").run("inspect", tmp_path / name / "1.json")
+        assert f"From:{sender}" in "".join(ended.out.split())
 
 
 def test_package_keeps_only_icu_data_that_qt_needs():

@@ -53,7 +53,7 @@ def test_windows_locks_contain_no_urls():
 def test_windows_requirements_include_only_windows_keyring_backend():
     lock = (ROOT / "packaging/locks/requirements.lock").read_text("utf-8")
     names = {package.name for package in pinned(lock, _LEFT_OUT)}
-    assert {"cryptography", "pyside6-essentials", "pywin32-ctypes"} <= names
+    assert {"cryptography", "pycryptodome", "pyside6-essentials", "pywin32-ctypes"} <= names
     assert not {"secretstorage", "pexpect"} & names
 
 
@@ -61,6 +61,8 @@ def test_windows_package_keeps_required_qt_files_and_no_network_code():
     kept = (
         *("PySide6/QtWidgets.pyd", "PySide6/Qt6Core.dll", "keyring/backends/Windows.py"),
         "PySide6/plugins/platforms/qwindows.dll",
+        *(f"Crypto/Hash/_{name}.pyd" for name in ("RIPEMD160", "keccak", "keccak_avx2_bmi2")),
+        "Crypto/Util/_cpuid_c.pyd",
     )
     gone = (
         *("PySide6/Qt6Network.dll", "PySide6/QtNetwork.pyd", "PySide6/opengl32sw.dll"),
