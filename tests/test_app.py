@@ -168,7 +168,8 @@ def run_window_until(home, file, wanted, *arguments, missing=""):
 
 
 def test_file_arguments_without_command_open_in_approver_window(console):
-    run_window_until(console.home, console.places.journal_file, "token_opened", SAMPLE)
+    loaded = run_window_until(console.home, console.places.journal_file, "token_opened", SAMPLE)
+    assert not {"Crypto", "approver_gui.coins"} & loaded
     assert console.acts()[:2] == ["journal_begun", "token_opened"]
 
 

@@ -62,6 +62,7 @@ def _end_when_usable(top: "QWidget", is_busy: Callable[[], bool]) -> None:
     def check_usable() -> None:
         handle = top.windowHandle()
         if handle is not None and handle.isExposed() and not is_busy():
+            _require_no_readers()
             _end(_peak_mib())
 
     QAbstractEventDispatcher.instance().aboutToBlock.connect(check_usable)
@@ -163,6 +164,50 @@ def payments(home: Path) -> None:
             dialog.content.page.setValue(page)
     finish_step()
     _end(*stalls)
+
+
+def coins(home: Path) -> None:
+    """Report the seconds to open a transaction, to sign and to save it, and its token count.
+
+    The tokens are in the parent folder of ``home``. Opening includes importing the readers.
+    """
+    from datetime import UTC, datetime
+    from functools import partial
+
+    from approver_gui.flows.approving.flow import ApproveFlow
+    from approver_gui.journal import Journal
+    from approver_gui.keys.store import KeyStore, Protection, no_keyring
+    from approver_gui.settings import AppFolders
+    from approver_gui.signing.approval import Decision
+    from approver_gui.signing.messages import Secret
+
+    places, clock = AppFolders.under(home), partial(datetime.now, UTC)
+    store, passphrase = (
+        KeyStore(places.keys_folder, no_keyring, clock),
+        Secret("a bench key only"),
+    )
+    store.create("bench", passphrase, Protection.PASSPHRASE_ONLY)
+    flow = ApproveFlow(store, Journal(places.journal_file, clock), clock)
+    flow.unlock("bench", passphrase)
+    (home / "signed").mkdir()
+    _require_no_readers()
+    begun = time.perf_counter()
+    opened = flow.open(home.parent / "request" / "1.json")
+    opened_at = time.perf_counter()
+    signed = flow.sign(
+        opened, Decision("bench", "user2", "crypto-user", acknowledgement="bench")
+    )
+    signed_at = time.perf_counter()
+    saved = flow.save(signed, home / "signed" / "1.signed.json")
+    saving = time.perf_counter() - signed_at
+    _end(opened_at - begun, signed_at - opened_at, saving, len(saved.parts))
+
+
+def _require_no_readers() -> None:
+    """Fail if the transaction readers or pycryptodome were loaded before they are needed."""
+    if loaded := {"approver_gui.coins", "Crypto"} & sys.modules.keys():
+        os.write(2, f"Loaded without a transaction: {', '.join(sorted(loaded))}\n".encode())
+        os._exit(1)  # Qt would only print an exception.
 
 
 def stall(home: Path) -> None:
@@ -460,6 +505,8 @@ if __name__ == "__main__":
             stall(Path(folder))
         case "payments":
             payments(Path(folder))
+        case "coins":
+            coins(Path(folder))
         case "log":
             log(Path(folder))
         case "verify":

@@ -19,6 +19,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from bench.cluster import BenchCluster, measure, measure_log
+from bench.coins import measure_coins
 from bench.crl import measure_crl
 from bench.crowd import crowd
 from bench.figures import best_times, busy_cores, child, say
@@ -63,6 +64,7 @@ def main() -> int:
         "log": measure_log,
         "crowd": _crowd,
         "crl": measure_crl,
+        "coins": measure_coins,
     }
     parser = argparse.ArgumentParser(prog="dev.py bench", description="Run the benchmarks.")
     parser.add_argument("parts", nargs="*", metavar="PART", help=", ".join(parts))

@@ -1,18 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures ``inspect`` and the approver's window with a pain.001 file of 10,000 payments."""
 
-import base64
 import hashlib
-import json
 import os
 import resource
-import struct
 import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from bench.figures import child, say
+from tooling.sample_transaction import write_token
 
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.sheet import OperationRequest, SheetCluster, SheetKey, SheetPayload
@@ -57,19 +55,8 @@ def _cpu_seconds(arguments: list[str], folder: Path) -> float:
 def _write_request(folder: Path) -> tuple[Path, Path]:
     """Write a new token, its sheet and the payments; return the token and payload paths."""
     now = datetime.now(UTC).replace(microsecond=0)
-    # One HSM record: version, service (key usage), HSM, key, nonce, requester, time, reserved.
-    record = struct.pack(
-        ">HHIQ16s32sQQ", 1, 5, 1, 1, bytes(16), b"user1", int(now.timestamp()), 0
-    )
-    digest, order = hashlib.sha256(record).digest(), _payment_order()
-    token = {
-        "version": "2.0",
-        "service": "key-usage",
-        "key_reference": "0x0000000000000001",
-        "approval_data": base64.b64encode(record).decode(),
-        "token": base64.b64encode(digest).decode(),
-        "signatures": [],
-    }
+    folder.mkdir(parents=True)
+    digest, order = write_token(folder / "token.json", bytes(16), now), _payment_order()
     sheet = OperationRequest(
         work="0f" * 16,
         cluster=SheetCluster("Bench"),
@@ -91,8 +78,6 @@ def _write_request(folder: Path) -> tuple[Path, Path]:
         made_at=now,
         valid_until=now + timedelta(minutes=10),
     )
-    folder.mkdir(parents=True)
-    (folder / "token.json").write_text(json.dumps(token), "ascii")
     (folder / "token.sheet.json").write_bytes(dump(new(sheet)))
     (folder / "payments.xml").write_bytes(order)
     return folder / "token.json", folder / "payments.xml"

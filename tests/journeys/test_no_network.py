@@ -34,6 +34,7 @@ NETWORK = {
     *("ssl", "_ssl", "http.client", "urllib.request", "smtplib", "ftplib"),
 }
 WINDOW = {"PySide6", "approver_gui.ui"}
+TRANSACTIONS = {"Crypto", "approver_gui.coins"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +61,7 @@ HEADLESS = Journey(
         ("keys", "export-public", "mine", "--out", "{home}/mine.pem"),
         ("journal", "verify"),
     ),
-    frozenset(NETWORK | WINDOW),
+    frozenset(NETWORK | WINDOW | TRANSACTIONS),
 )
 _IN_THE_WINDOW = """
 import json, os, pathlib, shutil, sys
@@ -81,7 +82,10 @@ with open(sys.argv[1], "a") as file:
     file.write(json.dumps(sorted(sys.modules)) + chr(10))
 """
 IN_THE_WINDOW = Journey(
-    "window", (("{home}", str(SAMPLE)),), frozenset(NETWORK), source=_IN_THE_WINDOW
+    "window",
+    (("{home}", str(SAMPLE)),),
+    frozenset(NETWORK | TRANSACTIONS),
+    source=_IN_THE_WINDOW,
 )
 JOURNEYS = (HEADLESS, IN_THE_WINDOW)
 

@@ -33,6 +33,8 @@ places, ports = AppFolders.under(Path(sys.argv[1])), dependencies.real_ports()
 sys.exit(launcher.open_coordinator(None, places, ports, None, shown, opened=opened))
 """
 NOT_FOR_CONNECTING = (
+    "Crypto",
+    "approver_gui.coins",
     "approver_gui.flows.ceremony.coordinator",
     "approver_gui.flows.ceremony.operations",
     "approver_gui.flows.setup",
