@@ -47,6 +47,7 @@ _OTHER_NAMES: Mapping[str, Mapping[str, str]] = {
     },
     "cpio": dict.fromkeys(("brew", "dnf", "pacman", "zypper"), "cpio"),
     "dbus-daemon": {"brew": "dbus", "dnf": "dbus-daemon", "pacman": "dbus", "zypper": "dbus-1"},
+    "npm": {"brew": "node", "dnf": "nodejs-npm", "pacman": "npm", "zypper": "npm-default"},
     "opensc": dict.fromkeys(("brew", "dnf", "pacman", "zypper"), "opensc"),
     "openssh-client": {
         "dnf": "openssh-clients",
@@ -188,7 +189,7 @@ def require_debian(command: str) -> None:
         raise SetUpError(
             f"`dev.py {command}` needs Debian or Ubuntu.",
             "Run it in a Debian container or virtual machine. To install the program on this "
-            "system instead, run: pipx install '.[coordinator,codes,card]'",
+            "system instead, run: pipx install '.[coordinator,codes,card,coins]'",
         )
 
 

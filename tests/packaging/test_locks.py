@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
+from release.tree import pinned
+from tooling import chains_check, npm_source
 from tooling.environment import LOCKS
 from tooling.pki_check import PKILINT_LOCK
 from windows import conda_source
@@ -17,7 +19,7 @@ PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
 EXTRAS = PROJECT["project"]["optional-dependencies"]
 RUN_TIME = [
     *PROJECT["project"]["dependencies"],
-    *(line for extra in ("card", "codes", "coordinator") for line in EXTRAS[extra]),
+    *(line for extra in ("card", "codes", "coins", "coordinator") for line in EXTRAS[extra]),
 ]
 PIN = re.compile(r"([a-z0-9-]+)==([0-9][0-9a-z.]*)(?: ; ([^\\]+?))? *(?:\\|$)")
 HASH = re.compile(r"--hash=sha256:[0-9a-f]{64}")
@@ -97,3 +99,25 @@ def test_pki_tools_are_pinned_by_hash_without_urls():
     assert re.search(r"^pkilint==\S+ \\\n +--hash=sha256:", pkilint, re.M)
     assert [package.name for package in conda_source.locked(openssl)] == ["openssl"]
     assert "://" not in pkilint + openssl
+
+
+def test_chain_tools_are_pinned_by_hash_without_urls():
+    tools, build, npm = (
+        lock.read_text("utf-8")
+        for lock in (chains_check.LOCK, chains_check.BUILD_LOCK, npm_source.LOCK)
+    )
+    for group, lock in (("chains", tools), ("chains-build", build)):
+        versions = {package.name: package.version for package in pinned(lock, ())}
+        assert len(versions) == len(re.findall(r"^\w", lock, re.M))
+        for requirement in map(Requirement, PROJECT["dependency-groups"][group]):
+            assert versions[requirement.name] in requirement.specifier, requirement
+    assert [package.file for package in npm_source.locked(npm)] == [
+        "foundry-rs-anvil-linux-amd64-1.7.1.tgz",
+        "safe-global-safe-contracts-1.4.1.tgz",
+    ]
+    assert "://" not in tools + build + npm
+
+
+def test_chain_tools_are_not_installed_with_the_program():
+    tools = names(PROJECT["dependency-groups"]["chains"])
+    assert not tools & {name for part in LOCKS for name in pins(part)}
