@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that ``hsm check`` reports on each step and changes nothing."""
 
+import shlex
+import sys
 from collections.abc import Mapping
 from functools import partial
 from typing import cast
@@ -23,7 +25,7 @@ from approver_gui.hsm.requests import DescribeHsms, ListQuorumValues, ListTimeou
 from approver_gui.hsm.tool_host import TimeLimits
 from approver_gui.text import say
 from tests.headless.codes import CLUSTER, DONE, FILE, USAGE
-from tests.headless.console import run_alone
+from tests.headless.console import ROOT, run_alone
 from tests.hsm.embedded.owned import owned_cluster
 
 ONE_HSM = HsmInfo("Marvell", "LS2", "5.0", "2 [FIPS mode]")
@@ -214,6 +216,20 @@ def test_unexpected_response_fails_only_its_own_step(tmp_path):
     assert "  wrong           hsm-info: " in ended.out
     assert ended.out.count("  wrong  ") == 1
     assert "Not all responses were recognised." in ended.out
+
+
+@pytest.mark.parametrize("version", ["5.16.1", "5.16.10", ""])
+def test_version_is_reported_with_a_caution_only_for_5_16_1(console, state, tmp_path, version):
+    embedded = shlex.join(
+        [sys.executable, "-m", "approver_gui.hsm.embedded", "--state", str(state)]
+    )
+    script = f"""[ "$1" = --version ] && echo 'cloudhsm-cli {version}' && exit
+PYTHONPATH={shlex.quote(str(ROOT))} exec {embedded} "$@"
+"""
+    ended = console.run("hsm", "check", "--tool", a_tool(tmp_path, script))
+    assert ended.code == DONE
+    assert (f"version: cloudhsm-cli {version}" in ended.out) is bool(version)
+    assert ("Caution" in ended.out) is (version == "5.16.1")
 
 
 def test_prefix_is_prepended_to_cloudhsm_cli_command(tmp_path):
