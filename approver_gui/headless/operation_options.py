@@ -30,7 +30,7 @@ from approver_gui.flows.ceremony.transactions import (
     transaction_operations,
 )
 from approver_gui.flows.ceremony.trust_anchors import AnchorChain, read_anchor
-from approver_gui.flows.cluster_state import KeyName, number_in, number_of
+from approver_gui.flows.cluster_state import KeyName, number_in, number_of, public_half
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.headless.exit_codes import UsageError
 from approver_gui.headless.passphrases import ask_new_secret
@@ -196,8 +196,20 @@ class RequestedOperation:
 
     def transaction(self, flow: CoordinateFlow, state: LoggedIn) -> tuple[SignTransaction, ...]:
         """Build one operation for each signature of the transaction."""
-        _key, name = self._key(state)
-        public_pem = self._public_pem or flow.export_public_key(name)
+        key, name = self._key(state)
+        given = self._public_pem
+        public_pem = flow.export_public_key(name) if public_half(state.survey, key) else given
+        if not public_pem or (given and public_der(given) != public_der(public_pem)):
+            message = say("Cannot determine which public key belongs to {key}.")
+            if given:
+                message = say(
+                    "The file given with --public-key is not the public key of {key}."
+                )
+            raise RefusedError(
+                say("Cannot find the matching public key"),
+                message.put(key=name.words()),
+                say("No token was requested. Specify the key's public half with --public-key."),
+            )
         source = cast("FileSource", self._source)
         return transaction_operations(name, source, self._arguments.network, public_pem)
 

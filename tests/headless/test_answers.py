@@ -28,6 +28,7 @@ FAILING = {
     "code show missing": "code",
     "code read missing --out .": "code",
     "issued missing --issuer missing.pem": "issued",
+    "address missing.pem --network bitcoin": "address",
     "report 0123": "report",
     "logs missing.log": "logs",
     "keys list --oops": "keys",

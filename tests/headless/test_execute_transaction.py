@@ -13,6 +13,7 @@ from approver_gui.coins.secp256k1 import ORDER, public_key_of
 from approver_gui.coins.transactions import read_transaction
 from approver_gui.errors import FileAccessError, HsmRefusedError, RefusedError
 from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.headless import execute_command, request_command
 from approver_gui.headless.exit_codes import UsageError
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Curve
@@ -23,8 +24,14 @@ from tests.flows.ceremony.test_review_requests import rejection_of
 from tests.flows.ceremony.test_transactions import on_request, zeroed
 from tests.flows.cluster_harness import USERS, _make, after, before, lost, refused, unknown
 from tests.headless.codes import CLUSTER, DONE, FILE, REFUSED, TOO_FEW, UNKNOWN
+from tests.headless.console import PASSPHRASE
 from tests.headless.test_execute_command import Counter
-from tests.headless.test_request_command import create, save_replies
+from tests.headless.test_request_command import (
+    approver_console,
+    create,
+    run_in_session,
+    save_replies,
+)
 from tests.hsm.approvers import approved, approved_sheet
 
 UNLIMITED = wallet.ethereum_payment(
@@ -239,6 +246,14 @@ def test_given_public_key_is_checked_before_login_and_then_used(terminal):
     assert terminal.sign("--public-key", pem, meanwhile=[terminal.approve()]).code == DONE
 
 
+def test_public_key_of_another_account_is_refused_before_any_token(terminal):
+    terminal.use_ethereum(wallet.ethereum_payment())
+    (pem := terminal.folder / "public.pem").write_bytes(wallet.KEY.pem)
+    with pytest.raises(RefusedError, match="is not the public key of key coin-key"):
+        terminal.sign("--public-key", pem)
+    assert terminal.desk.asked_for(GenerateToken) == 0
+
+
 def test_no_token_file_is_written_if_the_cluster_allows_one_token(terminal):
     terminal.desk.allow_one_key_token()
     with pytest.raises(RefusedError, match="refused another token"):
@@ -315,7 +330,7 @@ def test_finish_refuses_a_missing_receipt_another_file_and_a_form(terminal, cons
     Path(f"{terminal.out}.3.receipt.json").write_text("{}")
     ended = finish(terminal, console)
     assert ended.code == REFUSED
-    assert "no valid receipt for these signatures of the transaction: 3." in ended.err
+    assert "no usable receipt for these signatures of the transaction: 3." in ended.err
     terminal.file.write_bytes(wallet.bitcoin_payment(terminal.point, 2))
     assert "not the one that was approved" in finish(terminal, console).err
     assert not (terminal.folder / "again").exists()
@@ -356,3 +371,37 @@ def test_options_that_do_not_apply_are_refused_with_a_request(terminal, option):
     request = create(terminal, *terminal.options)
     with pytest.raises(UsageError, match=option[0]):
         terminal.run("--request", request, "--out", terminal.out, *option)
+
+
+def test_approvers_review_a_transaction_and_confirm_its_reissued_tokens(terminal, console):
+    console.clock, drive = terminal.desk.clock, terminal.stick
+    approvers = {name: approver_console(terminal, name) for name in USERS[1:]}
+
+    def sign(file, ending, *options):
+        for name, approver in approvers.items():
+            who = ("--key", "mine", "--as", name, "--role", "crypto-user")
+            out = ("--out", drive / f"{name}.signed{ending}")
+            ended = approver.run("sign", file, *who, *out, *options, typed=[PASSPHRASE])
+            assert ended.code == DONE, ended.out + ended.err
+
+    def execute(token, *script):
+        terminal._script = iter(script)
+        options = ("--request", request, "--out", terminal.out, "--out-token", token)
+        return run_in_session(
+            terminal, console, execute_command.run, ["execute"], *options, "--watch", drive
+        )
+
+    command = (request_command.create, ["request", "create"], *terminal.options, "--out", drive)
+    request = run_in_session(terminal, console, *command).json["requests"][0]["file"]
+    sign(request, ".request.json", "--acknowledge", "a new payee")
+    assert execute(terminal.token).code == TOO_FEW
+    second = terminal.token.with_name("second.json")
+    output = execute(second, lambda: sign(second, ".json")).json
+    assert (output["exit_code"], output["token_only"], terminal.verified_signatures()) == (
+        0,
+        [],
+        3,
+    )
+    receipt = output["transaction"]["parts"][1]["receipt"]
+    options = ("--roster", terminal.roster, "--need", 2, "--payload", terminal.file, "--json")
+    assert console.run("receipt", "verify", receipt, *options).json["verdict"] == "good"

@@ -279,7 +279,7 @@ def finish_from_receipts(receipt: ReceiptFile, path: Path, file: Path) -> "Signe
             ordered = [signatures[part] for part in sorted(signatures)]
             return finish_transaction(data, public_key, network, ordered)
     message = say(
-        "{folder} has no valid receipt for these signatures of the transaction: {parts}."
+        "{folder} has no usable receipt for these signatures of the transaction: {parts}."
     )
     raise RefusedError(
         say("Cannot finish from this receipt"),
