@@ -131,6 +131,7 @@ def test_menu_items_open_their_dialogs_and_have_unique_shortcuts(opened):
     for label, kind in (
         ("Rehearsal guide", HelpWindow),
         ("Root CA guide", HelpWindow),
+        ("Transaction guide", HelpWindow),
         ("Checks explained", HelpWindow),
         ("About", AboutDialog),
     ):
