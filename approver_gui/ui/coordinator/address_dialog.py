@@ -7,11 +7,9 @@ This module imports ``coins``, so it is itself imported on first use.
 from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import key_addresses
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster_state import KeyName
-from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.transaction_form import NetworkChoice
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.layouts import clear, hbox, vbox
@@ -37,12 +35,12 @@ class CopyableValue(QWidget):
 
 
 class AddressDialog(TaskDialog):
-    """A dialog that exports a public key and shows its addresses on the chosen network."""
+    """A dialog that shows a public key and its addresses on the chosen network."""
 
-    def __init__(self, context: CoordinatorContext, key: KeyName, parent: QWidget) -> None:
+    def __init__(self, key: KeyName, public_key: bytes, parent: QWidget) -> None:
         title = tr("Addresses of {key}").format(key=translate(key.words()))
         super().__init__(title, tr("Close"), parent)
-        self._context, self._public_key = context, b""
+        self._public_key = public_key
         self.cancel.hide()
         self.note(
             tr(
@@ -56,17 +54,9 @@ class AddressDialog(TaskDialog):
         self.values: list[CopyableValue] = []
         self._rows = vbox(spacing=8)
         self.put_below(self._rows)
-        context.do(
-            lambda flow: public_key_of(flow.export_public_key(key)), self._on_key, self.fail
-        )
-
-    def _on_key(self, public_key: bytes) -> None:
-        self._public_key = public_key
         self._render()
 
     def _render(self) -> None:
-        if not self._public_key:
-            return
         addresses, network = {}, self.network.name()
         self.trouble.show_trouble(None)
         try:

@@ -472,6 +472,7 @@ class ClusterPage(Page):
 
     def show_addresses(self) -> None:
         """Show the Bitcoin and Ethereum addresses of the selected key."""
+        from approver_gui.coins.secp256k1 import public_key_of  # noqa: PLC0415
         from approver_gui.ui.coordinator.address_dialog import AddressDialog  # noqa: PLC0415
 
         key = self.keys.view.current()
@@ -479,7 +480,13 @@ class ClusterPage(Page):
             self.said.emit(tr("Select a key of the type ec-secp256k1 in the list first."))
             self.keys.view.setFocus()
             return
-        AddressDialog(self.context, KeyName(key.reference, key.label), self).open()
+        name = KeyName(key.reference, key.label)
+        self.trouble.show_trouble(None)
+        self.context.do(
+            lambda flow: public_key_of(flow.export_public_key(name)),
+            lambda public_key: AddressDialog(name, public_key, self).open(),
+            self.trouble.fail,
+        )
 
     def delete_tokens(self) -> None:
         if is_admin(self.context.state):

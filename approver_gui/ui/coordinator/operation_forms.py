@@ -484,7 +484,7 @@ class NewKeyForm(OperationForm):
         return NewKeyConfig(
             self.owner.currentText(),
             self.label.text().strip(),
-            KeyKind(self.kind.thing()),
+            KeyKind(str(self.kind.thing())),
             self.shares.ticked(),
             VALUES[self.manage.currentIndex()],
             VALUES[self.use.currentIndex()],

@@ -494,9 +494,11 @@ class OperationPage(FileDropPage):
         self.panel.show_prospect(preview)
         self.back.setVisible(bool(state.ceremonies or state.runs or self._has_open_requests))
         self._footer.waiting.setVisible(self._is_requesting)
-        self.missing.show_text(
-            tr("Waiting for a response...") if self._is_requesting else missing
-        )
+        # In a small window, the preview and its stops are below the visible area.
+        stops = len(self.transaction.stops()) if self._form() is self.transaction else 0
+        note = tr("Stops: {count}").format(count=stops) if stops and not missing else missing
+        self.missing.show_text(tr("Waiting for a response...") if self._is_requesting else note)
+        set_property(self.missing, "role", "muted" if note == missing else "stop")
         can_ask = preview is not None and preview.refusal is None and not missing
         self.ask.setEnabled(can_ask and not self._is_requesting)
         for choice in (self.kind, self._forms):

@@ -68,10 +68,14 @@ def test_key_attribute_can_be_set(operation_ui):
     assert form.value.text() == ""
 
 
+def kinds_in(form):
+    return [text.split()[0] for text in texts(form.kind)]
+
+
 def test_key_is_generated_immediately_and_offered_for_signing(operation_ui, coordinator_ui):
     page, form = operation_ui.page, operation_ui.page.new_key
     page.choose(form)
-    assert texts(form.kind) == [kind for kind in KeyKind if len(kind.places) == 3]
+    assert kinds_in(form) == [kind for kind in KeyKind if len(kind.places) == 3]
     assert page.missing.text() == "Enter a label for the new key."
     form.label.setText("release-key")
     # two approvals required, one user with access
@@ -92,7 +96,7 @@ def test_all_key_types_are_offered_if_cluster_supports_them(coordinator_ui):
     coordinator_ui.backstage.make_key("other-key", KeyKind.ML_DSA_44)
     page = OperationPageDriver(coordinator_ui).page
     page.choose(page.new_key)
-    assert texts(page.new_key.kind) == list(KeyKind)
+    assert kinds_in(page.new_key) == list(KeyKind)
 
 
 def test_create_user_form_validates_name_and_password(admin_ui):

@@ -34,6 +34,7 @@ from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialo
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
 from tests.flows.cluster_harness import before, refused
+from tests.flows.harness import Harness
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.test_request_screen import reply
 from tests.ui.coordinator.transaction_window import TransactionWindow
@@ -82,7 +83,7 @@ def test_form_offers_only_secp256k1_keys_and_needs_a_network(window):
     form, page = window.form, window.operation
     assert [form.key.itemText(at).split()[0] for at in range(form.key.count())] == ["treasury"]
     assert page.missing.text() == "Choose the network."
-    assert not (page.ask.isEnabled() or page.review.isEnabled())
+    assert (page.ask.isEnabled(), page.review.isEnabled()) == (False, False)
     form.network.list.choose("bitcoin")
     window.settle()
     assert "decides once for all 3 signatures" in told(page.panel)
@@ -148,6 +149,7 @@ def test_key_without_quorum_signs_a_stop_only_with_a_reason(seated):
     window, unsigned = TransactionWindow(seated, quorum=0), ethereum_payment(NOBODY)
     window.prepare(unsigned, "eip155:1", "burn.txt")
     assert window.operation.approver_preview.status.mark == "stop"
+    assert window.operation.missing.text() == "Stops: 1"
     assert not window.operation.review.isVisible()
     window.press(window.operation.ask)
     window.press(seated.dialog(ConfirmStopDialog).cancel)
@@ -215,6 +217,9 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     window.press(dialog.cancel)
     (folder,) = drive.iterdir()
     assert len(list(folder.iterdir())) == 7
+    (home := stage.folder / "approver").mkdir()
+    opened = Harness(home).flow.open(min(folder.glob("*.json")))
+    assert to_pgp_words(opened.comparison_digest)[:8] == window.view.phrase.words
     for name, data in window.signed_files("user2", parts):
         (folder / name).write_bytes(data)
     for _scan in range(3):
@@ -299,6 +304,25 @@ def test_partly_signed_transaction_offers_nothing_to_save(window):
     assert outcome.headline.text() == "Not signed: 1 of 3 signatures were created"
     assert (outcome.save.isVisible(), window.page.unsaved()) == (False, 0)
     assert outcome.again.isVisible()
+
+
+def test_result_can_be_saved_after_logging_in_again(window):
+    window.begin()
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    expected = expected_result(window, bitcoin_payment(window.point, 3))
+    window.stage.do(lambda flow: flow.log_out())
+    window.stage.log_in()
+    assert save(window, "x.psbt").read_bytes() == expected
+
+
+def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
+    window.begin()
+    window.approve("user2", "user3")
+    window.stage.lose_at(Sign)
+    window.press(window.view.act)
+    assert window.outcome.headline.text() == "The session was lost. Nothing was executed."
+    assert (window.outcome.login.isVisible(), window.outcome.save.isVisible()) == (True, False)
 
 
 def test_reviewed_psbt_has_one_request_and_three_tokens(window):
