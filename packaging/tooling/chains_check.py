@@ -44,6 +44,11 @@ def install(folder: Path) -> Path:
             "test --chains needs Linux on x86_64, the platform that its anvil is locked for.",
             "Run it on such a computer.",
         )
+    if sys.version_info >= (3, 14):
+        raise SetUpError(
+            "py-bitcoinkernel, which test --chains needs, has no wheel for this Python.",
+            "Run dev.py with Python 3.11, 3.12 or 3.13.",
+        )
     base = base_interpreter()
     locks = [lock.read_text("utf-8") for lock in (npm_source.LOCK, LOCK, BUILD_LOCK)]
     inputs = (str(folder), str(base), sys.version, *_FROM_NPM, *locks)
