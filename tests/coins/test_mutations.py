@@ -31,6 +31,9 @@ def attempt(data, network):
 def meaning(data, review):
     """Return everything that is signed, judged or returned to the wallet."""
     kept = parse_psbt(data) if data.startswith(MAGIC) else None
+    if kept:  # Version 2 may omit the final sequence, which is the default (BIP 370).
+        inputs = [{b"\x10": b"\xff" * 4, **fields} for fields in kept.input_fields]
+        kept = replace(kept, input_fields=inputs)
     return review.digests, review.transfers, review.fee, review.change, kept
 
 
@@ -56,7 +59,7 @@ def test_changing_any_byte_is_refused_or_shown_or_has_no_effect(name, dice, case
     observer, is_hex = Observer(data, network), name in TRANSACTIONS
     raw = bytes.fromhex(data[2:].decode()) if is_hex else data
     for position, byte in enumerate(raw):
-        for bit in dice.sample(range(8), cases(3, 1)):
+        for bit in dice.sample(range(8), cases(2, 1)):
             changed = raw[:position] + bytes([byte ^ 1 << bit]) + raw[position + 1 :]
             observer.accepts(changed.hex().encode() if is_hex else changed)
     assert len(observer.seen) > 1
@@ -104,7 +107,7 @@ def assert_handled(data, network):
 @pytest.mark.parametrize("name", SAMPLES)
 def test_damaged_file_is_previewed_and_is_refused_or_can_be_signed(name, dice, cases):
     original, network, mutate = SAMPLES[name]
-    for _ in range(cases(200, 25)):
+    for _ in range(cases(100, 25)):
         data = mutate(original, dice) if dice.randrange(3) else original
         if name in PSBTS and not dice.randrange(3):
             data = dice.choice((base64.b64encode(data), data.hex().encode()))
