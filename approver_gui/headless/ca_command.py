@@ -19,7 +19,7 @@ FORMAT = "approver-gui/issued/1"
 
 
 def prepare(terminal: Terminal, arguments: Namespace, now: datetime) -> ExitCode:
-    """Write the draft for an order to a new file."""
+    """Build the unsigned draft that an order file describes, and write it to a new file."""
     try:
         draft = orders.prepare(arguments.order, now)
         write_file(arguments.out, draft)
@@ -31,7 +31,7 @@ def prepare(terminal: Terminal, arguments: Namespace, now: datetime) -> ExitCode
 
 
 def issued(terminal: Terminal, arguments: Namespace, now: datetime) -> ExitCode:
-    """Print the certificates and the newest CRL in a CA's record."""
+    """Print the issued certificates and the newest CRL that are stored in a CA's folder."""
     try:
         record = read_record(arguments.folder, arguments.issuer)
     except ApproverError as error:

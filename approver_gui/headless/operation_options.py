@@ -214,7 +214,7 @@ class RequestedOperation:
         return transaction_operations(name, source, self._arguments.network, public_pem)
 
     def signing(self, key: KeyName, payload: operations.Payload) -> SignPayload:
-        """Return the operation that signs a payload with the output options."""
+        """Return the operation that signs a payload, using the selected output options."""
         public_pem = self._public_pem or None
         return SignPayload(key, payload, self.form, public_pem, certificate=self._certificate)
 
@@ -325,7 +325,10 @@ def _output_options(
 
 
 def request_files(path: Path) -> tuple[ReviewRequest, ...]:
-    """Parse a request file, or the distinct requests in a folder apart from the replies."""
+    """Parse a request file, or all request files in a folder.
+
+    Signed replies and duplicate requests in the folder are skipped.
+    """
     files = [path]
     if path.is_dir():
         files = [f for f in sorted(path.glob(f"*{REQUEST_ENDING}")) if ".signed." not in f.name]
@@ -334,7 +337,11 @@ def request_files(path: Path) -> tuple[ReviewRequest, ...]:
 
 
 def read_requests(path: Path, store: RequestStore) -> tuple[StoredRequest, ...]:
-    """Return the stored request for a file, or the open requests of a batch in a folder."""
+    """Look up the stored requests that match a request file or a folder of them.
+
+    If any of them are still open, only those are returned. Raises RefusedError unless the
+    result is a single request or belongs to a single batch.
+    """
     requests = [store.find(request) for request in request_files(path)]
     still_open = [stored for stored in requests if stored.state is RequestState.OPEN]
     chosen = still_open or requests

@@ -59,7 +59,10 @@ _NOT_STORED = say(
 
 
 def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) -> ExitCode:
-    """Store a request, or one for each file of a folder, and write it for the approvers."""
+    """Create and store a request, and write the files to send to the approvers.
+
+    When signing a folder, one request is created for each file.
+    """
     options = RequestedOperation(arguments, is_review=True)
     options.read(terminal)
     if not arguments.out.is_dir():

@@ -50,7 +50,7 @@ class TransactionResult:
 
     @property
     def has_sent(self) -> bool:
-        """Whether the cluster has created a signature, or may have."""
+        """Whether the cluster has created, or may have created, at least one signature."""
         return any(
             not isinstance(part.deed.stage, TokenUnusable)
             for part in self.status.places
@@ -105,7 +105,8 @@ def not_saved_error(
 ) -> FileAccessError:
     """Return the error for a signed transaction that could not be written.
 
-    The error gives the path of a stored receipt or, if one is missing, the transaction itself.
+    If all receipts were stored, the error explains how to rebuild the transaction from them.
+    Otherwise it contains the signed transaction itself.
     """
     title, executions = say("The transaction was signed but not saved"), result.executions
     if store and all(store.receipt(execution.id) for execution in executions):

@@ -57,7 +57,8 @@ class CaptionedValue(QWidget):
 class StatusLine(QWidget):
     """A status shown as an icon, a word and a colour.
 
-    The mark is ``good``, ``doubt``, ``stop``, ``note``, ``clock`` (in progress) or ``waiting``.
+    The mark, which selects the icon and colour, is ``good``, ``doubt``, ``stop``, ``note``,
+    ``clock`` (in progress) or ``waiting``.
     """
 
     def __init__(self, mark: str = "waiting", words: str = "", *, wrap: bool = False) -> None:
@@ -88,7 +89,7 @@ class ComparisonPhrase(Panel):
         self.setToolTip(tr("The coordinator and the approver must see the same eight words."))
 
     def show_digest(self, digest: bytes) -> None:
-        """Show the words of the result of ``codec.comparison_digest``."""
+        """Show the comparison words for a digest from ``codec.comparison_digest``."""
         self.words = to_pgp_words(digest)[:SHOWN_WORDS]
         self._break_lines()
         set_accessible(self, tr("Comparison words"), " ".join(self.words))

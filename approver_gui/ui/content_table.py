@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The table of a payload's main list, with flagged rows first and a tick for each of them.
+"""The table that shows a payload's main list, such as its payments.
+
+Flagged rows are listed first, and have a check box for accepting their warnings.
 
 Only visible cells are formatted, so the table stays fast with 100,000 rows.
 """
@@ -39,7 +41,7 @@ _SortKey = tuple[int, Decimal, str]
 
 @dataclass(frozen=True, slots=True)
 class RowFlags:
-    """The findings and the history of a list's payments, by payment number."""
+    """The findings and previous amounts for the payments in a list, by payment number."""
 
     warnings: RowMarks = field(default_factory=dict)
     notes: RowMarks = field(default_factory=dict)
@@ -70,7 +72,7 @@ def _joined(fields: Iterable[tuple[Value, Value]]) -> str:
 
 
 def _wrapped(text: str, metrics: QFontMetrics, width: int) -> Iterator[str]:
-    """Yield the lines of a text, without adding or omitting anything but spaces."""
+    """Wrap text to a width in pixels and yield the lines. Only white space is changed."""
     line = ""
     for word in text.split():
         is_long = metrics.horizontalAdvance(word) > width
@@ -313,7 +315,11 @@ class ContentModel(QAbstractTableModel):
         return safe_text(text if self.entries.is_transaction else shortened(text))
 
     def lines(self, position: int, column: int) -> list[str]:
-        """Return a cell's text and, in a stacked table, that of the column after it."""
+        """Return the lines of text to draw in a cell.
+
+        In a narrow table with two lines per row, the second line can show the next column's
+        value.
+        """
         if column in self.text_widths:
             return self._wrapped_lines(position, column)
         lines, row = [self.shown(position, column)], self.rows[position]
@@ -327,7 +333,10 @@ class ContentModel(QAbstractTableModel):
         return lines
 
     def _wrapped_lines(self, position: int, column: int) -> list[str]:
-        """Return a transaction's cell. The amount is below the address if it has no column."""
+        """Return the wrapped lines of a cell in a transaction's table.
+
+        If there is no space for an amount column, the amount is shown below the address.
+        """
         shown = self.columns[column]
         texts = [self.shown(position, column)]
         if shown.kind == "account" and column + 1 not in self.text_widths:
@@ -363,7 +372,7 @@ class ContentModel(QAbstractTableModel):
                 return self._decoration(row, column.kind, role)
 
     def _tick(self, number: int, role: int) -> object:
-        """Return the state or the accessible name of a payment's tick, if it needs one."""
+        """Return the state or accessible name of a payment's check box, if it has one."""
         if number not in self.row_flags.needs_tick:
             return None
         if role == _Role.AccessibleTextRole:
@@ -510,7 +519,7 @@ class ContentTable(QTableView):
             self._fit()
 
     def _fit_transaction(self, positions: range) -> None:
-        """Share the width, and wrap addresses and amounts that do not fit on one line."""
+        """Set the column widths, and wrap addresses and amounts that do not fit on one line."""
         model, widths = self.rows, dict(enumerate(self._needed))
         at = {column.kind: index for index, column in enumerate(model.columns)}
         address, amount, status = at["account"], at["amount"], at.get("status", -1)
@@ -543,7 +552,7 @@ class ContentTable(QTableView):
         self.viewport().update()
 
     def _fit(self) -> None:
-        """Share the width. Optional columns are shown only if there is space for them."""
+        """Set the column widths. Optional columns are shown only if there is space for them."""
         kinds = [column.kind for column in self.rows.columns]
         widths = {at: self._needed[at] for at, kind in enumerate(kinds) if kind != "optional"}
         available = self.viewport().width()

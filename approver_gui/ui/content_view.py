@@ -58,7 +58,7 @@ _DETAIL_GAP = 14
 
 
 class HeadlineView(QWidget):
-    """An operation's main fact in large type, with the action above it and a detail."""
+    """An operation's main fact in large type, with its action above and a line of detail."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -81,7 +81,7 @@ class HeadlineView(QWidget):
         self.set_compact(self._is_compact)
 
     def set_compact(self, is_compact: bool) -> None:
-        """Choose smaller type, which leaves more of a low window for the content."""
+        """Use a smaller font, which leaves more space for the content in a short window."""
         self._is_compact = is_compact
         role = "hero" if len(self.headline.text()) <= _LONGEST_HERO else "headline"
         set_property(self.headline, "role", "question" if is_compact else role)
@@ -110,10 +110,10 @@ class HeadlineView(QWidget):
 
 
 class ContentView(Surface):
-    """An operation's content. It scrolls by itself, so give it all the remaining height.
+    """A view of an operation's content. It scrolls, so give it all the remaining height.
 
-    A list is shown as a table. Chips switch to the differences from the last payload and to the
-    rest of the file.
+    A list is shown as a table. Toggle buttons switch between the table, the differences from
+    the last payload and the rest of the file.
 
     Attributes:
         row_warnings: The warnings that are accepted by ticking rows. The caller must have all
@@ -196,10 +196,10 @@ class ContentView(Surface):
     # --- Showing ---
 
     def show_content(self, enclosed: AttachedSheet, warnings: Sequence[Finding] = ()) -> None:
-        """Show an operation, with a tick for each row that one of ``warnings`` is about.
+        """Show an operation, with a check box in each row that has a warning.
 
-        A row that a stop among ``warnings`` is about is only marked. The ticks are kept only if
-        the sheet and the warnings about rows are unchanged.
+        ``warnings`` may also contain stops. A stop marks its row but adds no check box. The
+        ticks are kept only if the sheet and the warnings about rows are unchanged.
         """
         before, self._enclosed = self._enclosed, enclosed
         earlier_warnings, ticked = self.row_warnings, self._ticked
@@ -412,7 +412,7 @@ class ContentView(Surface):
 
     @property
     def is_accepted(self) -> bool:
-        """Whether every row that one of ``row_warnings`` is about has been ticked."""
+        """Whether the user has ticked every row that ``row_warnings`` refers to."""
         return self.ticked_count == self.flagged_count
 
     def acknowledgement(self) -> str:

@@ -104,7 +104,7 @@ def cells_table(
         title: The accessible name.
         headings: The column headings, or none for labelled values.
         lines: The cells of each row.
-        whole: How many leading columns are the last to be narrowed.
+        whole: The number of leading columns that shrink only after the others have.
         other_fields: Each row's remaining fields, which share a final column.
     """
 
@@ -197,7 +197,7 @@ def parts_of(
 
 
 def note_widgets(preview: PayloadPreview) -> Iterator[QWidget]:
-    """Yield a label for each of a preview's notes, or one text if they are many or long."""
+    """Yield one label per preview note, or one paged view if the notes are many or long."""
     notes = [*dict.fromkeys(map(_one_line, preview.notes))]
     if len(notes) > _MAX_NOTE_LABELS or any(len(note) > MAX_LABEL_CHARACTERS for note in notes):
         yield _paged(tr("Notes"), "\n".join(notes), fixed=False)

@@ -128,7 +128,10 @@ class PracticeWindows(QObject):
 
 
 def _session_class() -> type[PracticeSession]:
-    """Return the session for both roles, or the approver's if the coordinator is missing."""
+    """Return the class of the practice session for both roles.
+
+    Returns the approver-only class if the coordinator's modules cannot be imported.
+    """
     try:
         from approver_gui.flows.practice import cluster_session  # noqa: PLC0415
     except ImportError:

@@ -19,7 +19,7 @@ from approver_gui.ui.window import BaseWindow
 
 
 class ClusterPracticeGuide(PracticeGuide):
-    """A guide through the whole cycle in both windows."""
+    """A practice guide that covers a complete ceremony, using both windows."""
 
     session: ClusterPracticeSession
 

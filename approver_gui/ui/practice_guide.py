@@ -67,7 +67,7 @@ class PracticeBanner(Panel):
 
 
 class PracticeGuide(QObject):
-    """A guide through the samples for an approver who practises alone."""
+    """A practice guide for only the approver's role, which uses sample requests."""
 
     def __init__(
         self, session: PracticeSession, approver: BaseWindow, context: ApproverContext

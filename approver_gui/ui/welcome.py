@@ -116,7 +116,7 @@ class WelcomeView(QWidget):
         self.setFocusProxy(cards[0].button)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Leave out the icons in a low window, so that the buttons stay in view."""
+        """Hide the icons in a short window, so that the buttons stay visible."""
         super().resizeEvent(event)
         is_low = self.height() < scaled(_LOW_WINDOW)
         for card in self.cards:

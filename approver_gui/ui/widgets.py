@@ -129,7 +129,7 @@ class Label(QLabel):
         self.setVisible(bool(untrusted))
 
     def setFocusPolicy(self, policy: Qt.FocusPolicy) -> None:
-        """Set the focus policy and reserve space for the focus line."""
+        """Set the focus policy and reserve space for the underline that shows the focus."""
         super().setFocusPolicy(policy)
         below = 0 if policy is Qt.FocusPolicy.NoFocus else 2 * FOCUS_LINE
         self.setContentsMargins(0, 0, 0, below)
@@ -169,7 +169,7 @@ class Heading(Label):
         super().__init__(text, role="headline", wrap=True, focus=True)
 
     def begin(self) -> None:
-        """Move the keyboard and screen reader focus here, without the focus line."""
+        """Take the keyboard and screen reader focus without drawing the focus underline."""
         self.setFocus()
         self.is_quiet = True
         self.update()

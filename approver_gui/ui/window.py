@@ -140,7 +140,7 @@ WIDTH, HEIGHT = 1120, 760
 
 
 class MenuRowStatus(QStatusBar):
-    """A status line in the free part of the menu row, so that a message moves nothing."""
+    """A status bar next to the menus, where showing a message does not shift the layout."""
 
     def __init__(self) -> None:
         super().__init__(sizeGripEnabled=False)
@@ -294,7 +294,7 @@ class WindowController(QObject):
         return actions
 
     def _list_text_size_actions(self) -> None:
-        """List the text size actions after the entries that the subclass has added."""
+        """Add the text size actions to the View menu, after the subclass's own entries."""
         if self._view_menu:
             self._view_menu.addActions(self._text_size_actions)
 

@@ -221,8 +221,8 @@ class Preloader(QObject):
     """Prepares pages in the window's thread, in short steps with idle time in between.
 
     A worker first runs ``load``, which must not use widgets. Each item of ``steps`` is then one
-    step, which is postponed while ``may_go_on`` returns False. A page that is needed earlier is
-    created at that time instead.
+    step, which is postponed while ``may_go_on`` returns False. A page that is needed before its
+    step has run is created on demand.
     """
 
     def __init__(

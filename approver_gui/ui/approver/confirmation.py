@@ -104,7 +104,7 @@ def _identity(tokens: Sequence[TokenOpened]) -> list[object]:
 
 
 class ConfirmationView(QWidget):
-    """The confirmation of one token, or of the result of ``confirmable_together``.
+    """The view for confirming one token, or several chosen by ``confirmable_together``.
 
     After ``approve_asked``, the view waits until its owner calls :meth:`succeed` or
     :meth:`fail`. The owner also calls :meth:`show_time` every second, and :meth:`show_tokens`
@@ -151,7 +151,9 @@ class ConfirmationView(QWidget):
     # --- Showing ---
 
     def show_tokens(self, tokens: Sequence[TokenOpened], keys: OwnKeys, now: datetime) -> None:
-        """Show tokens that were reviewed with the same key. Raises ValueError for any other.
+        """Show tokens whose requests the approver has reviewed, all with the same key.
+
+        Raises ValueError for a token without such a review.
 
         The passphrase and the tick are cleared if they were entered for different tokens.
         """
@@ -220,7 +222,11 @@ class ConfirmationView(QWidget):
         set_tab_order([*reading_order(self._summary), *reading_order(self._answer)])
 
     def _draw_banner(self, review: AcceptedRequest) -> None:
-        """Show the match with the review. A low window shows only the more important line."""
+        """Show the banner that says that the tokens match the reviewed requests.
+
+        A short window has space for one message, so a warning about a repeated approval
+        replaces the message about the match.
+        """
         tokens, is_alone = self.tokens, len(self.tokens) == 1
         count = sum(len(opened.parts) for opened in tokens)
         title = tr("Identical to the request that you reviewed at {time}")
@@ -332,7 +338,10 @@ class ConfirmationView(QWidget):
         return super().event(event)
 
     def _place_card(self) -> None:
-        """Centre the card. Its size ignores the status line, so the buttons never move."""
+        """Centre the card in the view.
+
+        The card's size does not depend on the status line, so the buttons never move.
+        """
         self._card.ensurePolished()
         was_low, self._is_low = self._is_low, is_low(self)
         if self.tokens and was_low != self._is_low:

@@ -111,7 +111,10 @@ class DecisionSteps:
         self._page.open_next()
 
     def ask_to_sign_accepted(self) -> None:
-        """Ask for one passphrase for the accepted requests that need the same role."""
+        """Open the dialog that signs the accepted requests with one passphrase.
+
+        Only the requests that need the same role as the first one are included.
+        """
         from approver_gui.ui.approver.approve_dialogs import SignAllDialog
 
         items, keys = list(self.accepted.values()), self.own_keys()
@@ -226,7 +229,7 @@ class DecisionSteps:
         folder: Path | None = None,
         error: ApproverError | None = None,
     ) -> None:
-        """Save signed files. ``error`` is the reason why others in the batch are unsigned."""
+        """Save signed files. ``error`` says why other files in the batch were not signed."""
         shown = self._page.state
 
         def saved(

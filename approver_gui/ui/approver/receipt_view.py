@@ -20,7 +20,8 @@ from approver_gui.ui.widgets import Heading, Icon, Label, button, set_property
 class ReceiptMatchView(QWidget):
     """A view that shows the result of comparing a receipt with the journal.
 
-    It leads with the result and its limits. The checks are folded if they all passed.
+    The result and its limitations are shown first. The list of checks is collapsed if they all
+    passed.
     """
 
     def __init__(self) -> None:

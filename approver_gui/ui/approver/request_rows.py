@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The approver's requests as a list, and as a bar above the request that is open."""
+"""The list of the approver's requests, and the navigation bar above an open request."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -40,12 +40,16 @@ _OUTCOME_MARKS = {
 
 
 def shown_name(name: Sentence | str) -> str:
-    """Return a payload's name unchanged, or an operation without its question mark."""
+    """Return the name to display for a request.
+
+    A payload's name is returned unchanged. An operation is described by a question, which is
+    translated and returned without its question mark.
+    """
     return translate(name).removesuffix("?") if isinstance(name, Sentence) else name
 
 
 def status_of(row: ListedRequest) -> tuple[str, str]:
-    """Return the mark and the words for a row's status."""
+    """Return the icon name and the text for a row's status."""
     if row.outcome is FileOutcome.WAITING:
         return _STEP_MARKS[row.step], translate(row.step.value)
     words = translate(row.outcome.value)
@@ -82,7 +86,7 @@ class ListedRequestRow(QWidget):
 
 
 class RequestList(QWidget):
-    """The open requests, followed by the expired and used ones, which are folded away."""
+    """A list of the open requests, with the expired and used ones collapsed below it."""
 
     chosen = Signal(object)  # carries the path of the file to open
 
@@ -129,7 +133,10 @@ class RequestList(QWidget):
 
 
 class FileQueue(QWidget):
-    """The bar above an open request, for returning to the list, switching and scanning."""
+    """The navigation bar above an open request.
+
+    It lets the user return to the list, switch to another queued file or scan a QR code.
+    """
 
     chosen = Signal(int)
 
@@ -152,7 +159,7 @@ class FileQueue(QWidget):
         self.hide()
 
     def show_queue(self, rows: Sequence[ListedRequest], current: int | None) -> None:
-        """Show the queue, without the expired and replaced files unless one is open."""
+        """List the queued files. An expired or replaced file is listed only while open."""
         folded = (FileOutcome.EXPIRED, FileOutcome.REPLACED)
         shown = [
             at for at, row in enumerate(rows) if row.outcome not in folded or at == current

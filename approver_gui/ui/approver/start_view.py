@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The view when nothing is open: the welcome page, or the requests of a key's owner."""
+"""The view shown when no file is open: the request list or, without a key, the welcome page."""
 
 from collections.abc import Callable, Sequence
 from functools import cached_property, partial

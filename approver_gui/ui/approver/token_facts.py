@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Panels that keep a token's signed, decoded and unverified facts apart."""
+"""Panels that show a token's signed data, decoded fields and unverified metadata separately."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -96,8 +96,8 @@ _FULL_HEIGHT = 440  # pixels at the default font size
 class DecodedToken(Panel):
     """The service, key, requester and issue time, as read from the signed data.
 
-    The large form is the main content of a token that has no sheet. The compact form, for
-    lists and low windows, omits the captions.
+    The large form is the main content of a token that has no sheet. The compact form, for lists
+    and short windows, omits the captions.
     """
 
     def __init__(self, *, is_large: bool = False) -> None:
@@ -139,12 +139,15 @@ class DecodedToken(Panel):
 
 
 def is_low(view: QWidget) -> bool:
-    """Return whether a screen is too low for its full layout at the current text size."""
+    """Return whether a view is not tall enough for its full layout at the current text size."""
     return view.height() < scaled(_FULL_HEIGHT)
 
 
 def approval_limit(opened: TokenOpened) -> str:
-    """Return a statement of what the cluster does not enforce about a token with a sheet."""
+    """Return the warning that the cluster does not check what a token is used for.
+
+    The requester could therefore use the token for something that its sheet does not describe.
+    """
     token, count = opened.token, len(opened.parts)
     if count > 1:
         return tr(
@@ -175,8 +178,8 @@ def is_transaction(opened: TokenOpened) -> bool:
 def prominent_notes(opened: TokenOpened) -> list[Finding]:
     """Return the notes about earlier reviews and approvals, which are easy to miss.
 
-    The reminder of the key's last approval is left out if the content is compared with it, or
-    if the operation was already reviewed.
+    The note about the last approval for the same key is omitted if the content is already shown
+    in comparison with that approval, or if the operation was already reviewed.
     """
     compared = opened.enclosed.compared if opened.enclosed else None
     is_reminded = opened.review is not None or (compared is not None and compared.has_history)

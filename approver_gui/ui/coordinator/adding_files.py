@@ -120,8 +120,8 @@ class CeremonyEventLog:
 class NewEvents:
     """The new events in one ceremony that result from importing files.
 
-    The window does not compute them. They are computed in the background when the approvals are
-    counted.
+    They are computed in the background when the approvals are counted, not in the window's
+    thread.
     """
 
     at: datetime

@@ -35,7 +35,7 @@ class BatchRunner:
         return overview(next(b for b in board.batches if b.id == batch_id), board.deeds)
 
     def retry(self, status: BatchStatus) -> None:
-        """Request tokens for the unsigned files, or for the whole of a transaction."""
+        """Request new tokens for the unsigned files, or for every part of a transaction."""
         if status.batch.transaction:  # The log would describe approvals that no longer count.
             self.set_state(self.state().with_chronicle(status.batch.id, CeremonyEventLog()))
         self.begin(status.batch.again(status.undone))
@@ -46,7 +46,7 @@ class BatchRunner:
         ready: Sequence[int] | None = None,
         acknowledged: Acknowledgement | None = None,
     ) -> None:
-        """Execute the items in ``ready``, or request the missing tokens if it is None."""
+        """Execute the items in ``ready``. If ``ready`` is None, request the missing tokens."""
         self.stopped.discard(batch.id)
         board = self.state().with_batch(batch)
         self.set_state(replace(board, stepping=board.stepping | {batch.id}, trouble=None))

@@ -341,8 +341,8 @@ class CopyDialog(TaskDialog):
 class ShowCodeDialog(TaskDialog):
     """A dialog that shows tokens as QR codes while they are live.
 
-    ``read`` is called when the user continues to scan an approver's response. After a review,
-    the payload is left out unless the user includes it.
+    ``read`` is called when the user clicks "Scan response...". If the approvers have already
+    reviewed the request, the payload is left out unless the user includes it.
     """
 
     def __init__(

@@ -121,7 +121,10 @@ class CeremonyPageState:
         )
 
     def selecting(self, ident: str) -> "CeremonyPageState":
-        """Return the state with an item selected. A transaction is selected as a whole."""
+        """Return the state with an item selected.
+
+        If the item is part of a transaction, the whole transaction is selected.
+        """
         batch = self.batch_of(ident)
         return replace(self, chosen=batch.id if batch and batch.transaction else ident)
 
@@ -148,9 +151,10 @@ class CeremonyPageState:
         return batch.id if batch else live[-1].id
 
     def is_unsaved(self, execution_id: str, saved: Collection[str]) -> bool:
-        """Return whether an execution has a result, and its ID is not in ``saved``.
+        """Return whether an execution has a result that has not been saved yet.
 
-        A transaction has one result, which is attributed to its first signature.
+        ``saved`` contains the IDs of the saved executions. A transaction has only one result,
+        which is attributed to the execution that created its first signature.
         """
         execution, batch = self.find(execution_id), self.batch_of(execution_id)
         if execution is None or not isinstance(execution.stage, Executed):

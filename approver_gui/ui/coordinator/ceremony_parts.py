@@ -204,7 +204,7 @@ class CeremonyStepBar(QWidget):
     def show_step(
         self, current: CeremonyStep, *, is_reviewed: bool, signs: bool, mark: str = "clock"
     ) -> None:
-        """Highlight a step with ``mark``. The steps before it are complete or skipped."""
+        """Highlight a step with the icon ``mark``. Earlier steps are complete or skipped."""
         is_skipped = current > CeremonyStep.REVIEW and not is_reviewed
         names = (
             tr("Prepare"),
@@ -272,7 +272,7 @@ _ROW_GAP = 9
 
 @dataclass(frozen=True, slots=True)
 class ApproverLine:
-    """The text of one approver's row. ``mark`` is a mark of ``StatusLine``."""
+    """The text of one approver's row. ``mark`` selects the icon, as in ``StatusLine``."""
 
     name: str
     mark: str
@@ -498,7 +498,7 @@ class ScrolledView(QWidget):
             disclosure.toggled.connect(partial(self._reveal, disclosure))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Centre the content in a wide window, and use smaller gaps in a low one."""
+        """Centre the content in a wide window, and use smaller gaps in a short one."""
         super().resizeEvent(event)
         side, gap = _side_margin(self.width()), 8 if self._is_low else GAP
         top = 3 * GAP if self.height() > scaled(_TALL) else gap
@@ -515,7 +515,7 @@ class ScrolledView(QWidget):
             QTimer.singleShot(0, self, lambda: self._area.ensureWidgetVisible(disclosure))
 
     def show_title(self, title: str, summary: str, content: AttachedSheet | None) -> None:
-        """Show the title. The overview of a payload replaces ``summary``."""
+        """Show the title and ``summary``, or the payload's main facts if there is a payload."""
         has_payload = content is not None and content.file.sheet.payload is not None
         self.title.show_text(title)
         self.summary.show_text(summary_of(content) if content and has_payload else summary)
@@ -537,9 +537,10 @@ class ScrolledView(QWidget):
 
 
 class LiveView(ScrolledView):
-    """The base screen for collecting replies: the main card and the card for sending.
+    """The base class for the screens that collect replies from approvers.
 
-    The cards are stacked if the screen is narrow.
+    It has a main card, and a side card for sending files to the approvers. The cards are
+    stacked if the screen is narrow.
     """
 
     def __init__(self, box: DropBox) -> None:
@@ -602,7 +603,7 @@ class LiveView(ScrolledView):
         self.side.setMaximumWidth(side if is_beside else self.maximumWidth())
 
     def show_around(self, state: CeremonyViewState) -> None:
-        """Update the widgets that all screens that collect replies have in common."""
+        """Update the widgets that are shared by all screens for collecting replies."""
         self.caution.tell(translate(state.caution))
         self.show_log(state.chronicle)
         self.problems.show_chronicle(state.chronicle)

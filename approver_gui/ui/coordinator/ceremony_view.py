@@ -84,7 +84,7 @@ def _status(
     approved_at: datetime,
     reviewed: Mapping[str, datetime | None] | None,
 ) -> tuple[str, str, str]:
-    """Return the mark, the status and the detail of an approver's row."""
+    """Return the icon name, status and detail text for an approver's row."""
     for file in ceremony.verified_rejections:
         if file.rejection.username.lower() == seat.voter.name:
             is_counted = seat.state is ApprovalState.APPROVED

@@ -227,9 +227,11 @@ _WHY_VOID = {
 
 
 def deciding_part(status: BatchStatus) -> Deed | None:
-    """Return the execution whose state describes a whole transaction, if there is one.
+    """Return the execution that determines the status shown for a whole transaction.
 
-    This is a rejected token, the token with the fewest approvals, or the worst outcome.
+    While tokens are live, this is a rejected ceremony or else the one with the fewest
+    approvals. Afterwards, it is the execution with the worst outcome. Returns None if there are
+    no executions.
     """
     if status.live:
         return max(

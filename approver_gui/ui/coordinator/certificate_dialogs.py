@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The forms of the Certificates page. Each writes an order and prepares its draft."""
+"""The forms of the Certificates page.
+
+Each form builds an order, which describes a certificate or CRL. From the order it prepares a
+draft, which is the data that the CA's key will sign.
+"""
 
 from collections.abc import Callable
 from functools import partial
@@ -56,7 +60,7 @@ class OrderDialog(TaskDialog):
         self._accepts_risk = self.anyway.isChecked
 
     def days_field(self, caption: str, days: int) -> NumberField:
-        """Add a field for a number of days that ends no later than the root does."""
+        """Add a field for a validity period in days, limited by the root's expiry date."""
         most = max(self._ca.days_left(self._context.clock()), 1)
         field = self.field(caption, NumberField(1, most, days))
         field.setToolTip(tr("The root expires in {count} days.").format(count=most))
@@ -67,7 +71,7 @@ class OrderDialog(TaskDialog):
         return self.key.lacks_key() or unticked
 
     def order(self) -> Callable[[], DraftOrder]:
-        """Return a function that builds the order from the current input, in a worker."""
+        """Return a function that a worker calls to build the order from the current input."""
         raise NotImplementedError
 
     def act(self) -> None:
@@ -133,7 +137,7 @@ class CsrField(FileField):
 
 
 class IssueCertificateDialog(OrderDialog):
-    """A form for a certificate for the subject and key of a CSR."""
+    """A form for issuing a certificate with the subject and public key from a CSR."""
 
     def __init__(self, context: CoordinatorContext, ca: CaFolder, parent: QWidget) -> None:
         super().__init__(tr("Issue a certificate"), context, ca, parent)
@@ -217,7 +221,7 @@ class IssueCertificateDialog(OrderDialog):
 
 
 class PublishCrlDialog(OrderDialog):
-    """A form for the next CRL, which also revokes the certificate ``revoked`` if given."""
+    """A form for the next CRL. If ``revoked`` is given, that certificate is added to it."""
 
     def __init__(
         self,

@@ -171,7 +171,7 @@ class CertificatesPage(Page):
     def _open(
         self, create: Callable[[CaFolder], OrderDialog], *, has_root: bool = True
     ) -> None:
-        """Open a form for the folder's current content, which other programs may change."""
+        """Reload the CA's folder, which other programs may have changed, then open a form."""
 
         def is_open() -> bool:  # after a double click
             return any(dialog.isVisible() for dialog in self.findChildren(OrderDialog))

@@ -595,7 +595,7 @@ class ClusterPage(Page):
         self._in_turns(seen, (users, partial(self.keys.show_rows, seen.keys)))
 
     def _in_turns(self, seen: Overview, steps: Sequence[Callable[[], None]]) -> None:
-        """Run each step in its own turn of the event loop, unless ``seen`` is superseded."""
+        """Run one step per event loop iteration, and stop if newer data replaces ``seen``."""
 
         def take_turn(_none: None) -> None:
             if seen is self.seen:

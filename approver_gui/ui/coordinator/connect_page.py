@@ -517,7 +517,7 @@ class ConnectPage(Page):
         self._context.do(step, done, failed or self._fail)
 
     def focus_next_input(self) -> None:
-        """Move the focus to the password field or, before that, to the Connect button."""
+        """Focus the Connect button if it is available, otherwise the password field."""
         for control in (self.login.password, self.connect_button):
             if control.isVisible() and control.isEnabled():
                 control.setFocus()

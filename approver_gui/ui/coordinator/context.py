@@ -44,11 +44,12 @@ class CoordinatorContext(WindowContext):
     The flow is accessed only from the background thread.
 
     Args:
-        keeper: The roster's keeper, or a function that returns it on first use.
+        keeper: Loads and saves the roster. It can also be a function that returns this object
+            on first use.
         open_hsm: Creates a session with a cluster without sending anything.
         transcript: Returns the input and output of the last session, without secrets.
-        office: The set-up's ports, or a function that creates them on first use. None disables
-            the set-up.
+        office: The external dependencies of the set-up flow, or a function that creates them on
+            first use. None disables the set-up.
         meeting: Identifies the cluster that responds. None disables identification.
         made: Stores signatures until they are saved. None disables this storage.
     """
@@ -97,7 +98,7 @@ class CoordinatorContext(WindowContext):
 
     @cached_property
     def reviews(self) -> "ReviewRequests":
-        """The stored requests and the steps of their review."""
+        """The flow that stores requests and runs the steps of their review."""
         from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 
         return ReviewRequests(RequestStore.of(self.places), self.journal, self.clock)

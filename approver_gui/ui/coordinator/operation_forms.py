@@ -101,7 +101,7 @@ def is_secp256k1(key: Key) -> bool:
 
 
 def may_sign_transactions(key: Key) -> bool:
-    """Return whether a key is on the curve secp256k1, or on a curve that is not reported."""
+    """Return whether a key is an EC key whose curve is secp256k1 or is not reported."""
     return key.key_type == "ec" and kind_of("ec", dict(key.attributes)) in (KeyKind.K256, None)
 
 
@@ -114,7 +114,11 @@ class KeyChoice(SearchableComboBox):
         self._seen: Sequence[Key] | None = None
 
     def offer_keys(self, keys: Sequence[Key], *, manage: bool) -> None:
-        """List the keys to manage or use, starting with those that need approvals."""
+        """List the private keys, starting with those that need approvals.
+
+        ``manage`` selects which quorum value counts: the one for managing the key if true,
+        otherwise the one for using it.
+        """
         if keys is self._seen:  # usually unchanged, and there can be thousands of keys
             return
         self._seen = keys

@@ -229,7 +229,7 @@ WIDE = 960
 
 
 class OperationForms:
-    """The form of each operation, which can be built in advance of the page."""
+    """The input forms for all operations. They can be built before the page is."""
 
     def __init__(self, context: CoordinatorContext) -> None:
         self.sign, self.transaction = SignForm(context), TransactionForm(context)

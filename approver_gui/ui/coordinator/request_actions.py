@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The open requests of the connected cluster, and the actions of the request's screen.
+"""The connected cluster's open requests, and the actions available on a request's screen.
 
 Requests are read from their store in the background, and read again after every change. The
 requests of a batch are listed and handled together.
@@ -73,7 +73,7 @@ class RequestGroup:
 
     @property
     def ready(self) -> int:
-        """The lowest number of approvers who have accepted one of the requests."""
+        """The number of acceptances of the request that has the fewest."""
         return min(len(status.accepted) for status in self.statuses)
 
     @property
@@ -112,7 +112,7 @@ def _name(stored: StoredRequest) -> Sentence:
 
 
 class OpenRequests(QObject):
-    """The open requests of the cluster, and the steps that change them."""
+    """The cluster's open requests, with the actions that the coordinator can take on them."""
 
     changed = Signal()
     failed = Signal(object)
@@ -133,7 +133,7 @@ class OpenRequests(QObject):
     # --- Listing ---
 
     def follow(self, state: CoordinateState) -> None:
-        """List the requests again if the user, the roster or a reviewed ceremony changed."""
+        """Reload the requests if the user, the roster or a reviewed ceremony changed."""
         session = None
         if isinstance(state, LoggedIn):
             stages = [
@@ -177,7 +177,7 @@ class OpenRequests(QObject):
         self._context.worker.run(read, take, self.failed.emit)
 
     def rows(self, live: Sequence[Ceremony]) -> tuple[RequestRow, ...]:
-        """Return the rows of the requests that are not listed through a live token."""
+        """Return list rows for the requests that are not already listed as live ceremonies."""
         groups = (g for g in self.groups.values() if not any(map(g.has, live)))
         return tuple(group.row(self._context.clock()) for group in groups)
 
@@ -199,9 +199,10 @@ class OpenRequests(QObject):
         return self._find(ceremony) is not None
 
     def reviewed(self, ceremony: Ceremony) -> Mapping[str, datetime | None] | None:
-        """Return who accepted a ceremony's request, and when the reply was added if known.
+        """Map each approver who accepted a ceremony's request to the time of the reply.
 
-        Returns None if the token was requested without a review.
+        This is the time at which the reply was added, or None if that is unknown. Returns None
+        instead of a mapping if the token was requested without a review.
         """
         if (found := self._find(ceremony)) is None:
             return None if ceremony.review is None else {}
@@ -348,7 +349,10 @@ class OpenRequests(QObject):
         return NewEvents(now, tuple(events), tuple(accepted))
 
     def files_of(self, answer: SignedAnswer) -> tuple[File, ...]:
-        """Convert an approver's QR code to replies. Empty if it is not for an open request."""
+        """Convert the content of an approver's QR code to reply files.
+
+        Returns an empty tuple if the QR code is not a reply to an open request.
+        """
         return reply_files(answer, (s for g in self.groups.values() for s in g.requests))
 
     # --- Sending ---
@@ -387,7 +391,11 @@ class OpenRequests(QObject):
     # --- Tokens ---
 
     def request_token(self, group: RequestGroup) -> None:
-        """Request the token, after asking if approvers are missing or a password is needed."""
+        """Request the token for a reviewed request, or the tokens for a batch.
+
+        A dialog opens first if too few approvers have accepted, an approver has rejected the
+        request, or the operation needs a new password.
+        """
         scene, is_secret = self.scene(group, 0), needs_password(group.requests[0])
         if scene.obstacle or self.acting:
             return
@@ -398,7 +406,7 @@ class OpenRequests(QObject):
             self._issue(group)
 
     def reissue(self, ceremony: Ceremony) -> None:
-        """Request a new token for the request of a ceremony whose token has ended."""
+        """Request a new token for the same reviewed request after a ceremony has ended."""
         if (found := self._find(ceremony)) is None:
             return
         group = RequestGroup((found[0],), (found[1],))
@@ -473,7 +481,10 @@ def _rejections(group: RequestGroup) -> Iterator[Sentence]:
 def _reply(
     rows: Sequence[ReviewerStatus], count: int, received: datetime | None
 ) -> tuple[str, str, str]:
-    """Return the mark, status and detail for one approver's replies to ``count`` requests."""
+    """Return the icon name, status and detail for an approver's replies.
+
+    ``count`` is the number of requests that the approver was asked to review.
+    """
     for state, mark, status in (
         (ReplyState.REJECTED, "stop", tr("Rejected")),
         (ReplyState.NOT_COUNTED, "doubt", tr("Does not count")),

@@ -38,7 +38,7 @@ WrittenFiles = Sequence[tuple[Path, bytes]]
 
 @dataclass(frozen=True, slots=True)
 class RequestScene:
-    """The state of a request as its screen shows it."""
+    """The data that a request's screen displays."""
 
     id: str
     title: str
@@ -216,7 +216,11 @@ class CopyRequestDialog(CopyDialog):
 
 
 class RequestCodeDialog(TaskDialog):
-    """A dialog that shows a request as QR codes. It is accepted to scan a reply."""
+    """A dialog that shows a request as QR codes.
+
+    Its primary button, "Scan response...", accepts the dialog so that the caller can scan a
+    reply.
+    """
 
     def __init__(
         self,

@@ -71,14 +71,18 @@ def looks_like_transaction(untrusted: bytes) -> bool:
 
 
 class OutputChoice(ComboBox):
-    """A drop-down list of signature formats. Finished formats are listed only on request."""
+    """A drop-down list of output formats for a signature.
+
+    PEM and CMS, which embed the signature in a complete file, are listed only if they are
+    passed to :meth:`offer_finished`.
+    """
 
     def __init__(self, name: str = "") -> None:
         super().__init__(name)
         self.offer_finished()
 
     def offer_finished(self, *finished: OutputForm) -> None:
-        """List the bare signature formats, and those of ``finished`` that are artefacts."""
+        """List the plain signature formats, plus PEM and CMS if they are in ``finished``."""
         names = ("base64", "DER", tr("raw bytes"), tr("PEM (certificate, CSR or CRL)"), "CMS")
         forms = zip(OutputForm, names, strict=True)
         self.offer([item for item in forms if not item[0].is_finished or item[0] in finished])
@@ -317,7 +321,10 @@ class SignForm(OperationForm):
         self.files.read([draft.path], self._payload_factory(), {draft.path: draft.source})
 
     def _inspect(self, source: FileSource) -> None:
-        """Select PEM, the mechanism and the hash function if the first file is a draft."""
+        """Check whether the first file is a draft of a certificate, CSR or CRL.
+
+        If it is, select PEM output and the draft's mechanism and hash function.
+        """
 
         def done(result: tuple[bool, tuple[Mechanism, Hash] | None]) -> None:
             self._inspected, was_draft = source, self._is_draft

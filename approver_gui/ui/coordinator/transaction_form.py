@@ -158,7 +158,10 @@ class TransactionForm(OperationForm):
         self._update()
 
     def _update(self) -> None:
-        """Start the next job if an input has changed: read, export or parse."""
+        """Start the next background job if an input has changed.
+
+        The jobs read the file, export the public key and parse the transaction, in that order.
+        """
         name, network = self.key.name(), self.network.name()
         key = self._state.survey.key(name) if self._state and name else None
         path, source = self._path, self._source
@@ -262,9 +265,10 @@ class TransactionForm(OperationForm):
 
 
 class ConfirmStopDialog(TaskDialog):
-    """A dialog that asks before a key without a quorum signs a transaction with a stop.
+    """A dialog that asks whether to sign a transaction although a check reported a stop.
 
-    The caller receives the reason, which the journal records.
+    It is used for keys that need no approvals. The user must enter a reason, which is passed to
+    the caller and recorded in the journal.
     """
 
     def __init__(self, stops: Sequence[Finding], parent: QWidget) -> None:
