@@ -351,7 +351,10 @@ def registration(user: User) -> Sentence:
 
 
 def agreement(coverage: str) -> Sentence | str:
-    """Return the display text for a coverage value. Unknown values are unchanged."""
+    """Return the display text for a coverage value, which states whether all HSMs agree.
+
+    An unrecognised value is returned unchanged.
+    """
     known = {FULL: say("consistent"), INCONSISTENT: DISAGREED, UNKNOWN: say("not reported")}
     return known.get(coverage, coverage)
 

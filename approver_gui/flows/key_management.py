@@ -183,8 +183,8 @@ def require_typed(name: str, typed: str, title: Sentence, hint: Sentence) -> Non
 class KeyManager:
     """Actions on the user's keys. Use an instance from one thread.
 
-    Some methods return a note about anything that they left behind. If the journal cannot be
-    written, each action raises JournalError and changes nothing. Actions also raise
+    Some methods return a note for the user about any leftover files or data. If the journal
+    cannot be written, each action raises JournalError and changes nothing. Actions also raise
     RefusedError if a name contains the passphrase, KeyStoreError and FileAccessError.
     """
 

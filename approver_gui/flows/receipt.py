@@ -303,8 +303,9 @@ def read_signed_file(path: Path, receipt: ReceiptFile) -> SeenPayload:
 def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
     """Compute the digests that are needed to compare a payload with a receipt.
 
-    For a certificate, CSR or CRL that was finished from the payload, its signed part is used.
-    Raises TokenFileError if a signed transaction is given instead of the unsigned one.
+    If the file is the certificate, CSR or CRL that was created from the payload, only its
+    signed part is hashed. Raises TokenFileError if a signed transaction is given instead of the
+    unsigned one.
     """
     wanted, kept = receipt.sheet.sheet.payload, bytearray()
     # PEM is a third larger than DER, and may follow a text dump.
@@ -334,7 +335,10 @@ def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
 
 
 def _refuse_signed_transaction(untrusted: bytes, signature: bytes, name: str) -> None:
-    """Raise TokenFileError if a file contains the signature's r in binary, hex or base64."""
+    """Raise TokenFileError if a file is the signed transaction instead of the unsigned one.
+
+    A signed file is recognised by the signature's ``r`` value, in binary, hex or base64.
+    """
     r = signature[: len(signature) // 2].lstrip(b"\0")
     decoded = b""
     with suppress(ValueError):

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Run a root CA from forms: read its folder, write orders and save the finished artefacts.
+"""Manage a root CA from the coordinator's window: read its folder and save what it issues.
 
-The folder is the CA's record. Its subfolder ``orders`` keeps each order with its input file and
-draft, so that ``approver-gui prepare`` can use the order again.
+The folder contains the CA's records. For each certificate or CRL to be issued, this module
+writes an order: a TOML file that describes it. The subfolder ``orders`` stores each order with
+its input file and draft, so that ``approver-gui prepare`` can use the order again.
 """
 
 import re
@@ -112,7 +113,7 @@ class CaFolder:
     crl_url: str = ""  # from the latest order that has one
 
     def days_left(self, now: datetime) -> int:
-        """Return the number of whole days for which the root is valid an hour from now."""
+        """Return the number of full days until the root expires, with a one-hour margin."""
         return (self.expiry - now - timedelta(hours=1)).days if self.expiry else 0
 
     def root_status(self, now: datetime) -> Status:
@@ -212,7 +213,7 @@ def _row(certificate: IssuedCertificate, purposes: tuple[str, ...], now: datetim
 
 
 def _defaults(folder: Path) -> tuple[str, str]:
-    """Return the key reference and CRL URL of the latest orders, or empty strings."""
+    """Return the key reference and CRL URL most recently used in an order, or "" for each."""
     key = url = ""
     for path in sorted((folder / ORDERS).glob("*.toml"), reverse=True):
         with suppress(ApproverError):  # these are only suggestions
@@ -240,7 +241,7 @@ def _has_draft(folder: Path, draft: bytes | None) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class DraftOrder:
-    """An order whose paths are relative to the subfolder for orders."""
+    """An order for a certificate or CRL. Its paths are relative to the ``orders`` folder."""
 
     name: str  # the artefact's file name, without an extension
     values: Mapping[str, object]
@@ -260,7 +261,7 @@ class PreparedDraft:
 
 
 def subject_fault(common_name: str, country: str) -> Sentence | None:
-    """Return what to correct in a root's name, or None if it can be used."""
+    """Return an error message if a root certificate's subject is invalid, otherwise None."""
     if not common_name.strip():
         return say("Enter the common name.")
     if not re.fullmatch("([A-Za-z]{2})?", country.strip()):
@@ -360,7 +361,10 @@ def prepare_draft(
 
 
 def _public_key(flow: CoordinateFlow, ca: CaFolder, key: KeyName) -> bytes:
-    """Export a key's public half, and refuse a key that is not the root's."""
+    """Export the public key of a key on the cluster.
+
+    Raises RefusedError if the CA has a root certificate for a different key.
+    """
     pem = flow.export_public_key(key)
     if ca.root and public_der(pem) != ca.root.spki:
         message = say("Cluster key: {key} is not the key of {file}.")
@@ -373,7 +377,11 @@ def _public_key(flow: CoordinateFlow, ca: CaFolder, key: KeyName) -> bytes:
 
 
 def _with_captions(prepare: Callable[[], bytes], captions: Mapping[str, Sentence]) -> bytes:
-    """Call ``prepare``, and name the form's field instead of the order key in an error."""
+    """Call ``prepare``, and reword its errors for the user of the form.
+
+    An OrderError names a TOML key of the order. If ``captions`` has a form field for that key,
+    a RefusedError that names the field is raised instead.
+    """
     try:
         return prepare()
     except OrderError as error:
@@ -423,7 +431,11 @@ def file_artefact(
 
 
 def _folder_for(artefact: bytes, draft: bytes | None, folders: Sequence[Path]) -> Path | None:
-    """Return the folder that prepared the draft, or else the first whose root signed it."""
+    """Return the CA folder in which to save a certificate or CRL, or None if there is none.
+
+    The folder that contains the draft is preferred. Otherwise, the result is the first folder
+    whose root certificate signed the artefact.
+    """
     signers = []
     for folder in folders:
         with suppress(FileAccessError, RefusedError):  # the outcome then shows it as unsaved

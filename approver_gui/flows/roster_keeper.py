@@ -5,7 +5,8 @@
 
 2. A file that has changed since it was read is not overwritten.
 
-3. The journal is written before and after the file. If it cannot be written, nothing is saved.
+3. A journal entry is written before and after the file is saved. If the journal cannot be
+   written, nothing is saved.
 
 4. An imported roster is reviewed first. The time at which a key was proven is taken only from
    the local roster, never from an imported file.
@@ -90,7 +91,9 @@ class PolicyMemory:
             self._journal.record(Act.RULES_SEEN, **policy_facts(step))
 
     def check(self, roster: Roster, cluster: SheetCluster | None) -> PolicyStep | None:
-        """Return the change that created the roster's policy, if it is not yet recorded.
+        """Check a roster's policy against the latest one that the journal records.
+
+        Returns the change that created the policy if it is not yet recorded, otherwise None.
 
         Raises RefusedError if the policy is older than the latest one seen (P7), is not derived
         from it (P8), or belongs to another cluster (P9).

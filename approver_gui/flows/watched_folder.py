@@ -11,13 +11,14 @@
 3. A file with the same name and content is reported only once, even if the drive is reinserted.
 
 4. Files added since the first scan are read first, then the newest. A limited number are read
-   in each scan, so that no file is skipped and none delays an approval.
+   in each scan, so that a large folder does not delay an approval. The remaining files are read
+   in later scans.
 
 5. Hidden, temporary, non-regular, oversized and irrelevant files are ignored. Links are not
    followed. Nothing in the folder is ever changed.
 
-6. An unreadable file is reported once and retried. A missing folder is a state, not an error,
-   and resets what is known about its files.
+6. An unreadable file is reported once and retried. A missing folder is reported as a status,
+   not as an error, and the scan state of its files is reset.
 """
 
 import errno

@@ -34,7 +34,9 @@ class BatchResult:
 def open_confirmable(
     flow: ApproveFlow, first: TokenOpened, others: Sequence[Path]
 ) -> tuple[TokenOpened, ...]:
-    """Return a reviewed token, followed by the others that can be confirmed with it.
+    """Open the other token files, and return the tokens that can be confirmed together.
+
+    ``first`` is the token that is already open. See ``flow.confirmable_together``.
 
     A transaction is opened and returned once, however many of its tokens are given.
     """

@@ -88,7 +88,7 @@ def _permitted_domains(certificate: CertificateFacts) -> list[str]:
 
 
 def _ca_limits(certificate: CertificateFacts, draft: DraftFacts) -> Iterator[Sentence]:
-    """Yield the qualifications that a CA's headline leaves out."""
+    """Yield the restrictions on a CA certificate that the summary's headline omits."""
     if certificate.path_length:
         yield say("path length {length}").put(length=certificate.path_length)
     if draft.purposes and _ANY_PURPOSE not in draft.purposes:
@@ -100,7 +100,10 @@ def _ca_limits(certificate: CertificateFacts, draft: DraftFacts) -> Iterator[Sen
 
 
 def _purposes(draft: DraftFacts) -> tuple[Value, ...]:
-    """Return the Extended Key Usages. Those with a display name are never left out."""
+    """Return a draft's Extended Key Usages for display.
+
+    All usages that have a display name are listed, but only the first few of the others.
+    """
     known = (label for name, label in _PURPOSES.items() if name in draft.purposes)
     return (*known, *_first([name for name in draft.purposes if name not in _PURPOSES]))
 

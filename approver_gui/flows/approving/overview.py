@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Summarises an operation for the top of a review: its main fact and a few key facts."""
+"""Summarises an operation at the top of the review page: a headline and a few details."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -246,7 +246,7 @@ def _change_of_total(enclosed: AttachedSheet, sums: Sums) -> Sentence | None:
 
 
 def _fact(label: Sentence, values: Iterable[str]) -> Iterator[LabelledValue]:
-    """Yield a key fact with the first few distinct values, or nothing if there are none."""
+    """Yield a label with the first few distinct values, or nothing if there are no values."""
     shown = _first([cut(value) for value in dict.fromkeys(values) if value])
     if shown:
         yield LabelledValue(label, shown)

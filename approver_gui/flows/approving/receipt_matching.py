@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Match a receipt to the approver's journal.
 
-An approver has no roster, so the trusted facts are the journal and the approver's own keys.
+An approver has no roster, so only the journal and the approver's own keys are trusted.
 """
 
 from collections.abc import Iterator, Sequence
@@ -178,7 +178,7 @@ def record_match(match: ReceiptMatch, journal: Journal) -> ReceiptMatch:
 
 
 def _has_verified_digest(journal: Journal, approval: Entry) -> bool:
-    """Return whether check X1 passed when a transaction's sheet was approved."""
+    """Return whether a transaction's digest was verified (check X1) when it was approved."""
     if not approval.text("transaction_network"):
         return False
     for entry in journal.find(Act.APPROVAL_DECIDED, sheet=approval.text("sheet")):

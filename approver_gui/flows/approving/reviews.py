@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Recognise a token whose operation the approver has already reviewed as a request.
 
-A token is matched with a review only by content. Nothing that the coordinator writes into the
-sheet can claim a review, and only this computer's journal can prove one.
+A token is matched with a review only by content. The coordinator cannot mark a sheet as already
+reviewed: only this computer's journal can prove that a review took place.
 
 The payload of an accepted request is kept until the request expires. It therefore does not have
 to be sent again, and its checks can run again when the token arrives.
@@ -189,7 +189,10 @@ def accepted_requests(journal: Journal, key_name: str = "") -> tuple[AcceptedReq
 
 
 def approvals_after(journal: Journal, review: AcceptedRequest) -> tuple[Entry, ...]:
-    """Return the approvals that a review's key has given for the reviewed content."""
+    """Return the journal entries for tokens that were approved following a review.
+
+    Only approvals of the reviewed content, signed with the same key as the review, count.
+    """
     content = review.entry.facts.get("content", "")
     return tuple(
         entry
@@ -272,7 +275,11 @@ def _has_undocumented_code(token: ServiceToken, sheet: OperationRequest) -> bool
 
 
 def _check_match(review: AcceptedRequest, sheet: OperationRequest) -> Iterator[Finding]:
-    """Yield the match itself, and a note for each change to a field that is not compared."""
+    """Yield a finding that the sheet matches the review, and notes on minor changes.
+
+    The reason, the file name and the number of approvals needed may differ from the reviewed
+    request. Each of these changes gets a note.
+    """
     message = say("The operation is identical to the request that you reviewed at {when}.")
     yield good("V2", message, when=review.at)
     facts, nothing = review.entry.facts, say("none")
@@ -311,7 +318,7 @@ def _check_rejections(
     own_digests: frozenset[str],
     review: AcceptedRequest | None = None,
 ) -> Iterator[Finding]:
-    """Yield a warning if the same payload, or the same operation, was rejected elsewhere.
+    """Yield a warning if this payload or operation was rejected in another token or request.
 
     It is only a note if the approver saw that warning in a later ``review`` and accepted it.
     """
@@ -402,7 +409,7 @@ class ReviewedPayloads:
 
     @classmethod
     def beside(cls, journal: Path) -> "ReviewedPayloads":
-        """Return the folder that belongs to a journal."""
+        """Return the store of reviewed payloads that is next to a journal file."""
         return cls(journal.with_name("reviewed"))
 
     def keep(self, enclosed: AttachedSheet | None, now: datetime) -> Sentence | None:
@@ -427,7 +434,7 @@ class ReviewedPayloads:
         return None
 
     def attach(self, related: RelatedFiles) -> RelatedFiles:
-        """Supply the kept copy of a payload that is missing from the token's folder."""
+        """Attach the stored copy of the payload if it is missing from the token's folder."""
         enclosed = related.enclosed
         payload = enclosed.file.sheet.payload if enclosed else None
         if enclosed is None or payload is None or enclosed.seen is not PayloadFacts.ABSENT:

@@ -60,7 +60,12 @@ def draft_algorithm(source: FileSource) -> tuple[Mechanism, Hash] | None:
 
 
 def claimed_key(operation: SignPayload) -> bytes | None:
-    """Return the signing key as PEM according to the certificate, root draft or CSR draft."""
+    """Return the PEM public key that an operation's own files name as the signing key.
+
+    The key is taken from the operation's certificate or, without one, from the draft of a root
+    certificate or CSR. Returns None if there is no such file, or if the output is a plain
+    signature.
+    """
     if not operation.output.is_finished:
         return None
     from approver_gui.pki.drafts import DraftKind, read_draft, spki_of

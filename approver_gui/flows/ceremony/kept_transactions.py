@@ -32,7 +32,7 @@ class RecoveredTransaction:
     parts: tuple[KeptSignature, ...]
 
     def save(self, path: Path, store: SignatureStore, journal: Journal) -> None:
-        """Write the transaction and its receipts, and stop offering it for saving."""
+        """Write the transaction and its receipts, and mark its signatures as saved."""
         facts = {"ceremony": self.parts[-1].ceremony, "form": "transaction"}
         write_and_record(path, self.signed.data, journal, Act.SIGNATURE_SAVED, **facts)
         for number, part in enumerate(self.parts, 1):
@@ -45,9 +45,12 @@ class RecoveredTransaction:
 def recover_transaction(
     kept: KeptSignature, file: Path, store: SignatureStore
 ) -> RecoveredTransaction:
-    """Add the stored signatures of the transaction that ``kept`` is part of to its file.
+    """Rebuild a signed transaction from the unsigned ``file`` and the stored signatures.
 
-    Raises RefusedError if the file is a different one, or a signature is missing or invalid.
+    ``kept`` is any one of the transaction's stored signatures.
+
+    Raises RefusedError if ``file`` is not the file that was signed, or if a signature is
+    missing or invalid.
     """
     source, title = read_source(file), say("Cannot save the signed transaction")
     if source.sha256.hex() != kept.sha256:

@@ -102,7 +102,10 @@ def replied_digest(reply: Reply) -> bytes:
 def with_reply(
     stored: StoredRequest, reply: Reply, roster: Roster
 ) -> tuple[StoredRequest, bool]:
-    """Return the request with a reply's verified parts, and whether all parts verify."""
+    """Add a reply's verified signatures, or its verified rejection, to a stored request.
+
+    Returns the updated request, and whether every signature in the reply verified.
+    """
     users = roster.signers(stored.sheet.service)
     if isinstance(reply, ReviewRequest):
         verified = [entry for entry in reply.signatures if _signers(reply, [entry], users)]
@@ -129,7 +132,7 @@ def _signers(
 
 
 def review_status(stored: StoredRequest, roster: Roster) -> ReviewStatus:
-    """Return each approver's reply. A rejection stands even if the same user accepts."""
+    """Return each approver's reply. A rejection overrides the same user's acceptance."""
     sheet, policy, request = stored.sheet, roster.policy, stored.request
     reference = sheet.key.reference if sheet.key else None
     voters = roster.voters(sheet.service, reference)

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The coordinator's side of a review: create requests, collect replies and issue tokens.
 
-1. A batch has one request for each file. Methods that take several requests also take one.
-   A transaction has one request, even if it needs several tokens.
+1. A batch has one request for each file. Methods that take a sequence of requests are also used
+   for a single request. A transaction has one request, even if it needs several tokens.
 
 2. A token is issued only if its sheet has the request's cluster, key, operation, arguments,
    requester and payload. The result is an ordinary ceremony.
@@ -262,7 +262,9 @@ class ReviewRequests:
     def issue(
         self, flow: CoordinateFlow, stored: StoredRequest, password: Secret | None = None
     ) -> LoggedIn:
-        """Request a token, for the first time or again. The new ceremony is the last one.
+        """Request the first or a replacement token for a stored request.
+
+        The new ceremony is the last one in the returned state.
 
         ``password`` is required if :func:`needs_password` is true. Use :meth:`batch` for a
         transaction.
@@ -273,7 +275,7 @@ class ReviewRequests:
         return flow.request(operation, stored.sheet.reason, review=link)
 
     def batch(self, requests: Sequence[StoredRequest], state: LoggedIn) -> Batch:
-        """Return the batch whose tokens ``batch.request_next_token`` issues."""
+        """Build a batch from stored requests, to be passed to ``batch.request_next_token``."""
         items = []
         for stored in requests:
             link, operation = self._link(stored, state), self.operation(stored, state)
@@ -310,7 +312,7 @@ class ReviewRequests:
 
 
 class _RequestLink:
-    """The ``ceremony.ReviewLink`` of a stored request."""
+    """The implementation of ``ceremony.ReviewLink`` for a stored request."""
 
     def __init__(self, reviews: ReviewRequests, stored: StoredRequest, roster: Roster) -> None:
         self._reviews, self._store = reviews, reviews.store
@@ -410,7 +412,10 @@ def is_payload_of(stored: StoredRequest, path: Path) -> bool:
 def reply_files(
     answer: SignedAnswer, requests: Iterable[StoredRequest]
 ) -> tuple[NamedFile, ...]:
-    """Convert an approver's QR code to reply files. Empty if it is for something else."""
+    """Convert the signature in an approver's QR code to signed request files.
+
+    Returns an empty tuple if the signature is not for any of ``requests``.
+    """
     signature = SheetSignature("", answer.signatures[0])
     return tuple(
         (

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Storage and export of the signatures that the cluster creates.
 
-A signature is stored as soon as it arrives, before it is verified or reported. It is offered
-for saving until the user saves it, because its approvals are used up and the cluster will not
+A signature is stored as soon as it arrives, before it is verified or reported. The user is
+reminded of it until they save it, because its approvals are used up and the cluster will not
 create it again.
 """
 
@@ -44,7 +44,7 @@ class OutputForm(Enum):
 
     @property
     def is_finished(self) -> bool:
-        """Whether the output is an artefact that contains the signature."""
+        """Whether the signature is embedded in a certificate, CSR, CRL or CMS file."""
         return self in (OutputForm.PEM, OutputForm.CMS)
 
 
@@ -70,14 +70,18 @@ class KeptSignature:
 
     @property
     def is_transaction_part(self) -> bool:
-        """Whether the digest is from a transaction, and is not the file or the file's hash."""
+        """Whether this is one of the signatures of a transaction.
+
+        This is inferred from the digest: for a transaction, the signed digest is neither the
+        file's SHA-256 nor the file's content.
+        """
         hashes = (self.digest.hex(), hashlib.sha256(self.digest).hexdigest())
         is_ecdsa = (self.mechanism, self.hash_function) == ("ecdsa", "sha256")
         return is_ecdsa and self.sha256 not in hashes
 
     @property
     def result_id(self) -> tuple[str, ...]:
-        """A value that only the signatures of the same transaction have in common."""
+        """An ID shared by all signatures of one transaction, and unique for any other."""
         shared = (self.sha256, self.public_pem.decode("ascii"))
         return shared if self.is_transaction_part else (self.ceremony,)
 
@@ -164,13 +168,13 @@ class SignatureStore:
         return tuple(sorted(signatures, key=lambda kept: kept.at))
 
     def dismiss(self, kept: KeptSignature) -> None:
-        """Stop offering a signature, and the other signatures of its transaction."""
+        """Remove a signature and the rest of its transaction from the list of unsaved ones."""
         for other in self.waiting():
             if other.result_id == kept.result_id:
                 self.saved(other.ceremony)
 
     def saved(self, ident: str) -> None:
-        """Stop offering a signature for saving, because it was saved or dismissed."""
+        """Remove a saved or dismissed signature from the list of unsaved ones."""
         path, saved_folder = self.place(ident), self.folder / SAVED
         if not path.exists():
             return

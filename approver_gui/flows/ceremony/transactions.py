@@ -210,9 +210,9 @@ def require_all_approved(
 
 
 def comparison_digest(ceremony: Ceremony, ceremonies: Iterable[Ceremony]) -> bytes:
-    """Return the digest of a ceremony's comparison words.
+    """Return the digest from which a ceremony's comparison words are derived.
 
-    All tokens of a transaction have the same words, which cover every one of them.
+    All tokens of a transaction have the same words, because the digest covers all the tokens.
     """
     parts = latest_parts(ceremony.operation, ceremonies).values() or (ceremony,)
     return codec.combined_digest([codec.comparison_digest(c.token, c.sheet) for c in parts])
@@ -221,7 +221,8 @@ def comparison_digest(ceremony: Ceremony, ceremonies: Iterable[Ceremony]) -> byt
 def padded_signature(operation: object, signature: bytes) -> bytes:
     """Return a transaction's signature with 32 bytes each for r and s.
 
-    AWS does not say whether leading zeros are always sent. Any other signature is unchanged.
+    AWS does not document whether leading zeros are always sent. Any other signature, such as
+    one that is not for a transaction, is returned unchanged.
     """
     if isinstance(operation, SignTransaction) and len(signature) < _SIGNATURE_BYTES:
         with suppress(RefusedError):  # The caller reports that it does not verify.

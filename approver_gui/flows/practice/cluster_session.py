@@ -173,7 +173,10 @@ class ClusterPracticeSession(PracticeSession):
             self._cluster.register(approver.name, lambda file: (pem, signed_by(key.sign, file)))
 
     def _record_history(self) -> None:
-        """Do nothing yet. The history names the cluster's key, so it needs a login."""
+        """Do nothing, because :meth:`offer` records the sample history later.
+
+        The history names the cluster's key, which is known only after a login.
+        """
 
     def _logged_in(self) -> LoggedIn:
         """Return the coordinator's state, logging in first if necessary."""
@@ -328,7 +331,10 @@ class ClusterPracticeSession(PracticeSession):
         self._delivered.append(token.path)
 
     def _reply(self, colleague: PracticeApprover, path: Path) -> None:
-        """Sign a file as a colleague, who accepts no stop and no warning but a new payee's."""
+        """Sign a file as a simulated colleague, unless a check finds a problem.
+
+        The only finding that the colleague tolerates is the warning about a new payee address.
+        """
         flow = colleague.flow
         opened = flow.open(path)
         concerns = {(f.check_id, f.verdict) for f in opened.findings}

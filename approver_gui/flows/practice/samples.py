@@ -212,7 +212,7 @@ def _safe_payment(today: date) -> SampleFile:
 
 
 def available_samples() -> tuple[PracticeSample, ...]:
-    """Return the samples, without the transaction if the extra ``coins`` is not installed."""
+    """Return the samples. The transaction sample requires the optional ``coins`` extra."""
     has_coins = find_spec("Crypto") is not None
     return tuple(sample for sample in SAMPLES if has_coins or sample.build is not _safe_payment)
 

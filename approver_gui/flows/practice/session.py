@@ -97,7 +97,7 @@ class PracticeApprover:
 
 
 class PracticeSession:
-    """Practice without a cluster, through review and confirmation.
+    """A practice session without a cluster, which covers reviewing and confirming requests.
 
     Use it from only one thread at a time. ``translate`` renders a sample's reason in the
     user's language.
@@ -120,7 +120,7 @@ class PracticeSession:
         self._delivered: list[Path] = []
 
     def prepare(self) -> Iterator[Sentence]:
-        """Create the keys and last month's history, yielding a message before each step."""
+        """Create the keys and last month's sample approvals, yielding progress messages."""
         yield say("Creating practice keys...")
         self.user = PracticeApprover(USER, self.folder, self.clock)
         self.exchange.mkdir()

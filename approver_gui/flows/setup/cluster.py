@@ -342,8 +342,8 @@ class ClusterActs(ClusterInfo):
     def create_hsm(self, zone: str) -> Facts:
         """Add an HSM to the cluster. Charges start immediately.
 
-        Before initialisation, only one HSM is allowed in the zone. The request is not repeated
-        if the outcome of a recent request is unknown.
+        Until the cluster is initialised, a second HSM in the same zone is refused. The request
+        is not repeated if the outcome of a recent request is unknown.
         """
         plane = control_plane_of(self)
         with cluster_lock(self):
