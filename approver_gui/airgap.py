@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Report whether this computer is offline, according to the operating system.
 
-No socket is opened. On Windows a process cannot block its own network access, so the result is
-unverified. It is supplemented by the name of a Windows Firewall rule, if the person who
-installed Approver GUI recorded one.
+No socket is opened. On Windows a process cannot block its own network access, so Approver GUI
+cannot verify that it is offline. If the person who installed it recorded the name of a Windows
+Firewall rule, that name is reported as well.
 
 Source: Linux, Documentation/ABI/testing/sysfs-class-net.
 """
@@ -71,7 +71,8 @@ def detect_airgap_on_windows(
 ) -> Airgap:
     """Return the network state on Windows.
 
-    The firewall rule file is searched for in the folder of ``python`` and in its parent.
+    The name of the firewall rule is read from a file in the folder of the ``python`` executable
+    or in that folder's parent.
     """
     folders = (python or Path(sys.executable)).parents[:2]
     rules = filter(None, (_first_line(folder / RULE_FILE) for folder in folders))

@@ -96,9 +96,9 @@ def open_coordinator(
 ) -> int:
     """Open the coordinator's window, and return the exit code when it closes.
 
-    ``where`` is the cluster to connect to immediately. ``opened`` is called when the first page
-    is visible, and ``shown`` when the window also has its controller. The other arguments are
-    as for :func:`open_approver`.
+    ``where`` is the cluster to connect to immediately. ``opened`` is called as soon as the
+    first page is visible. ``shown`` is called later, when the window's controller has been
+    created. The other arguments are as for :func:`open_approver`.
     """
     connection = None if where is None else dependencies.connection(where)
     if not has_screen(ports.terminal, ports.environ):

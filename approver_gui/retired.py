@@ -106,7 +106,7 @@ EC = "ec"
 def steps_of(session: S, *_parts: object) -> S:
     """Return the session unchanged.
 
-    The session itself now provides all of a ceremony's steps.
+    The steps of a ceremony, which this function used to return, are now part of the session.
     """
     return session
 
@@ -125,7 +125,7 @@ class Note(Finding):
 
 
 def holds_ours(token: ClusterToken, decision: Decision, card: KeyInfo) -> bool:
-    """Return whether the token contains our signatures and they verify."""
+    """Return whether a token contains valid signatures made with the approver's key."""
     try:
         signed_file(token, decision, card.public)
     except BadSignatureError:

@@ -28,7 +28,7 @@ def read_translations(path: Path) -> dict[str, str]:
     """Return the finished translations in a Qt .ts file, keyed by their English text.
 
     The .ts file is read directly. A compiled file would have to be built for every installation
-    method, and its lookups are slower than reading this file.
+    method, and looking up messages in it would be slower than reading the .ts file.
     """
     pair = r"<source>([^<]*)</source>\s*<translation>([^<]*)</translation>"
     pairs = re.findall(pair, path.read_text("utf-8"))

@@ -92,8 +92,9 @@ def verify_receipt(
         need: The number of approvals required. If neither this nor the roster specifies it,
             the verdict is ``DOUBT`` at best.
         payload: The content or path of the file that should have been signed, or of the
-            certificate, CSR or CRL that was finished from it. Without it, the result does not
-            show that the receipt is for your file. For a transaction, pass the unsigned file.
+            certificate, CSR or CRL that was assembled from that file and its signature. Without
+            it, the result does not show that the receipt is for your file. For a transaction,
+            pass the unsigned file.
         hsm_key: The fingerprint that the HSM key must have; see :func:`key_fingerprint`.
 
     Raises:

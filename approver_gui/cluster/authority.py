@@ -2,13 +2,14 @@
 """The issuing CA, whose key establishes the ownership of a cluster.
 
 1. The CA's key is encrypted like an approver's key, in a separate store and folder.
-2. Its certificate is stored next to the key as ``<name>.crt``. While a parent CA has yet to
-   issue it, a CSR is stored instead. The key is written first, so if the process is killed, the
-   CA is either complete or can be completed or deleted.
+2. Its certificate is stored next to the key as ``<name>.crt``. If a parent CA is to issue the
+   certificate, a CSR is stored until it has done so. The key is written first, so if the
+   process is killed, the CA is either complete or can be completed or deleted.
 3. The certificate is either self-signed or followed in its file by its chain, with the root
    last. A cluster accepts no other form of trust anchor.
 4. A CSR is signed only after its self-signature has been verified. That signature does not show
-   who owns the key, so the caller must prove this first (``chains.Proof``).
+   who owns the key, so the caller must first prove that the key belongs to the HSM (see
+   ``chains.Proof``).
 5. Every issued certificate is checked before it is returned.
 
 Source: AWS CloudHSM User Guide, "Initialize the cluster"; AWS CloudHSM API Reference,
@@ -145,7 +146,7 @@ CERTIFICATE_SUFFIX, REQUEST_SUFFIX = ".crt", ".csr"
 
 
 class CertificateShelf:
-    """Storage for one ``<name>.crt`` or ``.csr`` file per CA. It never overwrites."""
+    """Stores one ``<name>.crt`` or ``.csr`` file per CA, and never overwrites a file."""
 
     def __init__(self, folder: Path, suffix: str = CERTIFICATE_SUFFIX) -> None:
         self._folder, self._suffix = folder, suffix
@@ -268,7 +269,8 @@ CLOCKS_DIFFER = timedelta(hours=1)
 def require_clock(now: datetime, earliest: datetime | None) -> None:
     """Raise RefusedError if ``now`` is before ``earliest``.
 
-    ``earliest`` is a time known to be in the past, so the clock must then be wrong.
+    ``earliest`` is a time known to be in the past, such as the date of this version of Approver
+    GUI. If ``now`` is earlier than that, the computer's clock is wrong.
     """
     if earliest is not None and now < earliest:
         message = say(

@@ -4,12 +4,12 @@
 The check IDs are stable: C1 to C3 check that each file has the right content, C4 and C5 the
 roots, C6 and C7 the chain links, C8 and C9 the dates, C10 and C11 the algorithm strength, and
 C12 to C16 the hardware, partition and keys. C21 to C32 check the signed certificate; C23 to
-C32, except C29, are in ``issuing``. A contradiction is a stop. An expired certificate is only a
-warning, because it was evidence during its validity period.
-
-A certificate in the wrong role is reported and excluded from all other checks. Otherwise,
-checking each link separately would accept an HSM certificate issued directly by a root, or one
-hardware certificate presented as two.
+C32, except C29, are in ``issuing``. If the certificates contradict each other, the verdict is
+Stop. An expired certificate is only a warning, because it was valid evidence when it was
+issued. A certificate that does not fit its expected role (root, hardware or HSM certificate) is
+reported and excluded from all other checks. Otherwise, checking each link separately would
+accept an HSM certificate issued directly by a root, or one hardware certificate presented as
+two.
 
 RFC 5280 path building is not used, because ``openssl verify`` 3 rejects genuine hsm1 hardware:
 its root and one hardware certificate are X.509 v1, its HSM certificate has no extensions, and
@@ -272,7 +272,7 @@ def _check_independent(
 
 
 def check_hardware(read: CertificateSet) -> Iterator[Finding]:
-    """Check that both hardware certificates are for the same hardware (C12)."""
+    """Check that the AWS and manufacturer certificates are for the same hardware (C12)."""
     aws, manufacturer = (read.certificates.get(HARDWARE[root]) for root in Root)
     if aws is None or manufacturer is None:
         return
@@ -389,7 +389,7 @@ def chain(papers: CertificateSet, trust: TrustedRoots, root: Root) -> Iterator[F
 def _unfit_intermediates(
     intermediates: Sequence[tuple[Sentence, Certificate]],
 ) -> Iterator[Finding]:
-    """Yield a stop for each intermediate that may not issue hardware certificates."""
+    """Yield a Stop finding for each intermediate that may not certify hardware."""
     for depth, (name, issuer) in enumerate(intermediates):
         # An hsm2m's hardware certificate is a CA too, but one HSM must not certify another.
         if hardware_serial(issuer):
@@ -621,8 +621,8 @@ class Proof(Enum):
     The CSR's self-signature cannot prove this. An attacker can substitute a CSR with the HSM's
     name and their own key, and it passes every check of the CSR itself. A manual key comparison
     only makes up for missing certificates; it never overrides certificates that contradict the
-    CSR. The key is not displayed on the form that asks for it, because users would copy it from
-    there.
+    CSR. The dialog that asks for the key's fingerprint does not display it, because users would
+    copy it instead of comparing it.
     """
 
     PAPERS = "papers"
@@ -653,7 +653,7 @@ def check_csr_origin(
 
 
 def contradictions(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return the stops that a manual key comparison cannot override."""
+    """Return the Stop findings that a manual key comparison cannot override."""
     return tuple(
         finding
         for finding in with_verdict(findings, Verdict.STOP)

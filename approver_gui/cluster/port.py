@@ -160,7 +160,7 @@ class ControlPlane(Protocol):
         """Create a cluster without any HSMs."""
 
     def create_hsm(self, cluster_id: str, zone: str) -> HsmOfCluster:
-        """Add an HSM to a cluster. Charges start immediately."""
+        """Add an HSM to a cluster. AWS starts charging for it immediately."""
 
     def initialise(self, cluster_id: str, signed: bytes, anchor: bytes) -> None:
         """Initialise an UNINITIALIZED cluster permanently, using two PEM certificates."""

@@ -2,8 +2,9 @@
 """Capture greyscale images from a Linux camera using only the standard library.
 
 A camera is a device file in /dev, and ten ioctl requests make it write frames to shared memory.
-No socket is needed, so this works with the process's network filter active. Frames are
-requested as YUYV, which USB cameras support; every second byte is a brightness value.
+No socket is needed, so this works even if the process has blocked its own network access.
+Frames are requested as YUYV, which USB cameras support; every second byte is a brightness
+value.
 
 Source: Linux, Documentation/userspace-api/media/v4l (videodev2.h).
 """

@@ -3,8 +3,9 @@
 
 Tokens and sheets consist mostly of common words and of binary values written as hex or base64.
 The binary values are therefore sent as raw bytes, and the text is compressed with the fixed
-dictionary ``words.bin``, which must never change. Every file is restored byte for byte. A
-parcel starts with a version marker and a checksum that shows whether it is complete.
+dictionary ``words.bin``, which must never change. Every file is restored byte for byte. The
+packed data, called a parcel, starts with a version marker and a checksum that shows whether it
+is complete.
 """
 
 import base64
@@ -205,7 +206,7 @@ class SignedAnswer:
 
 
 def pack_answer(answer: SignedAnswer) -> bytes:
-    """Pack an approver's signatures. Those for one token fit in a single QR code."""
+    """Pack an approver's signatures. The signatures for one token fit in one QR code."""
     mark, body = ANSWER, _answer_body(answer)
     if answer.other_parts:
         mark, body = ANSWERS, b"".join(_sized(_answer_body(part)) for part in answer.parts)

@@ -128,7 +128,7 @@ class ImageResult(IntEnum):
 
 
 def is_image(header: bytes) -> bool:
-    """Return whether a file starts like an image, even in an unsupported format."""
+    """Return whether a file's first bytes identify an image format, supported or not."""
     return bool(_SUPPORTED_IMAGE.match(header) or _OTHER_IMAGE.match(header))
 
 
@@ -141,8 +141,8 @@ def read_picture(untrusted: bytes) -> tuple[str, ...]:
 class ImageScanner:
     """Finds QR codes in any number of images, using one reader process.
 
-    The process starts with the first image and is replaced only if an image kills it.
-    All methods are thread-safe.
+    The process is started when the first image is scanned. It is replaced only if it crashes or
+    times out on an image. All methods are thread-safe.
     """
 
     def __init__(self) -> None:
@@ -220,7 +220,8 @@ class CodeReader:
     """The child process that reads images or a camera.
 
     It does not inherit the environment, so the module search path is passed as an argument.
-    ``environment`` adds variables for the system's loader, such as a simulated camera.
+    ``environment`` adds variables for the dynamic loader, for example to load a library that
+    simulates a camera.
     """
 
     def __init__(

@@ -127,9 +127,10 @@ def joined(parts: Mapping[int, CodePart]) -> bytes:
 class ReadCodes:
     """An immutable set of the QR codes scanned so far from one series.
 
-    Headers cannot distinguish two series of the same length. The latest QR code scanned for
-    each index is therefore used, and the content's own checksum shows whether it is complete. A
-    leftover part from another series is replaced when its index is scanned again.
+    Two series with the same number of QR codes have the same headers, so their parts cannot be
+    distinguished. The most recently scanned QR code is therefore used for each index, and the
+    checksum in the content shows whether the parts belong together. A leftover part from
+    another series is replaced when its index is scanned again.
     """
 
     parts: Mapping[int, CodePart] = field(default_factory=dict)
@@ -200,7 +201,7 @@ class TypedCodes:
         )
 
     def with_texts(self, texts: Sequence[str]) -> "TypedCodes":
-        """Add QR codes from an image or a camera, which no keyboard layout has changed."""
+        """Add QR codes from an image or a camera. They need no keyboard layout correction."""
         return TypedCodes(
             tuple(reduce(ReadCodes.with_text, texts, codes) for codes in self.ways)
         )

@@ -7,5 +7,6 @@ file; it accepts the same commands but is implemented independently of ``command
 ``audit_*`` modules read the HSM audit log.
 
 The approver's code never imports this package, pexpect or sqlite3. The token parser therefore
-has its own messages for the faults that an embedded cluster injects.
+cannot use this package's messages, and has its own for the faults that an embedded cluster
+injects.
 """

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Drives cloudhsm-cli on its terminal: command, questions, response and prompt.
+"""Types commands into cloudhsm-cli, answers its questions and reads its responses.
 
 1. A password is typed only if the password question is the latest output and the terminal's
    echo is off, whether or not the question's line has ended.
 2. Each question of a command is answered once. Any further question ends the session.
 3. Nothing can have been executed before a request's line ending is sent. After that, only a
    complete response shows what happened.
-4. A complete response is accepted even if nothing follows it. Plain text instead of a response
-   is how cloudhsm-cli reports an unknown command.
+4. A complete response is accepted even if nothing follows it. If a command is unknown,
+   cloudhsm-cli prints plain text instead of a JSON response.
 5. Nothing is typed while a prompt or question is still being drawn, because the terminal would
    echo it into the middle of a control sequence.
 """
@@ -146,7 +146,7 @@ class TerminalSession:
     def say_goodbye(self) -> None:
         """Type ``quit`` and wait for cloudhsm-cli to exit.
 
-        Always ends with BrokenSessionError, whether cloudhsm-cli exits or times out.
+        Always raises BrokenSessionError, whether cloudhsm-cli exits or times out.
         """
         until_s = time.monotonic() + self._limits.goodbye_s
         self._type("quit", until_s)
@@ -284,7 +284,7 @@ class TerminalSession:
             self._terminal.write(_CURSOR_REPORT, time.monotonic() + self._limits.prompt_s)
 
     def _catch_up(self) -> None:
-        """Read any output since the last response, to detect an exit before sending."""
+        """Read pending output before sending a command, to detect if cloudhsm-cli exited."""
         while self._has_more_output():
             self._feed(self._terminal.read(time.monotonic()))
 

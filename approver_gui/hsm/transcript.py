@@ -38,7 +38,10 @@ class _Part:
 
 
 class Transcript:
-    """The last 256 KiB of a session, written by the session's thread and read later."""
+    """The last 256 KiB of a session's input and output.
+
+    The session's thread writes the transcript, and it is read later.
+    """
 
     def __init__(self, limit: int = MAX_BYTES) -> None:
         self._limit = limit

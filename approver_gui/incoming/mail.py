@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Extract a file in one of Approver GUI's formats from a saved email.
 
-If there are several attachments, the user must save the right one. Payloads are never
-extracted, because signing an email signs all of it. The standard ``email`` package is not used
-because it imports ``socket``, which an approver's process must not load.
+If there are several attachments, the user must save the right one. A file that is to be signed
+is never extracted: if the user selects an email for signing, the entire email is signed. The
+standard ``email`` package is not used because it imports ``socket``, which an approver's
+process must not load.
 
 Sources: RFC 5322 (headers), RFC 2045 and 2046 (parts and their encodings), RFC 2183 (names).
 """

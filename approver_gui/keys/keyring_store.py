@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Store one random secret per key in the desktop keyring.
 
-Backends that discard secrets or store them unencrypted are rejected. A locked keyring prompts
-the user and a broken one may never respond, so each call runs in its own daemon thread, which
-is abandoned after a timeout.
+Backends that discard secrets or store them unencrypted are rejected. A locked keyring waits for
+the user to unlock it, and a broken one may never respond, so each call runs in its own daemon
+thread, which is abandoned after a timeout.
 """
 
 import base64

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Sign operation sheets, and count their approvals by distinct trusted keys."""
+"""Sign operation sheets, and count the distinct trusted keys that have signed a sheet."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

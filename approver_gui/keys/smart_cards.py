@@ -267,9 +267,10 @@ class SmartCardKeys:
         )
 
     def look(self, by: Iterable[str]) -> tuple[Card, ...]:
-        """Return the smart cards that these modules find.
+        """Return the smart cards that the PKCS#11 modules in ``by`` find.
 
-        A module that fails is skipped, unless no smart card is found at all.
+        A module that fails is skipped. If no smart card is found at all, the first such failure
+        is raised.
         """
         cards: list[Card] = []
         failures: list[KeyStoreError] = []

@@ -5,8 +5,8 @@
 and ``cluster`` combines the two. ``console`` imitates the cloudhsm-cli interface on top of
 them.
 
-The cluster has no passphrase of its own, because an extra prompt would make it behave
-differently from cloudhsm-cli. Instead, each user's password encrypts the cluster's master key,
+The cluster file has no passphrase of its own, because asking for one would add a prompt that
+cloudhsm-cli does not have. Instead, each user's password encrypts the cluster's master key,
 much as logging in to an HSM unlocks that user's keys. The file contains no unencrypted private
 key. SoftHSM2 is not used because it would add a second store, with its own PIN, locks and
 crashes, for keys that are only used in rehearsals.

@@ -190,7 +190,7 @@ def _utc_now() -> datetime:
 
 
 class Cluster:
-    """An open embedded cluster, for any number of sessions but one thread at a time.
+    """An open embedded cluster. It serves any number of sessions, but is not thread-safe.
 
     Every method raises ``HsmUnreachableError`` if the file is damaged or busy,
     ``FileAccessError`` if it cannot be read or written and nothing has changed, and
@@ -268,7 +268,7 @@ class Cluster:
         self._store.close()
 
     def ask(self, session: Session, request: AnyRequest) -> tuple[Session, object]:
-        """Execute or refuse a request, and return once the result is written to disk."""
+        """Execute or refuse a request. The result is written to disk before this returns."""
         begun = _NO_SESSION
         try:
             with self._transaction() as turn:
