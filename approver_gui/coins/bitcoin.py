@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The review of a PSBT: its payments, change and fee, and checks X3 to X9.
+"""Reviews a PSBT: finds its payments, change and fee, and runs checks X3 to X9.
 
-Change is recognised only by its script. Derivation paths and other labels in the file are not
-signed, so they never make an output change.
+A change output is recognised only by its script. Derivation paths and other labels in the file
+are not signed, so they are never used to classify an output as change.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -85,10 +85,11 @@ def review_psbt(psbt: Psbt, public_key: bytes, network: BitcoinNetwork) -> Trans
 def _change_scripts(
     builder: ReviewBuilder, ours: Sequence[Spend], own: Collection[bytes]
 ) -> Collection[bytes]:
-    """Return the scripts that count as change.
+    """Return the output scripts that count as change.
 
-    Anyone can fund a multisig of this key and their own. If such an input could be mixed with
-    the wallet's, a payment to that multisig would look like change.
+    If the key's inputs come from different wallets, no script counts as change. An attacker can
+    create and fund a multisig address that combines this key with their own. If an input from
+    that address were treated as part of the wallet, a payment to it would look like change.
     """
     wallets = {spend.spent.script if spend.multisig else b"" for spend in ours}
     if len(wallets) == 1:
@@ -104,7 +105,10 @@ def _read_outputs(
     change_scripts: Collection[bytes],
     network: BitcoinNetwork,
 ) -> int:
-    """Add the payments and the tables of other outputs, and return the amount of change."""
+    """Add a PSBT's outputs to the review, and return the total change in satoshis.
+
+    Payments are added as transfers. Change and outputs without an address are added as tables.
+    """
     change_rows: list[_Row] = []
     other_rows: list[_Row] = []
     change = lost = 0
@@ -260,7 +264,7 @@ def _other_sections(psbt: Psbt) -> Iterator[PreviewSection]:
 
 
 def _fields(fields: Fields, types: type[FieldType]) -> tuple[Field, ...]:
-    """Return the fields of a map that are not shown elsewhere, with their values in hex."""
+    """Return the fields of a PSBT map that are not shown elsewhere, with values in hex."""
     return tuple(
         (field_name(key, types), value.hex())
         for key, value in fields.items()

@@ -20,7 +20,7 @@ _BECH32M = 0x2BC830A3
 
 
 class KeyScripts(NamedTuple):
-    """The scripts from which a key can spend by itself."""
+    """The single-signature output scripts of one key."""
 
     p2wpkh: bytes
     p2sh_p2wpkh: bytes
@@ -28,7 +28,7 @@ class KeyScripts(NamedTuple):
 
 
 class Multisig(NamedTuple):
-    """A script that needs signatures from ``needed`` of its keys."""
+    """A multisig script. ``needed`` is the number of its keys that must sign."""
 
     needed: int
     keys: tuple[bytes, ...]

@@ -42,7 +42,7 @@ _MODIFIABLE = 0b11  # the flags that allow inputs and outputs to be added
 
 @dataclass(frozen=True, slots=True)
 class Spend:
-    """An input with the verified output that it spends."""
+    """A transaction input, together with the verified output that it spends."""
 
     index: int
     spent: TxOutput
@@ -53,7 +53,10 @@ class Spend:
 
 
 def verify_inputs(psbt: Psbt, public_key: bytes) -> tuple[Spend, ...]:
-    """Return what each input spends. Raises TransactionError if an input cannot be trusted."""
+    """Verify a PSBT's inputs, and return each one with the output that it spends.
+
+    Raises TransactionError if an input cannot be trusted.
+    """
     transaction = psbt.transaction
     if not transaction.outputs:
         raise malformed(say("The transaction has no outputs."))

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The review of an Ethereum transaction or of typed data, including Safe transactions.
+"""Reviews an Ethereum transaction or EIP-712 typed data, including Safe transactions.
 
 Source: EIP-2612 (permits) and the Safe contracts, versions 1.0 to 1.5.
 """
@@ -218,7 +218,7 @@ def _transaction_sections(
 
 
 def _whole(sections: tuple[PreviewSection, ...]) -> Iterator[PreviewSection]:
-    """Yield tables whose first column, an address, is never shortened."""
+    """Yield copies of these tables that always show the first (address) column in full."""
     return (replace(section, whole_columns=1) for section in sections)
 
 

@@ -70,14 +70,17 @@ _OWNER_CHANGES = {
 
 
 def function_name(data: bytes) -> str:
-    """Return a call's selector, with the function that it usually stands for."""
+    """Return a call's selector in hex, preceded by the usual function name if it is known."""
     selector = data[:_SELECTOR_BYTES].hex()
     name = (_TOKEN_CALLS | _RIGHTS | _OTHER_FUNCTIONS).get(selector)
     return f"{name} (0x{selector})" if name else f"0x{selector}"
 
 
 def _arguments(data: bytes, names: tuple[str, ...]) -> dict[str, str | int] | None:
-    """Decode addresses and numbers. Returns None unless the data has exactly these."""
+    """Decode a call's arguments, which are addresses and integers, and return them by name.
+
+    Returns None unless the call data has exactly one valid argument for each of ``names``.
+    """
     if len(data) != _SELECTOR_BYTES + WORD_BYTES * len(names):
         return None
     values: dict[str, str | int] = {}
@@ -93,7 +96,7 @@ def _arguments(data: bytes, names: tuple[str, ...]) -> dict[str, str | int] | No
 
 
 class CallReader:
-    """Adds the effects of calls on one chain to a review."""
+    """Decodes contract calls for one chain, and adds their effects to a review."""
 
     def __init__(self, builder: ReviewBuilder, chain: EthereumNetwork) -> None:
         self._builder, self._chain, self._add = builder, chain, builder.findings.append
@@ -138,7 +141,7 @@ class CallReader:
         self._builder.headline = headline.put(contract=contract, amount=amount, **values)
 
     def allow(self, contract: str, spender: str, units: int) -> None:
-        """Add an allowance, which lets ``spender`` take tokens at any later time."""
+        """Add an allowance to the review. It lets ``spender`` take tokens at any later time."""
         token = self._token(contract)
         self._builder.named += (contract, spender)
         if not units:
@@ -162,7 +165,7 @@ class CallReader:
         self._builder.sections.append(PreviewSection(say("Allowance"), rows))
 
     def call_safe_itself(self, data: bytes) -> None:
-        """Add a Safe's call to itself, which changes its configuration."""
+        """Review a call from a Safe to itself. Such calls change the Safe's configuration."""
         names, message = _OWNER_CHANGES.get(data[:_SELECTOR_BYTES].hex(), ((), Sentence("")))
         arguments = _arguments(data, names) if names else None
         if arguments is None:

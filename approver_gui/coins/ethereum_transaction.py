@@ -61,7 +61,7 @@ class EthereumTransaction:
     items: list[RlpItem] = field(repr=False, compare=False)
 
     def signed(self, signature: LowSignature) -> bytes:
-        """Return the raw transaction that a node accepts."""
+        """Return the signed raw transaction, ready to be sent to a node."""
         items, prefix, v = self.items, bytes([self.type]), signature.recovery_id
         if self.type == 0:
             items, prefix, v = items[:-_SIGNATURE_FIELDS], b"", 35 + 2 * self.chain_id + v
@@ -97,7 +97,10 @@ def encode_rlp(item: RlpItem) -> bytes:
 
 
 def decode_rlp(untrusted: bytes) -> RlpItem:
-    """Decode exactly one item in its canonical encoding. Raises TransactionError."""
+    """Decode an RLP item.
+
+    Raises TransactionError unless the data is exactly one item in its canonical encoding.
+    """
     items = list(_decode_items(untrusted, 0))
     # Encoding the item again detects truncated data and every non-canonical length.
     if len(items) != 1 or encode_rlp(items[0]) != untrusted:
@@ -128,7 +131,10 @@ def _big_endian(number: int) -> bytes:
 
 
 def parse_transaction(untrusted: bytes) -> EthereumTransaction:
-    """Parse the bytes that a key signs for a transaction. Raises TransactionError."""
+    """Parse an unsigned transaction, given as the bytes that are hashed for signing.
+
+    Raises TransactionError if the transaction is malformed or not supported.
+    """
     kind = _type_of(untrusted[0])
     items, names = decode_rlp(untrusted[1:] if kind else untrusted), _FIELDS[kind]
     wrong_fields = say("The data does not have the fields of a transaction of type {type}.")

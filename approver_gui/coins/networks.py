@@ -78,7 +78,10 @@ class EthereumNetwork:
         return tuple(contract for chain_id, contract in _TOKENS if chain_id == self.chain_id)
 
     def token(self, contract: str) -> Asset:
-        """Return the token of a contract. An unknown token is counted in base units."""
+        """Return the ERC-20 token at a contract address.
+
+        If the token is unknown, its amounts are shown in base units.
+        """
         return _TOKENS.get((self.chain_id, contract), Asset(contract, 0, _UNKNOWN_TOKEN))
 
 

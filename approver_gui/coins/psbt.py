@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Reads and writes partially signed Bitcoin transactions (PSBTs) of versions 0 and 2.
 
-Every field is kept as it is, so that the file returns to the wallet with only signatures
-added. Source: BIP 174, BIP 370 and, for transactions with witnesses, BIP 144.
+Every field is preserved, so that the wallet gets its own file back with only signatures added.
+Source: BIP 174, BIP 370 and, for transactions with witnesses, BIP 144.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -38,14 +38,14 @@ class FieldType(IntEnum):
 
 
 class GlobalField(FieldType):
-    """The types in the global map."""
+    """The field types in a PSBT's global map."""
 
     UNSIGNED_TX, XPUB, TX_VERSION, FALLBACK_LOCKTIME = 0, 1, 2, 3
     INPUT_COUNT, OUTPUT_COUNT, TX_MODIFIABLE, VERSION, PROPRIETARY = 4, 5, 6, 0xFB, 0xFC
 
 
 class InputField(FieldType):
-    """The types in an input's map."""
+    """The field types in the map of a PSBT input."""
 
     NON_WITNESS_UTXO, WITNESS_UTXO, PARTIAL_SIG, SIGHASH_TYPE, REDEEM_SCRIPT = 0, 1, 2, 3, 4
     WITNESS_SCRIPT, BIP32_DERIVATION, FINAL_SCRIPTSIG, FINAL_SCRIPTWITNESS = 5, 6, 7, 8
@@ -55,7 +55,7 @@ class InputField(FieldType):
 
 
 class OutputField(FieldType):
-    """The types in an output's map."""
+    """The field types in the map of a PSBT output."""
 
     REDEEM_SCRIPT, WITNESS_SCRIPT, BIP32_DERIVATION, AMOUNT, SCRIPT = 0, 1, 2, 3, 4
     TAP_INTERNAL_KEY, TAP_TREE, PROPRIETARY = 5, 6, 0xFC
@@ -106,7 +106,7 @@ class BitcoinTransaction:
 
 @dataclass(frozen=True, slots=True)
 class Psbt:
-    """A PSBT's unsigned transaction and its maps."""
+    """A parsed PSBT: the unsigned transaction and the global, input and output fields."""
 
     version: int
     transaction: BitcoinTransaction
@@ -180,7 +180,11 @@ class ByteReader:
         return fields
 
     def transaction(self, *, is_unsigned: bool = False) -> BitcoinTransaction:
-        """Read a transaction. The unsigned one has no witnesses and has stricter limits."""
+        """Read a transaction.
+
+        Set ``is_unsigned`` for the PSBT's own unsigned transaction, which has no witnesses and
+        has stricter limits on the numbers of inputs and outputs.
+        """
         version = self.take(4)
         has_witnesses = not is_unsigned and self._data[self._at : self._at + 2] == b"\0\1"
         self.take(2 * has_witnesses)
@@ -222,7 +226,7 @@ class ByteReader:
 
 
 def read_field(fields: Fields, name: FieldType, read: Callable[[ByteReader], T]) -> T:
-    """Parse the whole value of a field that must exist."""
+    """Parse a required field with ``read``, which must consume the field's entire value."""
     if name.key not in fields:
         raise malformed(say("The PSBT lacks the field {name}."), name=name.name)
     reader = ByteReader(fields[name.key])
@@ -232,7 +236,7 @@ def read_field(fields: Fields, name: FieldType, read: Callable[[ByteReader], T])
 
 
 def read_number(fields: Fields, name: FieldType, default: int | None = None) -> int:
-    """Parse a field of four bytes. Without a default, the field must exist."""
+    """Parse a field as a 4-byte integer. The field is required unless a default is given."""
     if default is not None and name.key not in fields:
         return default
     return read_field(fields, name, ByteReader.number)
@@ -270,7 +274,10 @@ def parse_psbt(untrusted: bytes) -> Psbt:
 
 
 def field_name(key: bytes, types: type[FieldType]) -> str:
-    """Return a field's name in the BIPs, or its type in hex, followed by its key data."""
+    """Return a label for a field: its name in the BIPs, followed by its key data.
+
+    If the field's type is unknown, the type in hex is used instead of a name.
+    """
     name = next((known.name for known in types if known == key[0]), f"0x{key[0]:02x}")
     return f"{name} {key[1:].hex()}".strip()
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The error for a transaction for which no digest can be computed."""
+"""The error that is raised if a transaction's digests cannot be computed."""
 
 from approver_gui.errors import RefusedError
 from approver_gui.signing.checks import Finding, stop

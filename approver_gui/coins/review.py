@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The result of reading a transaction, and the parts of it that both readers share."""
+"""The review of a transaction, and the code that the Bitcoin and Ethereum readers share."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -56,13 +56,16 @@ class TransactionReview:
 
 
 def address_ends(address: str) -> str:
-    """Return the characters that people compare: four at each end, ignoring case."""
+    """Return the first and last four characters of an address, in lower case.
+
+    These are the characters that people usually compare. The address's prefix is skipped.
+    """
     body = _PREFIX.sub("", address.lower(), count=1)
     return f"{body[:_END_CHARACTERS]} {body[-_END_CHARACTERS:]}"
 
 
 class ReviewBuilder:
-    """Collects a reader's results.
+    """Collects the results of the Bitcoin or Ethereum reader, and builds the review.
 
     Attributes:
         headline: The main effect. By default, the transfers are summarised.

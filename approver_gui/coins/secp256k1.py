@@ -55,13 +55,16 @@ def parse_public_key(untrusted: str) -> bytes:
 
 
 def coordinates(public_key: bytes) -> bytes:
-    """Return x and y, with 32 bytes each."""
+    """Return a public key's x and y coordinates, concatenated, with 32 bytes each."""
     point = _load(public_key).public_numbers()
     return point.x.to_bytes(32) + point.y.to_bytes(32)
 
 
 def has_fingerprint(public_key: bytes, fingerprint: bytes | None) -> bool:
-    """Return whether a key's SubjectPublicKeyInfo, with either point format, has a SHA-256."""
+    """Return whether ``fingerprint`` is the SHA-256 of the key's SubjectPublicKeyInfo.
+
+    Both the compressed and the uncompressed point format are tried.
+    """
     points = (b"\4" + coordinates(public_key), public_key)
     bodies = (_ALGORITHM + bytes([3, len(point) + 1, 0]) + point for point in points)
     return any(sha256(bytes([0x30, len(body)]) + body) == fingerprint for body in bodies)
@@ -69,7 +72,7 @@ def has_fingerprint(public_key: bytes, fingerprint: bytes | None) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class LowSignature:
-    """A verified ECDSA signature with the lower s, as BIP 146 and EIP-2 require."""
+    """A verified ECDSA signature in low-s form, as BIP 146 and EIP-2 require."""
 
     r: int
     s: int
@@ -81,7 +84,7 @@ class LowSignature:
 
 
 def normalise(public_key: bytes, digest: bytes, raw: bytes) -> LowSignature:
-    """Verify the r and s that the cluster returned, and take the lower s.
+    """Verify a raw signature (r and s) from the cluster, and convert it to low-s form.
 
     Raises TransactionError if the signature is not this key's signature of the digest.
     """
@@ -101,7 +104,8 @@ def _recovery_id(public_key: bytes, digest: bytes, r: int, s: int) -> int:
     """Return the parity of the point R = (z/s)G + (r/s)Q, whose x coordinate is r.
 
     ``cryptography`` multiplies points, but returns only the x coordinate of (r/s)Q. That is
-    enough to decide for which of the two candidates R - (z/s)G equals (r/s)Q.
+    enough: two points have the x coordinate r, and R is the one for which R - (z/s)G has the
+    same x coordinate as (r/s)Q.
     """
     inverse = pow(s, -1, ORDER)
     first = ec.derive_private_key(-int.from_bytes(digest) * inverse % ORDER, _CURVE)

@@ -44,7 +44,7 @@ _FIRST_V = 27  # added to the recovery ID in a signature of typed data
 
 @dataclass(frozen=True, slots=True)
 class SignedTransaction:
-    """The file that returns to the wallet."""
+    """The signed transaction file, which the user takes back to the wallet."""
 
     data: bytes = field(repr=False)
     kind: Sentence
@@ -75,9 +75,10 @@ def _read(untrusted: bytes, public_key: bytes, name: str) -> TransactionReview:
 
 
 def preview_transaction(untrusted: bytes, public_key: str, network: str) -> PayloadPreview:
-    """Preview a transaction, given a sheet's arguments. This succeeds for any input.
+    """Preview a transaction for the public key and network that a sheet states.
 
-    A file that cannot be read as a transaction is shown like any other payload.
+    This succeeds for any input. A file that cannot be read as a transaction is shown like any
+    other payload.
     """
     try:
         return read_transaction(untrusted, parse_public_key(public_key), network).preview
@@ -117,7 +118,7 @@ def finish_transaction(
 
 
 def key_addresses(public_key: bytes, name: str) -> dict[str, str]:
-    """Return a key's addresses on a network by their form, the recommended one first."""
+    """Return a key's addresses on a network by address type, the recommended type first."""
     network = parse_network(name)
     if isinstance(network, EthereumNetwork):
         return {"account": key_address(public_key)}
@@ -140,7 +141,10 @@ def require_size(size: int, network: str) -> None:
 
 
 def _parse_bitcoin(untrusted: bytes) -> tuple[psbt.Psbt, Callable[[bytes], bytes]]:
-    """Parse a PSBT in binary, base64 or hex, and return it with the function to encode it."""
+    """Parse a PSBT in binary, base64 or hex.
+
+    Returns the PSBT and a function that encodes the signed result in the same way.
+    """
     require_size(len(untrusted), "bitcoin")
     if untrusted.startswith(psbt.MAGIC):
         return psbt.parse_psbt(untrusted), bytes
@@ -195,7 +199,7 @@ def _compact(text: str) -> str:
 
 
 def _from_hex(text: str) -> bytes:
-    """Decode hex digits with an optional ``0x``. Returns no bytes for any other text."""
+    """Decode hex digits with an optional ``0x``. Returns empty bytes for other text."""
     with suppress(ValueError):
         return bytes.fromhex(text[2:] if text[:2].lower() == "0x" else text)
     return b""

@@ -143,7 +143,10 @@ def currency_in(label: str) -> str:
 
 
 def common_currency(first: str, second: str) -> str | None:
-    """Return the more specific of two names for one currency, or None if they conflict."""
+    """Return the more specific of two currency names, such as ``USD`` rather than ``$``.
+
+    Returns None if the names cannot mean the same currency.
+    """
     if not first or not second or first == second:
         return first or second
     for symbol, code in ((first, second), (second, first)):

@@ -269,7 +269,7 @@ _UNKNOWN = Asn1Member("", is_lenient=True)
 
 
 def _header(data: bytes, start: int) -> tuple[int, int, int]:
-    """Return an element's tag and the range of its content."""
+    """Return an element's tag and the start and end offsets of its content."""
     if start + 2 > len(data):
         raise ValueError("truncated header")
     tag, position = data[start], start + 1
@@ -301,7 +301,7 @@ def _has_shortest_length(node: DerNode) -> bool:
 
 
 def is_canonical(node: DerNode) -> bool:
-    """Return whether all lengths in an element have the form that DER requires."""
+    """Return whether all lengths in an element use the shortest encoding, as DER requires."""
     children = node.children
     return _has_shortest_length(node) and (not children or all(map(is_canonical, children)))
 

@@ -6,8 +6,8 @@ and a salted 6-byte hash ("check number") of each field or line. The hash shows 
 has changed without storing the value. Field names are stored in clear text if the format
 defines them; names of people never are.
 
-Older versions recorded payees only with each payload. ``key_history`` decides which differences
-are warnings.
+Older versions stored payees only in each payload's facts, not in a history for the key.
+``key_history`` decides which differences are warnings.
 """
 
 import base64
@@ -390,9 +390,10 @@ def with_addresses(
 ) -> Mapping[str, str]:
     """Return the stored address hashes with a transaction's payees added.
 
-    Each key is the hash of an address's ends. Its value has hashes of the whole address, by
-    itself and with the network. An address that receives nothing is not stored, because such a
-    harmless payment could otherwise make it known.
+    Each key is the hash of an address's first and last characters. Its value contains two
+    hashes for each matching address: one of the full address, and one of the address and its
+    network. An address that is paid nothing is not stored. Otherwise a harmless payment of zero
+    would make it a known payee, and a later real payment to it would cause no warning.
     """
     addresses = dict(stored)
     for use in transaction.addresses if transaction else ():
@@ -406,9 +407,11 @@ def with_addresses(
 def address_state(
     use: AddressUse, network: str, histories: Iterable[tuple[bytes, Mapping[str, str]]]
 ) -> PayeeState:
-    """Look up an address in the results of ``with_addresses``, given with their salts.
+    """Return whether an address is a known payee, a new payee or a look-alike.
 
-    An address that only has the same ends as a stored one is ``OTHER_ACCOUNT``.
+    ``histories`` contains pairs of a salt and a result of ``with_addresses``. A look-alike
+    matches a stored address only in its first and last characters, and is reported as
+    ``OTHER_ACCOUNT``.
     """
     has_same_ends = is_known_elsewhere = False
     for salt, stored in histories:
@@ -511,7 +514,8 @@ def payee_warnings(
 ) -> Iterator[Sentence]:
     """Yield the warnings about changed and new payees. Only the first few are named.
 
-    ``numbers`` identifies each payee's payments, to which the warnings are then tied.
+    ``numbers`` maps each payee to the numbers of its payments, so that each warning can be
+    shown in the rows of those payments.
     """
     for state, group in payees.items():
         if state.value is None:

@@ -33,7 +33,7 @@ _PAYMENT_HEADINGS = 3
 
 
 class Line(NamedTuple):
-    """One CSV record, which spans several lines of text if a quoted cell does."""
+    """One CSV record. It spans several lines if a quoted cell contains a line break."""
 
     number: int  # from 1, counting empty lines, as a spreadsheet does
     cells: list[str]

@@ -480,7 +480,7 @@ def _preview(layout: CsvLayout, rows: _Rows, reading: ListReading) -> PayloadPre
 def _table_section(
     layout: CsvLayout, rows: _Rows, table: EntryTable, root: FieldRecord
 ) -> PreviewSection:
-    """Build the table. Cells beyond its last column are listed as other fields."""
+    """Build the preview's table. Cells after the last column appear under "Other fields"."""
     leading = table.columns.leading
     order = (*leading, *(index for index in range(layout.width) if index not in leading))
     paths = [f"[{at}]" for at in range(1, max(len(line.values) for line in rows.shown) + 1)]

@@ -45,7 +45,7 @@ def grouped_account(account: str) -> str:
 
 
 def grouped_address(address: str) -> str:
-    """Return an address in groups of four characters. A leading ``0x`` joins the first."""
+    """Split an address into groups of four characters, not counting a leading ``0x``."""
     prefix = "0x" if address.startswith("0x") else ""
     starts = range(len(prefix), len(address), 4)
     return prefix + " ".join(address[at : at + 4] for at in starts)

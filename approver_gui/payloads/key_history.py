@@ -51,7 +51,7 @@ _ACCOUNT_FIELD = re.compile("iban|account|konto", re.IGNORECASE)
 
 @dataclass(frozen=True, slots=True)
 class KeyHistory:
-    """The accumulated facts of the payloads approved for one cluster key."""
+    """The stored history of one cluster key: facts about the payloads approved for it."""
 
     salt: Annotated[bytes, HEX] = field(repr=False)
     families: frozenset[str] = frozenset()
@@ -104,7 +104,10 @@ def record_payload(
 def compare_addresses(
     preview: PayloadPreview, histories: Sequence[KeyHistory]
 ) -> Mapping[str, PayeeState]:
-    """Return the state of each address in a transaction, or nothing for other payloads."""
+    """Classify each address in a transaction as known, new or a look-alike.
+
+    Returns an empty mapping if the payload is not a transaction.
+    """
     if (transaction := preview.transaction) is None:
         return {}
     stored = [(history.salt, history.addresses or {}) for history in histories]

@@ -120,7 +120,7 @@ class MainList:
 
 
 def marks_by_payment(findings: Iterable[Sentence]) -> RowMarks:
-    """Return the marks of the findings that are tied to payments."""
+    """Return the row marks of these findings, grouped by payment number."""
     marks: RowMarks = {}
     for finding in {id(finding): finding for finding in findings}.values():
         for mark in finding.marks if isinstance(finding, RowFinding) else ():
@@ -132,7 +132,7 @@ def marks_by_payment(findings: Iterable[Sentence]) -> RowMarks:
 
 
 def is_accepted_by_rows(finding: Sentence, numbers: set[int]) -> bool:
-    """Return whether a finding concerns nothing but payments with these numbers."""
+    """Return whether a finding is only about payments whose numbers are in ``numbers``."""
     return (
         isinstance(finding, RowFinding)
         and finding.is_only_about_rows

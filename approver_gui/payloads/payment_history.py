@@ -440,7 +440,10 @@ class _PaymentComparison:
         return True
 
     def _find_last_amounts(self, payments: Sequence[Payment], before: _Account) -> None:
-        """Record the last total of an account, if all its amounts are known and positive."""
+        """Record an account's previously approved total together with its total in this file.
+
+        Nothing is recorded unless all its amounts in this file are known and positive.
+        """
         if not all(payment.amount and payment.amount > 0 for payment in payments):
             return
         last = dict(entry.rsplit(":", 1) for entry in before.totals.split())

@@ -115,7 +115,7 @@ class ListReading:
     def _about(
         self, message: Sentence, label: Sentence, rows: Iterable[int], *, is_only: bool = True
     ) -> Sentence:
-        """Tie a message to the payments in the rows with these indexes."""
+        """Return a message that is linked to the payments at the given row indexes."""
         numbers = [self._first_number + at for at in rows if self.table.columns.amounts]
         return about_rows(message, label, numbers, is_only=is_only)
 

@@ -64,7 +64,7 @@ class PayloadCheck:
 
 
 class RowMark(NamedTuple):
-    """A finding as it applies to one payment."""
+    """The label and message that a finding adds to the row of one payment."""
 
     number: int  # the value of ``Payment.number``
     label: Sentence  # a few words for the payment's row, such as "New payee"
@@ -73,7 +73,7 @@ class RowMark(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class RowFinding(Sentence):
-    """A message that identifies all the payments it is about, even if it names only some."""
+    """A message with a mark for every affected payment, even if its text names only some."""
 
     marks: tuple[RowMark, ...] = field(default=(), repr=False)
     # False if it also concerns the whole file, so that accepting its rows is not enough.
@@ -86,13 +86,13 @@ class RowFinding(Sentence):
 def about_rows(
     message: Sentence, label: Sentence, numbers: Iterable[int], *, is_only: bool = True
 ) -> Sentence:
-    """Tie a message to the payments with these numbers."""
+    """Return a message that marks the rows of the payments with the given numbers."""
     marks = tuple([RowMark(number, label, message) for number in numbers])
     return RowFinding(message.template, message.values, marks, is_only) if marks else message
 
 
 def standing_for(message: Sentence, findings: Sequence[Sentence]) -> Sentence:
-    """Tie a message to the payments of all the findings that it summarises."""
+    """Return a summary message that has the row marks of all the findings it replaces."""
     tied = [finding for finding in findings if isinstance(finding, RowFinding)]
     if not tied:
         return message
@@ -221,7 +221,10 @@ class AddressUse:
 
 @dataclass(frozen=True, slots=True)
 class TransactionFacts:
-    """The facts of a Bitcoin or Ethereum transaction. The preview's summary is its headline."""
+    """The facts of a Bitcoin or Ethereum transaction.
+
+    The transaction's headline is not stored here. It is the summary of the preview.
+    """
 
     KIND: ClassVar[str] = "transaction"  # the value of ``ComparableFacts.kind``
 

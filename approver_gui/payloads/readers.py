@@ -339,7 +339,10 @@ def _line_endings(preview: PayloadPreview, text: str) -> tuple[Sentence, ...]:
 
 
 def with_text_check(preview: PayloadPreview) -> PayloadPreview:
-    """Check the text of a preview that ``build_preview`` did not build."""
+    """Return a preview with the results of the check for deceptive text.
+
+    Use this for previews that do not come from ``build_preview``, which runs the check itself.
+    """
     checks = _check_text(preview)
     failed = (check.words for check in checks if check.outcome is CheckOutcome.FAILED)
     return replace(preview, checks=checks, doubts=capped(failed))

@@ -352,9 +352,9 @@ def _preview(header: _Header, kind: Sentence) -> PayloadPreview:
 
 
 def _scripts(header: _Header) -> Iterator[PreviewSection]:
-    """Yield a section for each script, even if it has an interpreter but no text.
+    """Yield a section for each script, including scripts that only name an interpreter.
 
-    An example without text is ``%post -p /sbin/ldconfig``.
+    An example of such a script is ``%post -p /sbin/ldconfig``.
     """
     for tag, program_tag, title in _SCRIPTS:
         text, program = "\n".join(header.claim_all(tag)), header.claim_all(program_tag)

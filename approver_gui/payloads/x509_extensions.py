@@ -76,7 +76,7 @@ _SEPARATORS = re.compile(r'[\s,;"]')
 
 
 def general_names(parents: Iterable[DerNode]) -> list[DerNode]:
-    """Return the general names that are children of these elements."""
+    """Return the GeneralName elements that are children of these elements."""
     return [node for parent in parents for node in parent.children if node.name in _NAME_TYPES]
 
 
@@ -163,7 +163,7 @@ REASONS = {
 
 
 def _set_bits(node: DerNode, count: int) -> list[int]:
-    """Return the positions of the bits that are set among the first ``count``."""
+    """Return the positions of the set bits among the first ``count`` bits."""
     data = node.content[1:]
     return [at for at in range(min(count, 8 * len(data))) if data[at // 8] & 0x80 >> at % 8]
 

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Certificates, CSRs, CRLs and CMS signatures from a cluster key.
+"""Creates certificates, CSRs, CRLs and CMS signatures with a cluster key.
 
-order -> prepare -> draft -> ceremony -> finish -> artefact
+An order is a TOML file that describes a certificate, CSR or CRL. ``prepare`` turns it into a
+draft, the data to be signed. The cluster signs the draft in a ceremony. The finishing step then
+joins the draft and the signature into the artefact, the file that other programs use.
 """

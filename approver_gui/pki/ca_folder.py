@@ -40,14 +40,14 @@ class RootFile:
         return spki_of(self.certificate.public_key())
 
     def has_signed(self, artefact: bytes) -> bool:
-        """Return whether a PEM certificate or CRL has this root's name and signature."""
+        """Return whether a PEM certificate or CRL was issued and signed by this root."""
         for load in (x509.load_pem_x509_certificate, x509.load_pem_x509_crl):
             with suppress(ValueError, *NOT_UNDERSTOOD):
                 return is_from(load(artefact), self.certificate)
         return False
 
     def draft_kind(self, untrusted: bytes) -> DraftKind | None:
-        """Return the kind of a draft that names this root as its issuer, otherwise None."""
+        """Return a draft's kind, or None unless the draft names this root as its issuer."""
         draft = read_draft(untrusted)
         issuer = getattr(draft.parsed, "issuer", None) if draft else None
         return draft.kind if draft and issuer == self.certificate.subject else None
@@ -58,9 +58,10 @@ def _certificates(folder: Path) -> Iterator[tuple[Path, x509.Certificate]]:
 
 
 def find_root(folder: Path) -> RootFile | None:
-    """Return a folder's only root, or the one in ``root.pem``. Returns None if it has none.
+    """Return the root certificate in a folder, or None if there is none.
 
-    Raises RefusedError if the root is ambiguous or a file is damaged.
+    If there are several roots, the one in ``root.pem`` is used. Raises RefusedError if the root
+    is ambiguous or a file is damaged.
     """
     roots = [
         RootFile(p, c) for p, c in _certificates(folder) if is_from(c, c) and is_authority(c)
@@ -78,7 +79,10 @@ def find_root(folder: Path) -> RootFile | None:
 
 
 def purposes_by_serial(folder: Path) -> dict[int, tuple[str, ...]]:
-    """Return the Extended Key Usages of a folder's certificates, as orders spell them."""
+    """Return the Extended Key Usages of each certificate in a folder, by serial number.
+
+    The usages have the same names as in order files.
+    """
     names = {oid: name for name, oid in PURPOSES.items()}
     return {
         certificate.serial_number: tuple(

@@ -48,7 +48,7 @@ extension = find_extension
 
 
 class DraftKind(Enum):
-    """The artefact that a draft becomes. Each value is its display name."""
+    """The type of object that a draft becomes when signed. The values are display names."""
 
     CERTIFICATE = say("certificate")
     CSR = say("CSR")
@@ -84,7 +84,7 @@ class Draft:
 
 
 def _comparable(name: x509.Name) -> list[tuple[str, str]]:
-    """Return a name as verifiers compare it: without regard to case, spacing or string type."""
+    """Normalise a name for comparison. Like verifiers, ignore case, spacing and string type."""
     return [
         (item.oid.dotted_string, " ".join(str(item.value).casefold().split())) for item in name
     ]
@@ -139,7 +139,11 @@ def _read_as(kind: DraftKind, untrusted: bytes) -> Draft:
 def check_draft(
     draft: Draft, algorithm: Algorithm, key_sha256: bytes | None
 ) -> Iterator[Finding]:
-    """Run checks K1 to K3, given how the draft will be signed and the signing key's SHA-256."""
+    """Run checks K1 to K3 on a draft.
+
+    ``algorithm`` is the algorithm that will be used to sign it, and ``key_sha256`` is the
+    fingerprint of the signing key.
+    """
     stated = draft.algorithm or _pss_algorithm(draft)
     if draft.identifier and stated != algorithm:
         message = say("The {kind} names the algorithm {named}, but will be signed with {used}.")
@@ -154,7 +158,10 @@ def check_draft(
 
 
 def _pss_algorithm(draft: Draft) -> Algorithm | None:
-    """Return the algorithm of a draft that another program made for RSA-PSS, otherwise None."""
+    """Return a draft's algorithm if it is RSA-PSS, otherwise None.
+
+    This recognises RSA-PSS in drafts that were created by other programs.
+    """
     with suppress(ValueError, *NOT_UNDERSTOOD):
         if draft.parsed.signature_algorithm_oid == x509.SignatureAlgorithmOID.RSASSA_PSS:
             hash_function = draft.parsed.signature_hash_algorithm

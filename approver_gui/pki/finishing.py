@@ -84,15 +84,15 @@ def chain_pem(untrusted: bytes) -> bytes:
 
 
 class Finisher:
-    """Builds the artefact for one signature.
+    """Builds a certificate, CSR, CRL or CMS signature from one raw signature.
 
     Args:
         public_pem: The signing key's public key.
         algorithm: The mechanism and hash function of the signature.
-        certificate: The key's certificate chain, or no bytes.
+        certificate: The key's certificate chain, or empty bytes.
 
     Raises:
-        RefusedError: If no signature could be finished with these inputs.
+        RefusedError: If these inputs cannot be used, whatever the signature is.
     """
 
     def __init__(self, public_pem: bytes, algorithm: Algorithm, certificate: bytes) -> None:
@@ -125,7 +125,7 @@ class Finisher:
             raise cannot_finish(message, _GIVE_CERTIFICATE)
 
     def check_pem(self, name: str, untrusted: bytes) -> Draft:
-        """Parse a draft. Raises RefusedError if this key cannot finish it."""
+        """Parse and check a draft. Raises RefusedError if it cannot be signed with this key."""
         if children(self._spki)[0].endswith(_SECP256K1):
             raise cannot_finish(
                 say("Most X.509 software rejects signatures made with a secp256k1 key."),
@@ -183,9 +183,10 @@ class Finisher:
         return finished
 
     def signed_part(self, untrusted: bytes, signature: bytes) -> tuple[bytes, bool]:
-        """Return a certificate's, CSR's or CRL's draft, and whether it has this raw signature.
+        """Extract the draft from a signed certificate, CSR or CRL.
 
-        The artefact is in DER or is a single PEM block. Raises ValueError for other data.
+        Returns the draft, and whether the file's signature is the given raw signature. The file
+        must be DER or a single PEM block. Raises ValueError for other data.
         """
         der = _der_of(untrusted)
         draft = read_draft(next(iter(children(der)), b""))
@@ -233,7 +234,10 @@ class Finisher:
 
 
 def cms_signature(untrusted: bytes) -> bytes:
-    """Return the signature in SignedData with one signer. Raises ValueError."""
+    """Extract the signature from a CMS SignedData structure that has one signer.
+
+    Raises ValueError for other data.
+    """
     content_type, content = children(untrusted)
     (signed_data,) = children(content)
     *_fields, signers = children(signed_data)

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Read and write orders: TOML files that describe a certificate, CSR or CRL.
 
-This module checks each value by itself. ``orders`` checks them against keys and issuers.
+This module validates each value on its own. The ``orders`` module checks the values against the
+public keys and the issuer's certificate.
 """
 
 import re
@@ -51,7 +52,10 @@ _Value = TypeVar("_Value")
 
 
 class OrderError(RefusedError):
-    """An order cannot be used. ``key`` is the order key to correct, or "" for the file."""
+    """An order cannot be used.
+
+    ``key`` is the TOML key to correct, or "" if the problem concerns the whole file.
+    """
 
     def __init__(self, key: str, detail: Sentence, hint: Sentence = _HINT) -> None:
         super().__init__(say("Cannot prepare the draft"), detail, hint)
@@ -59,7 +63,7 @@ class OrderError(RefusedError):
 
 
 def read_order(path: Path) -> dict[str, object]:
-    """Parse an order file without checking its keys."""
+    """Parse an order file as TOML, without validating its contents."""
     text = ""
     try:
         text = toml_text(read_file(path))
@@ -101,7 +105,7 @@ def _toml(value: object) -> str:
 
 
 class OrderTable:
-    """The values of an order, or of one entry in it. Every error names its key."""
+    """The values of an order, or of one entry in it. Errors name the TOML key."""
 
     def __init__(self, values: Mapping[str, object], folder: Path, prefix: str = "") -> None:
         self._values, self._folder, self._prefix = values, folder, prefix
@@ -130,11 +134,11 @@ class OrderTable:
         return self._values[key]
 
     def text(self, key: str, parse: Callable[[str], _Value]) -> _Value:
-        """Convert a string with ``parse``, which may raise ParseError."""
+        """Convert the string at ``key`` with ``parse``, which may raise ParseError."""
         return self._convert(key, self._get(key), parse)
 
     def texts(self, key: str, parse: Callable[[str], _Value]) -> list[_Value]:
-        """Convert an optional list of strings, dropping duplicates."""
+        """Convert each string in the optional list at ``key``, and drop duplicates."""
         values = self._values.get(key, [])
         if not isinstance(values, list | tuple) or not all(isinstance(v, str) for v in values):
             raise self.error(key, say("it must be a list of quoted strings"))
@@ -155,7 +159,7 @@ class OrderTable:
             raise self.error(key, error.what) from error
 
     def file(self, key: str, read: Callable[[Path], _Value]) -> _Value:
-        """Call ``read`` with a path that is relative to the order's folder."""
+        """Call ``read`` on the file that ``key`` names, relative to the order's folder."""
         name = self.text(key, str)
         try:
             return read(self._folder / name)
@@ -191,7 +195,10 @@ class OrderTable:
         return [OrderTable(v, self._folder, f"{key}[{at}].") for at, v in enumerate(values, 1)]
 
     def moment(self, key: str) -> datetime:
-        """Return a time in whole seconds. A date is midnight, and no offset means UTC."""
+        """Return the time at ``key`` in UTC, truncated to seconds.
+
+        A date without a time means midnight. A time without a UTC offset is taken to be in UTC.
+        """
         value = self._get(key)
         with suppress(ValueError, OverflowError):
             if isinstance(value, str):
@@ -210,7 +217,7 @@ class OrderTable:
 
     @property
     def end_key(self) -> str:
-        """The key that sets the end of the validity period."""
+        """The TOML key that sets the end of the validity period."""
         return "not_after" if "not_after" in self else "days"
 
     def validity(self, now: datetime) -> tuple[datetime, datetime]:

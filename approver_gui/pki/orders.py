@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Prepare drafts from orders: roots, CSRs, issued and cross-certificates, and CRLs.
 
-The builders of ``cryptography`` encode each draft. They sign with a stand-in key that has only
-the public half of the HSM's key. Every extension comes from the order, and none from a CSR.
+The builders of ``cryptography`` encode each draft. They are given a placeholder private key,
+which contains only the public key of the HSM's key. Every extension comes from the order, and
+none from a CSR.
 
 Sources: RFC 5280 (the profile), RFC 3279, 5480, 8410 and 9881 (the uses of each key type).
 """
@@ -401,7 +402,7 @@ def _check_names(
 def _claimed_names(
     order: OrderTable, name: x509.Name, name_key: str
 ) -> Iterator[tuple[str, x509.GeneralName]]:
-    """Yield the names to which Name Constraints apply, each with its order key."""
+    """Yield the names to which Name Constraints apply, each with its TOML key in the order."""
     if name:
         yield name_key, x509.DirectoryName(name)
     for other in _alternative_names(order, name):

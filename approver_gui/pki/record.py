@@ -139,7 +139,7 @@ def _parse(untrusted: bytes) -> Artefact | PublicKeyTypes:
 
 
 def as_chain(objects: Sequence[object]) -> tuple[x509.Certificate, ...]:
-    """Return the certificates among ``objects`` as one chain, the lowest first.
+    """Sort the certificates among ``objects`` into one chain, from the leaf to the root.
 
     Raises ParseError if there are none, or if they are not one chain.
     """
@@ -159,7 +159,10 @@ def as_chain(objects: Sequence[object]) -> tuple[x509.Certificate, ...]:
 
 
 def read_issuer(path: Path) -> tuple[x509.Certificate, ...]:
-    """Return a CA's certificate, followed by any above it. Raises ParseError."""
+    """Read a CA's certificate from a file, followed by any certificates of its issuers.
+
+    Raises ParseError if the file does not contain a usable CA certificate.
+    """
     chain = as_chain(read_objects(path))
     if not is_authority(chain[0]):
         raise ParseError(say("the certificate is not a CA certificate"))
@@ -171,7 +174,7 @@ def read_issuer(path: Path) -> tuple[x509.Certificate, ...]:
 
 
 def is_from(signed: _Signed, issuer: x509.Certificate) -> bool:
-    """Return whether a certificate or CRL has the issuer's name and signature."""
+    """Return whether a certificate or CRL names this issuer and was signed by its key."""
     return signed.issuer == issuer.subject and _verifies(signed, issuer)
 
 
@@ -242,7 +245,10 @@ def _row(
 def scan(
     folder: Path, issuer: x509.Certificate
 ) -> tuple[list[tuple[Path, x509.Certificate]], tuple[Path, _Crl] | None]:
-    """Return the issuer's certificates in a folder, each once, and its newest CRL, if any."""
+    """Find the certificates and the newest CRL that an issuer has signed in a folder.
+
+    Duplicate certificates are returned once. The CRL is None if the folder has none.
+    """
     everything = list(signed_files(folder))
     others = [item for _path, item in everything if isinstance(item, x509.Certificate)]
     certificates: dict[bytes, tuple[Path, x509.Certificate]] = {}
@@ -273,7 +279,11 @@ def signed_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
 
 
 def _claims(signed: _Signed, issuer: x509.Certificate) -> bool:
-    """Return whether the issuer is named, by its subject or by a CRL's key identifier."""
+    """Return whether a certificate or CRL claims to come from this issuer.
+
+    It does if its issuer name matches. A CRL also does if its Authority Key Identifier matches
+    but its signature does not verify.
+    """
     if signed.issuer == issuer.subject:
         return True
     named = extension(signed, x509.AuthorityKeyIdentifier)

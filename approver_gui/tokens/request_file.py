@@ -38,7 +38,7 @@ class ReviewRequest:
 
     @property
     def as_sheet(self) -> SignedOperationRequest:
-        """The same bytes and signatures, for code that displays sheets or verifies them."""
+        """This request as a sheet object, so that code for sheets can display or verify it."""
         return SignedOperationRequest(self.body, self.sheet, self.signatures)
 
     def signed(self, *more: SheetSignature) -> "ReviewRequest":

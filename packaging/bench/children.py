@@ -167,7 +167,7 @@ def payments(home: Path) -> None:
 
 
 def coins(home: Path) -> None:
-    """Report the seconds to open a transaction, to sign and to save it, and its token count.
+    """Time opening, signing and saving a transaction, and report the number of its tokens.
 
     The tokens are in the parent folder of ``home``. Opening includes importing the readers.
     """

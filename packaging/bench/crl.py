@@ -22,7 +22,7 @@ LIFE = NOW, NOW + timedelta(days=365)
 
 
 def measure_crl(home: Path) -> None:
-    """Time the CRL that adds one revocation to a record with 9,999."""
+    """Time creating a CRL that adds one revocation to the 9,999 in the previous CRL."""
     key = rsa.generate_private_key(65537, 3072)
     root = _write_record(home, key)
     order = home / "crl.toml"

@@ -72,7 +72,7 @@ def approve_token(machine: VirtualMachine, username: str) -> None:
 
 
 def open_eject_menu(machine: VirtualMachine) -> None:
-    """Open the menu of drives, in which the first drive is then selected."""
+    """Open the menu for ejecting drives, and leave its first drive selected."""
     machine.press("alt-f")
     machine.wait_for_change("menu")
     machine.press("up", "up", "right")

@@ -2,8 +2,9 @@
 """Installs wallets and validators in ``build/chains``, and runs the tests that use them.
 
 The tests add these Python packages to the end of their import path, so Approver GUI still runs
-with its own dependencies. The lock omits pycryptodome for that reason: eth-account limits its
-version only for key files, which the tests do not use.
+with its own dependencies. The lock file therefore omits pycryptodome. eth-account restricts the
+version of pycryptodome, but the restriction matters only for key files, which the tests do not
+use.
 """
 
 import hashlib

@@ -53,7 +53,9 @@ def locked(lock: str) -> tuple[NpmPackage, ...]:
 
 
 def download(packages: Sequence[NpmPackage], cache: Path) -> None:
-    """Download the archives that a folder lacks. npm is needed only if one is missing.
+    """Download the archives that are missing from a folder.
+
+    npm is needed only if an archive is missing.
 
     Raises:
         SetUpError: If an archive cannot be downloaded or does not match its pinned hash.

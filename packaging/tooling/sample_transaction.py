@@ -30,7 +30,10 @@ _COIN, _FEE = 10**8, 10_000
 
 
 def write_bitcoin(folder: Path, inputs: int) -> Path:
-    """Write a PSBT that pays half of its inputs of 1 BTC, and return the first token's path."""
+    """Write a PSBT with its tokens and sheets, and return the first token's path.
+
+    Each input is worth 1 BTC. Half of the total is paid out, and the rest is change and fee.
+    """
     previous = [
         _transaction([hashlib.sha256(bytes([number])).digest()], [(_COIN, _OWN_SCRIPT)])
         for number in range(inputs)
@@ -43,7 +46,7 @@ def write_bitcoin(folder: Path, inputs: int) -> Path:
 
 
 def _transaction(txids: list[bytes], outputs: list[tuple[int, bytes]]) -> bytes:
-    """Encode an unsigned transaction that spends the first output of each transaction."""
+    """Encode an unsigned transaction that spends output 0 of each transaction in ``txids``."""
     spent = b"".join(txid + struct.pack("<IBI", 0, 0, 0xFFFFFFFD) for txid in txids)
     paid = b"".join(struct.pack("<Q", amount) + _sized(script) for amount, script in outputs)
     return struct.pack("<IB", 2, len(txids)) + spent + bytes([len(outputs)]) + paid + bytes(4)
