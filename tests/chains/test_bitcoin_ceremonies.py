@@ -98,7 +98,7 @@ def test_single_segwit_input_is_accepted_without_its_previous_transaction(spende
     spender.broadcast(spender.sign(unsigned)[0])
 
 
-def test_mixed_inputs_have_a_low_s_whether_the_cluster_returns_a_high_or_a_low_one(spender):
+def test_signatures_of_mixed_inputs_are_low_s_even_if_the_cluster_returns_high_s(spender):
     seen = set()
     while seen != {"high", "low"}:  # The cluster's signatures are random.
         assert spender.custodian.ceremonies < 10, f"60 signatures all had a {seen} s"

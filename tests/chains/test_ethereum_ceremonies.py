@@ -80,7 +80,7 @@ def account(tmp_path, monkeypatch, tools):
 
 
 @pytest.mark.parametrize("kind", [0, 1, 2])
-def test_transfer_is_executed_after_a_high_and_a_low_s_from_the_cluster(account, dice, kind):
+def test_transfer_is_executed_whether_the_cluster_returns_high_s_or_low_s(account, dice, kind):
     while account.needs_another_signature():
         payee, value = random_address(dice), dice.randrange(1, ETHER // 10)
         account.send(kind, payee, value)

@@ -73,7 +73,7 @@ def double_hash(data):
 
 @pytest.mark.parametrize("version", [0, 2])
 @pytest.mark.parametrize("form", FORMS)
-def test_payment_from_each_input_form_raises_no_alarm(form, version):
+def test_payment_from_each_input_type_causes_no_warning(form, version):
     script, fields = FORMS[form]
     outputs = [(150_000_000, PAYEE_SCRIPT), (49_997_000, script)]
     result = review([(COIN, script, fields)] * 2, outputs, version=version)
@@ -93,7 +93,7 @@ def test_payment_from_each_input_form_raises_no_alarm(form, version):
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_digest_covers_the_data_that_the_input_form_requires(form):
+def test_digest_covers_the_data_that_the_input_type_requires(form):
     script, fields = FORMS[form]
     data = psbt([(5000, OTHER.p2wpkh), (COIN, script, fields)], PAYMENT)
     first, second = (item.outpoint for item in parse_psbt(data).transaction.inputs)
@@ -110,7 +110,7 @@ def test_digest_covers_the_data_that_the_input_form_requires(form):
 
 
 @pytest.mark.parametrize("cosigner", [None, COSIGNER.point])
-def test_versions_0_and_2_have_the_same_digests(cosigner):
+def test_psbt_versions_0_and_2_have_the_same_digests(cosigner):
     old, new = (bitcoin_payment(inputs=3, cosigner=cosigner, version=n) for n in (0, 2))
     assert read(old, BITCOIN).digests == read(new, BITCOIN).digests
 
@@ -154,13 +154,13 @@ def test_5000_outputs_are_all_listed():
 
 
 @pytest.mark.parametrize("script", OWN)
-def test_each_script_of_the_key_is_change(script):
+def test_output_to_any_script_of_the_key_counts_as_change(script):
     result = review([OURS], [(COIN - 1000, script)])
     assert (result.change, result.transfers, alarms(result)) == (COIN - 1000, (), [])
     assert headline(result) == "Move 0.99999 BTC within the same wallet"
 
 
-def test_derivation_path_and_script_labels_never_make_an_output_change():
+def test_output_never_counts_as_change_because_of_its_derivation_path_or_labels():
     path = bytes.fromhex("d90c6a4f" + "01000000" + "05000000")
     labels = sized(b"\2" + KEY.point) + sized(path) + sized(b"\1") + sized(SHARED)
     data = psbt([FROM_SHARED], [(COIN - 1000, p2wsh(THIEFS))])[:-1] + labels + b"\0"
@@ -185,14 +185,14 @@ def test_output_to_another_wallet_of_the_key_is_a_payment(source, script):
 
 
 @pytest.mark.parametrize("source", [OURS, FROM_SHARED])
-def test_nothing_is_change_if_inputs_are_from_different_wallets(source):
+def test_no_output_counts_as_change_if_inputs_are_from_different_wallets(source):
     planted = (1000, p2wsh(THIEFS), {b"\5": THIEFS})
     result = review([source, planted], [(COIN // 2, p2wsh(THIEFS)), (COIN // 2, source[1])])
     assert (alarms(result), result.change) == (["X6 doubt"], 0)
     assert headline(result) == "Pay 1 BTC in 2 payments"
 
 
-def test_three_forms_of_one_key_are_one_wallet():
+def test_three_script_types_of_one_key_count_as_one_wallet():
     result = review([(COIN, script) for script in OWN], [(3 * COIN - 1000, OWN.p2wpkh)])
     assert (alarms(result), result.change, len(result.digests)) == ([], 3 * COIN - 1000, 3)
 
@@ -207,7 +207,7 @@ def test_input_of_another_key_is_a_warning_and_its_script_is_not_change():
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_only_a_single_segwit_input_needs_no_previous_transaction(form):
+def test_previous_transaction_is_required_except_for_a_single_segwit_input(form):
     script, fields = FORMS[form]
     bare = (COIN, script, {**fields, b"\0": None, **witness_utxo(COIN, script)})
     assert refused([OURS, bare]).startswith(
@@ -242,7 +242,7 @@ def test_unproven_amount_is_refused(script, fields, problem):
     assert problem in message
 
 
-def test_output_that_the_previous_transaction_lacks_is_refused():
+def test_input_that_spends_a_nonexistent_output_is_refused():
     data = psbt([(*OURS, {b"\x0f": little(1)})], PAYMENT, version=2)
     assert refusal(data, BITCOIN).startswith("X3 The previous transaction given for input 1")
 
@@ -269,7 +269,7 @@ def test_sighash_other_than_all_is_refused(sighash):
     assert refused([OURS, (*OURS, {b"\3": little(sighash)})]).startswith("X4 Input 2 requests")
 
 
-def test_sighash_all_may_be_stated():
+def test_explicit_sighash_all_is_accepted():
     stated = review([(*OURS, {b"\3": little(1)})], PAYMENT)
     assert (stated.digests, alarms(stated)) == (review([OURS], PAYMENT).digests, [])
 
@@ -322,12 +322,12 @@ def test_psbt_without_an_input_of_the_key_is_refused(inputs):
         (COIN, OWN.p2pkh, {b"\4": OWN.p2wpkh}),
     ],
 )
-def test_script_that_the_input_does_not_spend_is_refused(source):
+def test_script_that_does_not_match_the_spent_output_is_refused(source):
     assert refused([source]).startswith("X2 The script given for input 1 is not the one")
 
 
 @pytest.mark.parametrize("version", [0, 2])
-def test_100_inputs_are_the_limit(version):
+def test_psbt_may_have_at_most_100_inputs(version):
     result = read(bitcoin_payment(inputs=100, version=version), BITCOIN)
     assert (len(set(result.digests)), alarms(result)) == (100, [])
     assert refusal(bitcoin_payment(inputs=101, version=version), BITCOIN) == (
@@ -351,14 +351,14 @@ def test_100_inputs_are_the_limit(version):
         (50 * COIN, COIN // 10 + 1, ["X7 stop"]),
     ],
 )
-def test_fee_is_compared_with_the_payment_and_the_limits(paid, fee, expected):
+def test_fee_is_reported_if_high_for_the_payment_or_above_the_limits(paid, fee, expected):
     outputs = [(paid, PAYEE_SCRIPT), (9 * COIN, OWN.p2wpkh)]
     result = review([(paid + fee + 9 * COIN, OWN.p2wpkh)], outputs)
     assert (alarms(result), result.fee) == (expected, fee)
 
 
 @pytest.mark.parametrize(("fee", "expected"), [(1000, []), (1001, ["X7 doubt"])])
-def test_fee_of_a_consolidation_is_compared_with_the_change(fee, expected):
+def test_fee_of_a_consolidation_is_reported_if_high_relative_to_the_change(fee, expected):
     assert alarms(review([(20_000 + fee, OWN.p2wpkh)], [(20_000, OWN.p2pkh)])) == expected
 
 
@@ -391,14 +391,14 @@ def test_one_satoshi_to_a_script_without_an_address_is_a_stop(script):
     assert headline(result) == "Send 0.00000001 BTC to no address"
 
 
-def test_repeated_findings_are_counted():
+def test_repeated_findings_are_summarised_after_the_first_few():
     result = review([OURS], [*PAYMENT, *[(1, b"\x51")] * 8])
     assert alarms(result) == ["X8 stop"] * 6
     assert words(result, "X8").endswith("More findings like these: 3.")
 
 
 @pytest.mark.parametrize(("network", "start"), [("test", "tb1q"), ("regtest", "bcrt1q")])
-def test_test_network_is_a_warning_because_the_digests_are_the_same(network, start):
+def test_testnet_is_a_warning_because_its_digests_equal_those_of_mainnet(network, start):
     result = read(bitcoin_payment(), f"bitcoin-{network}")
     assert (alarms(result), result.transfers[0].address[: len(start)]) == (["X9 doubt"], start)
     assert result.digests == read(bitcoin_payment(), BITCOIN).digests

@@ -107,7 +107,7 @@ def test_payment_of_each_type_is_read(kind):
     assert f"From | {in_groups(OWN)}\n" in shown(result.preview)
 
 
-def test_access_list_is_shown_and_raises_no_alarm():
+def test_access_list_is_shown_and_causes_no_warning():
     result = read(unsigned_transaction(1, accessList=[[USDC, [b"\1" * 32]]]), ETHEREUM)
     assert (alarms(result), f"{USDC} | 0x{'01' * 32}" in shown(result.preview)) == ([], True)
 
@@ -157,7 +157,7 @@ def test_every_truncated_transaction_is_refused():
     assert {refusal(data[:size], ETHEREUM)[:2] for size in range(len(data))} == {"X2"}
 
 
-def test_64_kib_are_the_limit():
+def test_transaction_size_is_limited_to_64_kib():
     spare = 2**16 - len(ethereum_payment(data=bytes(1000)).strip()[2:]) // 2 + 1000
     result = read(ethereum_payment(data=bytes(spare)), ETHEREUM)
     assert result.preview.size == len("0x\n") + 2 * 2**16
@@ -206,7 +206,7 @@ def test_amount_is_exact(call, units, ether, usdc):
         (ETHER + 1, ["X7 stop"]),
     ],
 )
-def test_maximum_fee_is_compared_with_the_limits(kind, fee, expected):
+def test_maximum_fee_is_reported_if_it_exceeds_the_limits(kind, fee, expected):
     result = read(unsigned_transaction(kind, gasLimit=1, gasPrice=fee), ETHEREUM)
     assert (alarms(result), result.fee) == (expected, fee)
 
@@ -228,7 +228,7 @@ def test_largest_fee_is_shown_in_full():
         (0, ETHEREUM, ["X9 stop"], "would work on every chain"),
     ],
 )
-def test_chain_is_compared_with_the_network(build, chain, network, expected, text):
+def test_chain_id_must_match_the_requested_network(build, chain, network, expected, text):
     result = read(build(chain=chain), network)
     assert (alarms(result), text in words(result, "X9")) == (expected, True)
     assert ("ETH" in headline(result)) == (chain in (1, 11155111))
@@ -252,12 +252,12 @@ def test_legacy_transaction_without_a_chain_id_is_refused():
         (USDC, 1, b"", "contract of USDC"),
     ],
 )
-def test_payment_that_is_lost_is_a_stop(call, to, value, data, text):
+def test_payment_that_would_lose_the_funds_is_a_stop(call, to, value, data, text):
     result = call(to, value, data)
     assert (alarms(result), text in words(result, "X8")) == (["X8 stop"], True)
 
 
-def test_payment_of_nothing_to_the_zero_address_raises_no_alarm(call):
+def test_zero_payment_to_the_zero_address_causes_no_warning(call):
     assert alarms(call(NOBODY, 0)) == []
 
 
@@ -311,7 +311,7 @@ def test_contracts_of_known_tokens_have_correct_checksums():
     ],
     ids=["short", "long", "no arguments", "wide address", "with coins"],
 )
-def test_irregular_token_call_is_a_stop(call, function, value, change):
+def test_malformed_erc20_call_is_a_stop(call, function, value, change):
     assert alarms(call(PAYEE, value, change(call_data(function, OWN, 5)))) == ["X2 stop"]
 
 
@@ -328,7 +328,7 @@ def test_token_is_known_only_on_its_own_chain():
 
 
 @pytest.mark.parametrize("data", [b"\0", b"\xa9\x05\x9c", call_data("12345678", 1)])
-def test_unknown_call_is_a_warning_that_names_it_and_its_payment(call, data):
+def test_unknown_call_is_a_warning_and_shows_its_selector_and_amount(call, data):
     result, name = call(PAYEE, ETHER, data), f"0x{data[:4].hex()}"
     assert (alarms(result), f"{name} at {TO}" in words(result, "X10")) == (["X10 doubt"], True)
     assert headline(result) == f"Call {name} at {in_groups(TO)} and pay it 1 ETH"
@@ -336,13 +336,13 @@ def test_unknown_call_is_a_warning_that_names_it_and_its_payment(call, data):
 
 
 @pytest.mark.parametrize("signature", [*RIGHTS, *OTHER_FUNCTIONS])
-def test_named_function_is_a_stop_if_it_hands_over_rights(call, signature):
+def test_known_function_is_a_stop_if_it_grants_rights(call, signature):
     result = call(USDC, 0, call_data(selector(signature), PAYEE))
     assert alarms(result) == (["X12 stop"] if signature in RIGHTS else ["X10 doubt"])
     assert headline(result).startswith(f"Call {signature.partition('(')[0]} (")
 
 
-def test_new_contract_is_a_warning():
+def test_contract_creation_is_a_warning():
     result = read(ethereum_payment(b"", ETHER, b"\x60\x80"), ETHEREUM)
     assert alarms(result) == ["X10 doubt"]
     assert headline(result) == "Create a contract and pay it 1 ETH"
@@ -362,7 +362,7 @@ def test_new_contract_is_a_warning():
         (2**256 - 1, ["X11 stop"], "Allow {} to take all USDC"),
     ],
 )
-def test_allowance_is_judged_by_its_size(call, units, expected, text):
+def test_verdict_of_an_allowance_depends_on_its_amount(call, units, expected, text):
     result = call(USDC, 0, call_data(APPROVE, PAYEE, units))
     assert (alarms(result), headline(result)) == (expected, text.format(in_groups(TO)))
 
@@ -407,6 +407,6 @@ def test_look_alike_of_the_safe_is_a_stop():
 
 
 @pytest.mark.parametrize("position", [5, 38])
-def test_address_that_differs_within_its_ends_is_not_a_look_alike(call, position):
+def test_address_with_different_first_or_last_characters_is_not_a_look_alike(call, position):
     digit = "1" if OWN[position] == "0" else "0"
     assert alarms(call((OWN[:position] + digit + OWN[position + 1 :]).lower(), 1)) == []

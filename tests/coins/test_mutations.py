@@ -54,7 +54,7 @@ class Observer:
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_changing_any_byte_is_refused_or_shown_or_has_no_effect(name, dice, cases):
+def test_change_to_any_byte_is_refused_or_visible_or_has_no_effect(name, dice, cases):
     data, network, _mutate = SAMPLES[name]
     observer, is_hex = Observer(data, network), name in TRANSACTIONS
     raw = bytes.fromhex(data[2:].decode()) if is_hex else data
@@ -77,7 +77,7 @@ def test_changing_any_fields_is_refused_or_shown_or_has_no_effect(name, dice, ca
 
 
 @pytest.mark.parametrize("name", PSBTS)
-def test_marker_added_to_any_map_of_a_psbt_is_shown(name):
+def test_unknown_field_added_to_any_map_of_a_psbt_is_shown(name):
     parsed, marker = parse_psbt(PSBTS[name]), {b"\xe0\xab\xcd": b"\x12\x34\xef"}
     variants = [replace(parsed, global_fields={**parsed.global_fields, **marker})]
     for attribute in ("input_fields", "output_fields"):

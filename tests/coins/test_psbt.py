@@ -75,7 +75,7 @@ def test_finalised_input_of_another_key_is_accepted():
     assert alarms(read(psbt([finalised, (COIN, OWN)], PAYMENT), BITCOIN)) == ["X6 doubt"]
 
 
-def test_unknown_and_proprietary_fields_are_shown_and_raise_no_alarm():
+def test_unknown_and_proprietary_fields_are_shown_and_cause_no_warning():
     data = with_inputs({b"\xf0\xaa": b"\1\2", b"\xfc\3abc\0": b"\3"})
     result = read(with_global(data[:-1] + b"\1\xf1\1\4\0", {b"\xf2": b"\5"}), BITCOIN)
     lines = set(shown(result.preview).splitlines())
@@ -86,7 +86,7 @@ def test_unknown_and_proprietary_fields_are_shown_and_raise_no_alarm():
 # --- Limits ---
 
 
-def test_8_mib_are_the_limit():
+def test_psbt_size_is_limited_to_8_mib():
     spare = MAX_PSBT_FILE_BYTES - len(with_inputs({b"\xf0": bytes(2**16)})) + 2**16
     assert read(with_inputs({b"\xf0": bytes(spare)}), BITCOIN).preview.size == 8 * 2**20
     assert refusal(with_inputs({b"\xf0": bytes(spare + 1)}), BITCOIN) == (
@@ -155,7 +155,7 @@ def test_invalid_or_incompatible_lock_times_are_refused(inputs):
     assert refusal(locked(None, *inputs), BITCOIN).startswith("X2 The lock times")
 
 
-def test_lock_time_is_called_not_enforced_if_every_sequence_is_final():
+def test_lock_time_is_shown_as_not_enforced_if_every_sequence_is_final():
     final = {SEQUENCE: 2**32 - 1}
     assert "| block 7 (not enforced" in shown(read(locked(7, final, final), BITCOIN).preview)
     assert "| block 7\n" in shown(read(locked(7, final, {}), BITCOIN).preview)

@@ -76,7 +76,7 @@ PASTED = {
 
 
 @pytest.mark.parametrize("kind", TEXTS)
-def test_file_has_the_same_review_however_it_is_saved(kind):
+def test_review_is_the_same_for_every_file_encoding(kind):
     text, original, network = TEXTS[kind]
     expected = read(original, network)
     for name, save in (SAVED if kind == "typed data" else SAVED | PASTED).items():
@@ -116,7 +116,7 @@ def test_two_transactions_in_one_file_are_refused(kind):
     ],
     ids=lambda value: value[:12] if isinstance(value, str) else "",
 )
-def test_other_file_is_refused_and_is_still_previewed(data, network, problem):
+def test_file_that_is_not_a_transaction_is_refused_but_still_previewed(data, network, problem):
     message = refusal(data, network)
     assert message.startswith("X2")
     assert problem in message
@@ -140,7 +140,7 @@ def test_preview_with_an_invalid_public_key_shows_no_transaction(key):
     assert preview_transaction(ethereum_payment(), key, ETHEREUM).transaction is None
 
 
-def test_preview_is_that_of_the_review():
+def test_preview_shows_the_fee_and_digests_of_the_review():
     preview = preview_transaction(PSBT, KEY.point.hex(), BITCOIN)
     assert "Fee | 0.00003 BTC" in shown(preview)
     digests = [value for _label, value in preview.parts[-1].rows]
@@ -225,7 +225,7 @@ def finish(data, network, signatures=None):
     return finish_transaction(data, KEY.point, network, signatures)
 
 
-def test_signature_from_either_half_gets_the_low_s_and_its_recovery_id(dice):
+def test_high_s_and_low_s_signatures_normalise_to_the_same_s_and_recovery_id(dice):
     for _ in range(20):
         digest = dice.randbytes(32)
         r, s, recovery_id = sign(digest, dice.randrange(1, ORDER))
@@ -276,7 +276,7 @@ def test_signature_of_typed_data_has_65_bytes():
 
 @pytest.mark.parametrize("version", [0, 2])
 @pytest.mark.parametrize("half", [0, 1])
-def test_signed_psbt_differs_only_by_the_low_signatures(version, half):
+def test_signed_psbt_differs_only_by_the_added_low_s_signatures(version, half):
     own, other = key_scripts(KEY.point), key_scripts(COSIGNER.point)
     extra = {b"\xf0\1": b"unknown", b"\xfc\1a\0": b"private", b"\2" + COSIGNER.point: b"theirs"}
     scripts = (own.p2wpkh, other.p2wpkh, own.p2pkh, own.p2sh_p2wpkh)

@@ -47,7 +47,7 @@ def test_ethereum_address_is_shown_on_windows_too(console, key_file):
         (b"not a key", "bitcoin", FILE),
     ],
 )
-def test_other_curve_network_or_file_is_refused(console, key_file, data, network, code):
+def test_unsupported_curve_network_or_file_is_refused(console, key_file, data, network, code):
     key_file.write_bytes(data)
     output = console.run("address", key_file, "--network", network, "--json").json
     assert (output["format"], output["exit_code"]) == ("approver-gui/address/1", code)

@@ -66,7 +66,7 @@ def test_inspect_json_keeps_every_digit_of_an_amount(console, tmp_path):
     assert (paid["address"].lower(), paid["units"]) == (PAYEE, "10000000000000000000001")
 
 
-def test_inspect_without_the_payload_claims_no_payment(console, paths):
+def test_inspect_reports_no_payments_if_the_payload_is_missing(console, paths):
     paths[0].with_name(THREE.name).unlink()
     result = console.run("inspect", paths[0], "--json")
     assert (result.code, result.json["transaction"]["payments"]) == (REFUSED, None)
@@ -103,7 +103,7 @@ def test_sign_signs_all_tokens_with_one_passphrase_and_overwrites_nothing(keyed,
         ("token_digest", 2, REFUSED, "does not cover"),
     ],
 )
-def test_expect_must_cover_every_token(keyed, paths, out, field, count, code, message):
+def test_expect_option_must_cover_every_token(keyed, paths, out, field, count, code, message):
     shown = keyed.run("inspect", paths[2], "--json").json["transaction"]
     digests = [{**shown, **token}[field] for token in shown["tokens"][:count]]
     result = sign(keyed, paths[0], out, *(f"--expect={digest}" for digest in digests))
@@ -112,7 +112,7 @@ def test_expect_must_cover_every_token(keyed, paths, out, field, count, code, me
     assert bool(result.err) is bool(message)
 
 
-def test_expect_detects_another_token_that_was_replaced(keyed, paths, out):
+def test_expect_option_detects_that_another_token_was_replaced(keyed, paths, out):
     combined = keyed.run("inspect", paths[0], "--json").json["transaction"]["combined_digest"]
     paths[2].unlink()
     Transaction(THREE.payload, attempt=1).write_part(paths[2].parent, 3)

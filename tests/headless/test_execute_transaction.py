@@ -153,7 +153,7 @@ def test_comparison_words_equal_those_of_the_approver(terminal, console):
     assert output["transaction"]["comparison_words"] in " ".join(shown.split())
 
 
-def test_transaction_with_a_stop_is_shown_and_left_to_the_approvers(terminal):
+def test_stop_is_shown_but_the_transaction_is_signed_if_the_approvers_approve(terminal):
     terminal.use_ethereum(UNLIMITED)
     ended = terminal.sign(meanwhile=[terminal.approve()])
     assert ended.code == DONE
@@ -163,14 +163,14 @@ def test_transaction_with_a_stop_is_shown_and_left_to_the_approvers(terminal):
 
 
 @pytest.mark.parametrize("options", [(), ("--wait", 4)])
-def test_time_runs_out_for_all_tokens_if_one_is_not_approved(terminal, options):
+def test_whole_transaction_times_out_if_one_token_is_not_approved(terminal, options):
     ended = terminal.sign("--json", *options, meanwhile=[terminal.approve(1, 2)])
     assert (ended.code, terminal.desk.asked_for(Sign)) == (TOO_FEW, 0)
     assert [part["stage"] for part in ended.json["transaction"]["parts"]] == ["void"] * 3
     assert not terminal.out.exists()
 
 
-def test_key_without_approvals_signs_at_once(tmp_path):
+def test_key_that_requires_no_approvals_signs_immediately(tmp_path):
     terminal = TransactionTerminal(tmp_path, quorum=0)
     output = terminal.sign("--json").json
     assert (output["exit_code"], output["token"], terminal.verified_signatures()) == (
@@ -181,7 +181,7 @@ def test_key_without_approvals_signs_at_once(tmp_path):
     assert names_in(terminal.token.parent) == []
 
 
-def test_key_without_approvals_needs_a_reason_to_sign_despite_a_stop(tmp_path):
+def test_key_that_requires_no_approvals_signs_despite_a_stop_only_with_a_reason(tmp_path):
     terminal = TransactionTerminal(tmp_path, quorum=0)
     terminal.use_ethereum(UNLIMITED)
     with pytest.raises(RefusedError, match="reports a stop"):
@@ -254,14 +254,14 @@ def test_public_key_of_another_account_is_refused_before_any_token(terminal):
     assert terminal.desk.asked_for(GenerateToken) == 0
 
 
-def test_no_token_file_is_written_if_the_cluster_allows_one_token(terminal):
+def test_no_token_file_is_written_if_the_cluster_allows_only_one_token(terminal):
     terminal.desk.allow_one_key_token()
     with pytest.raises(RefusedError, match="refused another token"):
         terminal.sign()
     assert names_in(terminal.token.parent) == []
 
 
-def test_refusal_of_the_first_signature_is_raised(terminal):
+def test_error_is_raised_if_the_hsm_refuses_the_first_signature(terminal):
     terminal.desk.troubles[Sign] = before(refused())
     with pytest.raises(HsmRefusedError):
         terminal.sign(meanwhile=[terminal.approve()])
@@ -323,7 +323,9 @@ def test_finish_rebuilds_the_same_file_from_any_receipt(terminal, console):
     assert (terminal.folder / "again").read_bytes() == terminal.out.read_bytes()
 
 
-def test_finish_refuses_a_missing_receipt_another_file_and_a_form(terminal, console):
+def test_finish_refuses_a_missing_receipt_a_different_file_and_the_form_option(
+    terminal, console
+):
     terminal.sign(meanwhile=[terminal.approve()])
     assert "--form is not allowed" in finish(terminal, console, "--form", "cms").err
     assert finish(terminal, console, part=4).code == FILE
@@ -339,7 +341,7 @@ def test_finish_refuses_a_missing_receipt_another_file_and_a_form(terminal, cons
 # --- Review first ---
 
 
-def test_one_request_is_issued_again_after_its_tokens_expire(terminal):
+def test_request_can_be_used_again_after_its_tokens_expire(terminal):
     request = create(terminal, *terminal.options)
     assert names_in(terminal.stick) == ["payment.psbt", request.name]
     options = ("--request", terminal.stick, "--out", terminal.out)

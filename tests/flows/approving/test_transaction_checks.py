@@ -54,7 +54,7 @@ def ether(to=PAYEE, chain=1, **options):
 # --- X1 ---
 
 
-def test_correct_transaction_has_only_a_new_payee_from_any_of_its_files(approver):
+def test_valid_transaction_opens_from_any_of_its_files_with_only_a_new_payee_warning(approver):
     THREE.write(approver.stick)
     for path in approver.stick.iterdir():
         opened = approver.flow.open(path)
@@ -78,7 +78,9 @@ def test_correct_transaction_has_only_a_new_payee_from_any_of_its_files(approver
         (replace(THREE.sheet(2), needed=1), "needs 3 tokens"),
     ],
 )
-def test_one_false_sheet_stops_the_whole_transaction(approver, opened_part, sheet, words):
+def test_one_incorrect_sheet_is_a_stop_for_the_whole_transaction(
+    approver, opened_part, sheet, words
+):
     paths = THREE.write(approver.stick)
     THREE.write_part(approver.stick, 2, sheet)
     opened = approver.flow.open(paths[opened_part - 1])
@@ -89,7 +91,7 @@ def test_one_false_sheet_stops_the_whole_transaction(approver, opened_part, shee
     assert not approver.store.signed
 
 
-def test_sheets_that_agree_on_too_few_parts_are_a_stop(approver):
+def test_sheets_that_all_understate_the_number_of_parts_are_a_stop(approver):
     (approver.stick / THREE.name).write_bytes(THREE.payload)
     paths = [THREE.write_part(approver.stick, n, THREE.sheet(n, parts="2")) for n in (1, 2)]
     assert "is 2 in the sheet, but 3 in the transaction" in stops(approver.flow.open(paths[0]))
@@ -104,7 +106,7 @@ def test_sheets_that_agree_on_too_few_parts_are_a_stop(approver):
         ({"public_key": "02"}, KEY.fingerprint, "not a compressed point"),
     ],
 )
-def test_public_key_must_have_the_fingerprint(approver, arguments, fingerprint, words):
+def test_public_key_must_match_the_key_fingerprint(approver, arguments, fingerprint, words):
     transaction = replace(ether(), changes={"key": replace(TREASURY, fingerprint=fingerprint)})
     (path,) = transaction.write(approver.stick)
     transaction.write_part(approver.stick, 1, transaction.sheet(**arguments))
@@ -118,7 +120,7 @@ def test_missing_token_or_sheet_is_a_stop(approver, ending):
     assert "needs 3 tokens, but this folder has only 2" in stops(approver.flow.open(paths[0]))
 
 
-def test_spare_token_is_a_stop_until_it_expires(approver):
+def test_token_from_an_earlier_attempt_is_a_stop_until_it_expires(approver):
     earlier = replace(THREE, attempt=1, issued_at=ISSUED_AT - timedelta(minutes=8))
     spare = earlier.write(approver.stick)
     paths = replace(THREE, attempt=2).write(approver.stick)
@@ -151,13 +153,13 @@ def test_missing_or_replaced_payload_is_a_stop(approver, replacement):
     assert (problems(located), len(located.parts)) == (NEW_PAYEE, 3)
 
 
-def test_other_token_with_a_false_digest_is_a_stop(approver):
+def test_wrong_digest_in_another_token_of_the_transaction_is_a_stop(approver):
     paths = THREE.write(approver.stick)
     THREE.write_part(approver.stick, 3, token=replace(THREE.token(3), digest=bytes(32)))
     assert stops(approver.flow.open(paths[0]), "T1").startswith(f"In {paths[2].name}, another")
 
 
-def test_other_token_that_has_expired_is_a_warning(approver):
+def test_expiry_of_another_token_of_the_transaction_is_a_warning(approver):
     paths = THREE.write(approver.stick)
     older = replace(THREE, issued_at=ISSUED_AT - timedelta(minutes=9, seconds=30))
     older.write_part(approver.stick, 3)
@@ -247,7 +249,9 @@ def test_ordinary_signing_with_a_transaction_key_is_a_stop(
     assert problems(approver.restart().open(path)).get("X14") == expected
 
 
-def test_sheetless_token_is_a_stop_after_many_payloads_for_other_keys(approver):
+def test_sheetless_token_for_a_transaction_key_is_still_a_stop_after_many_other_approvals(
+    approver,
+):
     approver.approve(open_new(approver, THREE), ACKNOWLEDGED)
     approver.journal.set_aside()
     for number in range(1, MOST_ENTRIES + 1):

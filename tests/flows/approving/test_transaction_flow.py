@@ -158,7 +158,7 @@ def test_changed_transaction_needs_a_full_review(approver, changes):
     assert (opened.review, problems(opened)["V2"]) == (None, "doubt")
 
 
-def test_false_digest_is_a_stop_even_after_a_review(approver):
+def test_wrong_digest_is_a_stop_even_after_a_review(approver):
     accept(approver)
     paths = THREE.write(approver.stick, with_payload=False)
     THREE.write_part(approver.stick, 3, THREE.sheet(3, digest="00" * 32))
@@ -227,7 +227,7 @@ def through_codes(content, version):
     return content_of(codes.content(parcel.is_whole))
 
 
-def test_100_tokens_and_their_approvals_travel_as_qr_codes(approver):
+def test_100_tokens_and_their_approvals_can_be_sent_as_qr_codes(approver):
     paths = HUNDRED.write(approver.stick, with_payload=False)
     files = {path.name: path.read_bytes() for path in approver.stick.iterdir()}
     payloads = [OptionalPayload(HUNDRED.name, path.name, HUNDRED.payload) for path in paths]

@@ -68,7 +68,9 @@ def test_receipt_needs_the_approved_file(approver):
 
 
 @pytest.mark.parametrize("transaction", FORMS.values(), ids=FORMS)
-def test_signed_transaction_is_refused_with_the_name_of_the_unsigned_one(approver, transaction):
+def test_signed_transaction_is_refused_and_the_error_names_the_unsigned_file(
+    approver, transaction
+):
     (receipt,) = receipts(approver, transaction)
     assert verify(approver, receipt, transaction.payload)
     signed = finish_transaction(
@@ -113,7 +115,7 @@ def test_changed_receipt_is_a_stop_even_without_the_file(approver, changes, word
         replace(THREE.sheet(1), key=SheetKey("0x220d")),
     ],
 )
-def test_false_sheet_is_a_stop_although_it_was_approved(approver, sheet):
+def test_incorrect_sheet_is_a_stop_even_if_it_was_approved(approver, sheet):
     receipt = receipts(approver, sheet=sheet)[0]
     assert problems(verify(approver, receipt)) == {"Q4": "stop"}
     assert "Q4" in problems(match(approver, receipt))

@@ -100,7 +100,7 @@ def test_objection_to_another_token_must_be_acknowledged(harness):
     assert harness.summary.signed == 1
 
 
-def test_first_expired_token_ends_the_later_ones(harness):
+def test_expiry_of_the_first_token_voids_the_later_tokens(harness):
     def slowly(hsm, request):
         harness.coordinator.pass_time(100)
         return hsm.ask(request)
@@ -135,7 +135,7 @@ def test_cancelled_transaction_is_requested_again_as_a_whole(harness):
     assert (harness.execute(), len(harness.save())) == (None, 4)
 
 
-def test_no_token_stays_live_if_the_cluster_allows_only_one(harness):
+def test_first_token_is_voided_if_the_cluster_refuses_a_second(harness):
     harness.coordinator.allow_one_key_token()
     assert "The cluster refused another token" in str(harness.ask())
     assert harness.void_reasons() == [VoidReason.GIVEN_UP]
@@ -198,6 +198,8 @@ def test_signature_without_a_leading_zero_is_padded(harness):
 
 
 @pytest.mark.parametrize(("label", "kind"), [("coin-key", KeyKind.K256), ("release-key", None)])
-def test_public_point_identifies_secp256k1_under_an_unknown_name(harness, label, kind):
+def test_secp256k1_is_recognised_by_its_public_point_if_the_curve_name_is_unknown(
+    harness, label, kind
+):
     key = harness.coordinator.state.survey.key(harness.coordinator.key(label))
     assert kind_of("ec", {**dict(key.attributes), "curve": '"K-256"'}) is kind

@@ -30,7 +30,7 @@ def test_every_receipt_of_the_cluster_verifies_with_the_unsigned_file(terminal):
         assert f"signature {part} of 3" in result.summary
 
 
-def test_report_names_each_signature_and_reports_it_lost_only_without_a_receipt(terminal):
+def test_report_lists_each_signature_and_marks_it_as_lost_only_if_it_has_no_receipt(terminal):
     entries = terminal.desk.entries()
     ceremonies = ceremonies_in_journal(entries)
     assert [ceremony.known for ceremony in ceremonies] == [JournalledOutcome.DONE] * 3
