@@ -8,6 +8,7 @@ those that are signed. Source: EIP-712.
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import partial
 
 from approver_gui.coins.ethereum_transaction import ADDRESS_BYTES, WORD_BYTES, checksum_address
 from approver_gui.coins.hashes import keccak256
@@ -18,6 +19,7 @@ from approver_gui.text import grouped, say
 
 DOMAIN = "EIP712Domain"
 MAX_TYPES = 100
+MAX_DEPTH = 32  # JSON objects and arrays, including the outermost object
 MAX_VALUES = 2_000  # more than the addresses that fit in a file
 _TOP_LEVEL = ("types", "primaryType", "domain", "message")
 _DOMAIN_FIELDS = {
@@ -45,7 +47,10 @@ _Types = Mapping[str, Mapping[str, str]]
 
 @dataclass(frozen=True, slots=True)
 class TypedValue:
-    """A signed value. An address is a checksummed string, and an empty array is None."""
+    """One value that the signature covers.
+
+    An address is stored as a checksummed string, and an empty array as None.
+    """
 
     type: str
     value: str | int | bytes | None
@@ -73,13 +78,13 @@ class TypedData:
     digest: bytes
 
     def number(self, path: str) -> int:
-        """Return an unsigned integer, or 0 if the path has none."""
+        """Return the unsigned integer at a path, or 0 if there is no such value."""
         item = self.values.get(path)
         is_number = item is not None and item.type.startswith("uint")
         return item.value if item and is_number and isinstance(item.value, int) else 0
 
     def address(self, path: str) -> str:
-        """Return an address. Raises TransactionError if the path has none."""
+        """Return the address at a path. Raises TransactionError if there is none."""
         item = self.values.get(path)
         if item is None or item.type != "address":
             raise malformed(say("The typed data lacks the address {path}."), path=path)
@@ -88,10 +93,11 @@ class TypedData:
 
 def parse_typed_data(untrusted: bytes) -> TypedData:
     """Parse typed data and compute its digest. Raises TransactionError."""
+    parse = partial(strict_json, may_be_mail=False, max_depth=MAX_DEPTH)
     try:
-        document = strict_json(untrusted, may_be_mail=False)
+        document = parse(untrusted)
         if isinstance(document, str):  # as it is passed to eth_signTypedData_v4
-            document = strict_json(document.encode(errors="surrogatepass"), may_be_mail=False)
+            document = parse(document.encode(errors="surrogatepass"))
     except ParseError as error:
         raise malformed(say("The typed data cannot be read: {why}."), why=error.what) from error
     if not isinstance(document, dict) or "primaryType" not in document:
@@ -121,7 +127,10 @@ def parse_typed_data(untrusted: bytes) -> TypedData:
 
 
 def _fields(value: object, names: tuple[str, ...], path: str) -> Mapping[str, object]:
-    """Return an object that has exactly these fields."""
+    """Return ``value`` if it is a JSON object with exactly the fields in ``names``.
+
+    Raises TransactionError otherwise.
+    """
     if not isinstance(value, dict):
         raise _invalid(path, "struct")
     prefix = f"{path}." if path else ""

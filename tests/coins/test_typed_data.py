@@ -8,6 +8,8 @@ from Crypto.Hash import keccak
 
 from approver_gui.coins.ethereum import PERMIT
 from approver_gui.coins.ethereum_transaction import key_address
+from approver_gui.coins.refusals import TransactionError
+from approver_gui.coins.typed_data import parse_typed_data
 from tests.coins.reviews import (
     ETHEREUM,
     alarms,
@@ -133,7 +135,7 @@ def test_recursive_type_is_hashed_once():
     assert result.digests == (digest("Node(Node[] next)", hashed(leaf)),)
 
 
-def test_domain_type_follows_from_the_domain_if_it_is_omitted():
+def test_omitted_domain_type_is_derived_from_the_domain():
     document = json.loads(safe_transaction())
     del document["types"]["EIP712Domain"]
     document["domain"] = dict(reversed(document["domain"].items()))
@@ -201,6 +203,29 @@ def test_malformed_typed_data_is_refused_with_the_cause(problem):
     assert problem in message
 
 
+def nested(levels, name="a", leaf=7, kind="uint8"):
+    """Return typed data whose document has this many levels of JSON objects."""
+    types = {f"T{n}": {name: f"T{n + 1}"} for n in range(2, levels)}
+    message = leaf
+    for _level in range(1, levels):
+        message = {name: message}
+    return with_types({**types, f"T{levels}": {name: kind}}, message)
+
+
+@pytest.mark.parametrize("wrap", [bytes, lambda data: json.dumps(data.decode()).encode()])
+def test_typed_data_may_have_32_levels(wrap):
+    data = parse_typed_data(wrap(nested(32)))
+    assert data.number("message" + ".a" * 31) == 7
+    with pytest.raises(TransactionError, match="nested too deeply"):
+        parse_typed_data(wrap(nested(33)))
+
+
+def test_most_values_are_shown_at_the_deepest_level_with_the_longest_names():
+    name = "n" * 100
+    preview = review(nested(31, name, [7] * 1999, "uint8[]")).preview
+    assert f"{'.'.join([name] * 30)}[1998] | 7" in shown(preview)
+
+
 def test_typed_data_at_the_limits_is_read():
     assert alarms(review(SAFE_FILE.ljust(2**16))) == []
     assert "item[1998] | 7" in shown(review(single("uint8[]", [7] * 1999)).preview)
@@ -226,7 +251,7 @@ def test_domain_without_a_chain_id_is_a_stop(data):
     ("units", "expected"),
     [(0, []), (1, ["X11 doubt"]), (2**96 - 2, ["X11 doubt"]), (2**96 - 1, ["X11 stop"])],
 )
-def test_permit_is_judged_by_its_size(units, expected):
+def test_verdict_of_a_permit_depends_on_its_amount(units, expected):
     message = {"owner": OWN, "spender": PAYEE, "value": str(units), "nonce": 0, "deadline": 9}
     data = typed_data(PERMIT, message, name="USD Coin", chainId=1, verifyingContract=USDC)
     result = review(data)
@@ -247,7 +272,7 @@ def test_permit_is_judged_by_its_size(units, expected):
         ("Order", "X10 doubt"),
     ],
 )
-def test_message_that_is_not_decoded_is_named(name, expected):
+def test_finding_about_an_undecoded_message_names_its_type(name, expected):
     result = review(typed_data(f"{name}(bool allowed)", {"allowed": True}, chainId=1))
     assert (alarms(result), name in words(result, expected[:3])) == ([expected], True)
 
@@ -278,7 +303,7 @@ def test_gas_refund_is_a_stop():
     assert alarms(review(safe_transaction(gasPrice=1))) == ["X12 stop"]
 
 
-def test_gas_limits_without_a_refund_raise_no_alarm():
+def test_gas_limits_without_a_refund_cause_no_warning():
     assert alarms(review(safe_transaction(safeTxGas=50_000, baseGas=21_000))) == []
 
 
@@ -295,7 +320,7 @@ def test_gas_limits_without_a_refund_raise_no_alarm():
     ],
     ids=["add", "remove", "swap", "threshold"],
 )
-def test_change_of_owners_is_a_warning_if_it_is_regular(data, text):
+def test_change_of_owners_is_a_warning_or_a_stop_if_malformed(data, text):
     result = review(safe_transaction(SAFE, 0, data))
     assert (alarms(result), words(result, "X12")[: len(text)]) == (["X12 doubt"], text)
     for irregular in (data + b"\0", data[:-1]):
