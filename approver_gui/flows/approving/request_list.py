@@ -2,7 +2,7 @@
 """List an approver's requests and tokens with their names, status and expiry.
 
 The list only decides what is offered first. It runs no checks and writes nothing to the
-journal, and a file that is folded away can still be opened.
+journal, and a file in the collapsed section for expired and used requests can still be opened.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -22,7 +22,9 @@ from approver_gui.flows.approving.reviews import (
 )
 from approver_gui.flows.approving.sheet import SHEET_ENDING, related_files, sheets
 from approver_gui.flows.approving.token_queue import (
+    MAX_FILES,
     FileOutcome,
+    too_many_files,
     with_batch_folders,
     with_folders,
 )
@@ -38,6 +40,8 @@ from approver_gui.tokens.statements import headline, meaning
 
 MAX_SCANS = 20
 """The number of most recent QR code scans whose files are listed."""
+MAX_CHOSEN = 1_000
+"""The number of files that may be opened at once, counting each token of a transaction."""
 _DECISIONS: Mapping[str, FileOutcome] = {
     Act.TOKEN_SIGNED: FileOutcome.APPROVED,
     Act.TOKEN_REJECTED: FileOutcome.REJECTED,
@@ -118,11 +122,11 @@ def earlier_outcome(opened: TokenOpened) -> FileOutcome | None:
 def list_files(
     paths: Sequence[Path], journal: Journal, now: datetime
 ) -> tuple[ListedRequest, ...]:
-    """Describe files in the order for opening them: tokens, requests, then closed ones.
+    """Return a row for each file: open tokens first, then open requests, then the rest.
 
     The sheets and payloads of listed tokens are left out. A file that cannot be parsed is
     listed under its own name, so that opening it reports the problem. A transaction is listed
-    once, under its lowest token.
+    once, under the token with the lowest part number.
     """
     folders: dict[Path, _Sheets] = {}
     rows, companions = [], set[Path]()
@@ -157,10 +161,30 @@ def list_files(
     return _in_order([row.at(now) for row in rows])
 
 
+def list_chosen(
+    chosen: Sequence[Path], journal: Journal, now: datetime
+) -> tuple[ListedRequest, ...]:
+    """Describe the files and folders that the user chose, like :func:`list_files`.
+
+    Raises RefusedError if there are none, or more than fit in the queue. A transaction counts
+    as one file.
+    """
+    files = with_folders(with_batch_folders(chosen))
+    if len(files) > MAX_CHOSEN:  # refused without reading the sheets or the journal
+        raise too_many_files(len(files))
+    rows = list_files(files, journal, now)
+    if len(rows) > MAX_FILES:
+        raise too_many_files(len(rows))
+    return rows
+
+
 def _transactions(
     parts: Sequence[tuple[ListedRequest, OperationRequest]],
 ) -> Iterator[ListedRequest]:
-    """Yield one row for each set of a transaction's tokens. A reissue has its own row."""
+    """Combine the rows of a transaction's tokens, and yield one row for each transaction.
+
+    If the tokens of a transaction were issued again, the new set gets its own row.
+    """
     attempts: dict[object, list[dict[int, tuple[ListedRequest, OperationRequest]]]] = {}
     seen = set()
     for row, sheet in sorted(parts, key=lambda item: (item[1].made_at, item[1].part)):
@@ -203,7 +227,7 @@ def _with_history(
 
 
 def _in_order(rows: Sequence[ListedRequest]) -> tuple[ListedRequest, ...]:
-    """Sort the rows, and close each request whose token is waiting or was approved."""
+    """Sort the rows, and mark a request as replaced if its token is waiting or approved."""
     live = (FileOutcome.WAITING, FileOutcome.APPROVED)
     issued = {
         (row.path.parent, row.content)

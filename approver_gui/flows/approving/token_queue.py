@@ -65,21 +65,14 @@ class TokenQueue:
             at = next((n for n, item in enumerate(items) if item.path == path), len(items))
             items[at : at + 1] = [QueuedFile(path)]
         if len(items) > MAX_FILES:
-            message = say(
-                "There are {count} files, but at most {most} can be reviewed together."
-            )
-            raise RefusedError(
-                say("Too many files at once"),
-                message.put(count=len(items), most=MAX_FILES),
-                say("Nothing was opened. Open fewer files at once."),
-            )
+            raise too_many_files(len(items))
         return replace(self, items=tuple(items))
 
     def together(self, token: Path, belonging: Collection[Path]) -> "TokenQueue":
         """Return the queue with the current file replaced by its token file.
 
         The current file may have been a sheet or payload. Waiting files in ``belonging`` are
-        removed, because they are decided together with the token.
+        removed, because the decision on the token also covers them.
         """
         if self.current is None:
             return self
@@ -116,6 +109,15 @@ class TokenQueue:
         return sum(item.outcome is FileOutcome.WAITING for item in self.items)
 
 
+def too_many_files(count: int) -> RefusedError:
+    message = say("There are {count} files, but at most {most} can be reviewed together.")
+    return RefusedError(
+        say("Too many files at once"),
+        message.put(count=count, most=MAX_FILES),
+        say("Nothing was opened. Open fewer files at once."),
+    )
+
+
 MAX_NAMES = 2_000  # only this many files of a folder are examined; real batches are smaller
 
 
@@ -138,7 +140,7 @@ def with_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
 
 
 def with_batch_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
-    """Return the paths, with each folder followed by its newest subfolders of batch tokens."""
+    """Return the paths, and after each folder its newest subfolders that contain a batch."""
     paths: list[Path] = []
     for path in chosen:
         paths.append(path)

@@ -16,7 +16,7 @@ from approver_gui.flows.code_exchange import content_of
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.theme import colours
 from approver_gui.ui.widgets import breakable
-from tests.builders import ISSUED_AT
+from tests.builders import ISSUED_AT, a_file
 from tests.coins import wallet
 from tests.coins.wallet import COIN, KEY, PAYEE, SAFE, USDC, call_data, ethereum_payment
 from tests.flows.approving.transactions import Transaction
@@ -116,7 +116,9 @@ def test_first_screen_shows_an_ether_payment_with_every_decimal_chain_and_nonce(
     ],
     ids=["bech32m", "unknown token"],
 )
-def test_small_table_wraps_whole_addresses_and_amounts(stage, qapp, transaction, expected):
+def test_small_table_wraps_addresses_and_amounts_instead_of_truncating_them(
+    stage, qapp, transaction, expected
+):
     with letters(qapp, 1.5):
         review = open_transaction(stage, transaction, SMALL)
         cells = visible_cells(review.content.table)
@@ -201,7 +203,7 @@ def test_look_alike_row_is_marked_as_a_stop_and_has_no_tick(stage):
 # --- Several tokens are one decision ---
 
 
-def test_folder_of_tokens_is_one_decision_with_one_passphrase(approver):
+def test_folder_of_tokens_is_approved_with_one_decision_and_one_passphrase(approver):
     page = approver.page
     THREE_INPUTS.write(approver.stick)
     approver.take(approver.stick)
@@ -219,6 +221,26 @@ def test_folder_of_tokens_is_one_decision_with_one_passphrase(approver):
     assert len({answer.token for answer in (first, *first.other_parts)}) == 3
     approver.click(page.done.next)
     assert [row.status.words.text() for row in page.blank.requests.rows] == ["Approved"]
+
+
+def test_drive_with_three_attempts_of_100_tokens_lists_each_attempt_once(approver):
+    payload = wallet.bitcoin_payment(inputs=100)
+    for attempt in range(3):
+        folder = approver.stick / f"key-usage-payment-{attempt:08x}"
+        Transaction(payload, attempt=attempt).write(folder)
+    approver.take(approver.stick)
+    assert approver.outcomes() == ["waiting"] * 3
+    assert len(approver.page.state.parts) == 100
+
+
+@pytest.mark.parametrize("count", [201, 1001])
+def test_folder_with_too_many_separate_tokens_is_refused(approver, count):
+    for attempt in range(count):
+        token = replace(THREE_INPUTS, attempt=attempt).token()
+        (approver.stick / f"{attempt}.json").write_bytes(a_file(token))
+    approver.take(approver.stick)
+    assert f"There are {count} files, but at most 200" in told(approver.page.trouble)
+    assert approver.outcomes() == []
 
 
 def test_result_summarises_many_files(approver):
@@ -290,7 +312,7 @@ def test_failed_save_keeps_the_signatures_of_all_tokens(approver):
     assert len(list(other.glob("*.signed.json"))) == 3
 
 
-def test_rejection_decides_all_tokens(approver):
+def test_rejection_applies_to_all_tokens(approver):
     THREE_INPUTS.write(approver.stick)
     approver.take(approver.stick)
     approver.reject()
