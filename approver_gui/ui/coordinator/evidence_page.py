@@ -39,6 +39,7 @@ from approver_gui.flows.evidence.history import (
     entries_about,
     open_questions,
     settle,
+    transaction_ceremonies,
 )
 from approver_gui.flows.evidence.hsm_log import save_report
 from approver_gui.flows.evidence.report import Report, ReportContext, report_of
@@ -621,14 +622,16 @@ class EvidencePage(Page):
     def _report(self, operation: PastOperation) -> Report:
         """Build an operation's report from its journal entries. Runs in the worker."""
         connection = self._connections.get(operation.id)
+        entries = entries_about(self._context.journal, operation.id)
         return report_of(
             operation.deed,
             ReportContext(
                 cluster=translate(connection.words()) if connection else tr("unknown"),
                 is_embedded=isinstance(connection, Embedded),
                 roster=self._roster,
-                entries=entries_about(self._context.journal, operation.id),
+                entries=entries,
                 last_seal=self._journal.last_seal,
                 made_at=self._context.clock(),
+                part_ids=transaction_ceremonies(self._context.journal, entries),
             ),
         )
