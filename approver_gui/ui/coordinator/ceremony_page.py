@@ -70,7 +70,7 @@ from approver_gui.ui.coordinator.ceremony_parts import (
 )
 from approver_gui.ui.coordinator.ceremony_saving import ResultSaver
 from approver_gui.ui.coordinator.ceremony_view import BatchView, CeremonyView
-from approver_gui.ui.coordinator.ceremony_words import headline
+from approver_gui.ui.coordinator.ceremony_words import deciding_part, headline
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch, alert_user
 from approver_gui.ui.coordinator.request_actions import OpenRequests, RequestGroup
 from approver_gui.ui.coordinator.request_view import RequestView
@@ -88,7 +88,7 @@ from approver_gui.ui.window import FileDropPage
 from approver_gui.ui.worker import Timer
 
 SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
-TICK_MS, KEPT_CONTENTS = 1000, 8
+TICK_MS, REDRAW_MS, KEPT_CONTENTS = 1000, 250, 8
 MAX_IMAGES = 64
 """The number of dropped files that are checked for being an image of a QR code."""
 WIDTHS, HEIGHTS, BOTH_PX = (244, 556), (120, 400), 660
@@ -136,6 +136,7 @@ class CeremonyPage(FileDropPage):
         self.adder = FileImporter(context, self)
         self.watch = FolderWatch(context.worker, list_media, self)
         self._clock = Timer(self, TICK_MS, self.tick)
+        self._redraw = Timer(self, REDRAW_MS, self._render)
         self.requests = OpenRequests(context, self.watch, self)
         self._connect()
         self._connect_requests()
@@ -264,7 +265,8 @@ class CeremonyPage(FileDropPage):
             (view.like, self._on_sign_more),
             (view.away, self._on_close),
             (view.save, self._on_save_batch),
-            (view.report, lambda: self.report_asked.emit(self.board.shown[-1].id)),
+            (view.receipt_code, self._on_receipt_code),
+            (view.report, self._on_transaction_report),
             (view.view_content, self._on_view_content),
         )
         return view
@@ -304,7 +306,7 @@ class CeremonyPage(FileDropPage):
         self._set_state(board.after(self._context.state, self._context.clock()))
 
     def _on_request_news(self, group_id: str, news: NewEvents) -> None:
-        """Log replies with their request, or with its ceremonies if it has live tokens."""
+        """Add events about replies to a request's log, or to its live ceremony's log if any."""
         group = self.requests.groups.get(group_id)
         live = [ceremony.id for ceremony in self.board.live if group and group.has(ceremony)]
         self._on_news(live[0] if live else group_id, news)
@@ -362,8 +364,12 @@ class CeremonyPage(FileDropPage):
             self._set_state(replace(self.board, chosen=group_id, trouble=None))
 
     def _set_state(self, board: CeremonyPageState) -> None:
-        self.board = board
-        self._render()
+        before, self.board = self.board, board
+        is_running = board.chosen in before.stepping & board.stepping
+        if is_running and board.chosen == before.chosen and not board.has_files:
+            self._redraw.turn(on=True)  # Redrawing takes longer than one step of a transaction.
+        else:
+            self._render()
 
     def _on_state(self, state: CoordinateState) -> None:
         before = self.board
@@ -438,7 +444,7 @@ class CeremonyPage(FileDropPage):
             self.said.emit(message)
 
     def paste(self) -> None:
-        """Add the files, the image of a QR code or the text of a reply on the clipboard."""
+        """Import the clipboard's content: files, an image of a QR code or a reply as text."""
         data: QMimeData | None = QGuiApplication.clipboard().mimeData()
         if data is None:
             return
@@ -780,13 +786,21 @@ class CeremonyPage(FileDropPage):
         self._saved.update(entry.deed.id for entry in places if entry.deed and entry.item.saved)
 
     def _on_receipt_code(self) -> None:
-        if (execution := self.board.deed) and self._has_codes():
-            self._saver.show_receipt_code(execution)
+        batch = self.board.batch  # Earlier attempts of a transaction are left out.
+        executions = batch.among(self.board.deeds).values() if batch else self.board.shown
+        if self._has_codes():
+            self._saver.show_receipt_code(executions)
+
+    def _on_transaction_report(self) -> None:
+        batch = self.board.batch
+        if batch and (part := deciding_part(overview(batch, self.board.deeds))):
+            self.report_asked.emit(part.id)
 
     # --- Rendering ---
 
     def _render(self) -> None:
         board, now = self.board, self._context.clock()
+        self._redraw.turn(on=False)
         self._above.setVisible(board.trouble is not None)
         self.trouble.show_trouble(board.trouble)
         self.deeds.show_deeds(board, now)

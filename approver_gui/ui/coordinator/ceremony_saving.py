@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Saving a ceremony's result and its receipt to files that the coordinator chooses."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -102,10 +102,17 @@ class ResultSaver:
 
         context.worker.run(propose, ask, self.fail)
 
-    def show_receipt_code(self, execution: Ceremony | DirectOperation) -> None:
-        if receipt := receipts.receipt_of(execution):
+    def show_receipt_code(self, executions: Collection[Ceremony | DirectOperation]) -> None:
+        """Show a receipt, or those of a transaction, under names that sort in this order."""
+        name = "{part:03}-{name}" if len(executions) > 1 else "{name}"
+        files = {
+            name.format(part=part, name=receipts.propose_name(execution)): receipt
+            for part, execution in enumerate(executions, 1)
+            if (receipt := receipts.receipt_of(execution))
+        }
+        if files:
             try:
-                ReceiptCodeDialog(receipts.propose_name(execution), receipt, self.parent).open()
+                ReceiptCodeDialog(files, self.parent).open()
             except ApproverError as error:
                 self.fail(error)
 

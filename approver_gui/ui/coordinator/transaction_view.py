@@ -56,7 +56,7 @@ def _ceremonies(status: BatchStatus) -> list[Ceremony]:
 def _show_transaction(
     view: ScrolledView, status: BatchStatus, state: CeremonyViewState
 ) -> None:
-    """Update the widgets that both screens have."""
+    """Update the widgets that a transaction's live and outcome screens have in common."""
     items = status.batch.items
     name, sentence = items[0].wish.payload.name, translate(sentence_of(items))
     view.show_title(name, sentence, state.content)
@@ -143,7 +143,10 @@ def save_label(transaction: UnsignedTransaction) -> str:
 
 
 class TransactionOutcomeView(ScrolledView):
-    """The screen of a transaction without live tokens. Only a whole result can be saved."""
+    """The screen that shows a transaction's outcome once it has no live tokens.
+
+    The transaction can be saved only if all its signatures were created.
+    """
 
     def __init__(self) -> None:
         super().__init__()
@@ -162,8 +165,9 @@ class TransactionOutcomeView(ScrolledView):
         self.again = button("", role="primary")
         self.like = button(tr("Sign another transaction..."))
         self.new = button(tr("New operation..."))
-        controls = (self.report, self.away, self.login, self.again, self.like, self.new)
-        self.bar.lines.addLayout(FlowLayout(*controls, apart=4))
+        self.receipt_code = button("")
+        kept = (self.report, self.receipt_code, self.away, self.login)
+        self.bar.lines.addLayout(FlowLayout(*kept, self.again, self.like, self.new, apart=5))
         result = Surface()
         parts = (marked(self._mark, self.headline), self.by, self.objections, self.panel)
         vbox(result, *parts, self._saving, spacing=12, margin=24)
@@ -197,6 +201,10 @@ class TransactionOutcomeView(ScrolledView):
         self.show_log(state.chronicle)
         self.bar.waiting.setVisible(state.is_acting)
         self.report.setVisible(deciding_part(status) is not None)
+        self.receipt_code.setVisible(is_signed and not batch.at_once and not state.is_acting)
+        self.receipt_code.setText(
+            tr("Receipts as QR code...") if count > 1 else tr("Receipt as QR code...")
+        )
         self.away.setVisible(is_idle and not batch.at_once)
         self.login.setVisible(not state.is_logged_in)
         is_open = batch.items[0].review is None or state.is_request_open

@@ -6,6 +6,7 @@ import subprocess
 import sys
 from dataclasses import replace
 from pathlib import Path
+from threading import Event
 
 import pytest
 from PySide6.QtWidgets import QApplication, QMessageBox
@@ -29,6 +30,7 @@ from approver_gui.ui.coordinator.ceremony_dialogs import (
 )
 from approver_gui.ui.coordinator.certificate_dialogs import CreateRootDialog
 from approver_gui.ui.coordinator.controller import CLUSTER
+from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.coordinator.transaction_form import ConfirmStopDialog
 from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.coordinator.window import EndSessionDialog
@@ -130,7 +132,7 @@ def test_form_reports_unreadable_files_until_the_input_is_corrected(window):
 @pytest.mark.parametrize(
     "data", [bitcoin_payment(), base64.b64encode(bitcoin_payment()), safe_transaction()]
 )
-def test_signing_form_points_to_transactions(window, data):
+def test_signing_form_offers_to_switch_to_the_transaction_form(window, data):
     page, sign = window.operation, window.operation.sign
     sign.key.choose(window.stage.a_signing().key)
     assert not sign.as_transaction.isVisible()
@@ -145,7 +147,7 @@ def test_signing_form_points_to_transactions(window, data):
     assert page.missing.text() == "Choose the network."
 
 
-def test_key_without_quorum_signs_a_stop_only_with_a_reason(seated):
+def test_key_without_quorum_signs_despite_a_stop_only_with_a_reason(seated):
     window, unsigned = TransactionWindow(seated, quorum=0), ethereum_payment(NOBODY)
     window.prepare(unsigned, "eip155:1", "burn.txt")
     assert window.operation.approver_preview.status.mark == "stop"
@@ -163,10 +165,11 @@ def test_key_without_quorum_signs_a_stop_only_with_a_reason(seated):
     assert save(window, "x.txt").read_bytes() == expected_result(window, unsigned, "eip155:1")
 
 
-def test_key_without_quorum_signs_all_inputs_at_once(seated):
+def test_key_without_quorum_signs_all_inputs_immediately(seated):
     window = TransactionWindow(seated, quorum=0)
     window.begin()
     assert window.outcome.headline.text() == "Signed and verified"
+    assert not window.outcome.receipt_code.isVisible()
     unsigned = bitcoin_payment(window.point, 3)
     assert save(window, "x.psbt").read_bytes() == expected_result(window, unsigned)
 
@@ -306,6 +309,61 @@ def test_partly_signed_transaction_offers_nothing_to_save(window):
     assert outcome.again.isVisible()
 
 
+def test_report_names_the_other_signatures_of_the_same_attempt(window):
+    stage, cancelled = window.stage, window.begin()
+    stage.answer(QMessageBox.StandardButton.Discard)
+    window.press(window.view.give_up)
+    window.press(window.outcome.again)
+    signed = stage.state.live()
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    window.press(window.outcome.receipt_code)
+    assert "these 3 receipts" in told(stage.dialog(ReceiptCodeDialog))
+    window.press(stage.dialog(ReceiptCodeDialog).cancel)
+    paper, every = stage.controller.evidence.done.report.paper, (*cancelled, *signed)
+
+    def named(part):
+        text = f"covers only signature {part} of 3"
+        stage.bot.waitUntil(lambda: text in paper.toPlainText(), timeout=20_000)
+        return [ceremony.id for ceremony in every if ceremony.id in paper.toPlainText()]
+
+    window.press(window.outcome.report)
+    assert named(1) == [ceremony.id for ceremony in signed]
+    stage.controller.show_report(cancelled[1].id)
+    assert named(2) == [ceremony.id for ceremony in cancelled]
+
+
+def test_receipts_that_do_not_fit_in_qr_codes_are_refused_with_advice(window):
+    window.begin(bitcoin_payment(window.point, 64))
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    window.press(window.outcome.receipt_code)
+    assert "The 64 receipts do not fit in QR codes" in told(window.page.trouble)
+    assert "USB drive" in told(window.page.trouble)
+
+
+def test_progress_of_token_requests_is_redrawn_by_a_timer(window):
+    stage, view, drawn_at_once = window.stage, window.view, []
+    window.prepare()
+    released, answers = Event(), iter((False, False, True))
+
+    def hold_last(hsm, request):
+        if next(answers):
+            released.wait(20)
+        return hsm.ask(request)
+
+    stage.backstage.troubles[GenerateToken] = hold_last
+    stage.context.state_changed.connect(
+        lambda state: drawn_at_once.extend(c.id in view.facts.text() for c in state.live()[-1:])
+    )
+    window.operation.ask.click()
+    stage.bot.waitUntil(lambda: "Signature 2:" in view.facts.text(), timeout=20_000)
+    released.set()
+    window.settle()
+    assert drawn_at_once == [False] * 3
+    assert view.phrase.words == words_of(stage.state.live())
+
+
 def test_result_can_be_saved_after_logging_in_again(window):
     window.begin()
     window.approve("user2", "user3")
@@ -367,7 +425,7 @@ def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
 
 
 @pytest.mark.parametrize("network", ["bitcoin-test", "eip155:137"])
-def test_unsaved_transaction_is_saved_whole_after_a_restart(known, network):
+def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(known, network):
     known.open_window().log_in()
     window, is_bitcoin = TransactionWindow(known), network.startswith("bitcoin")
     unsigned = bitcoin_payment(window.point, 3) if is_bitcoin else ethereum_payment(chain=137)
@@ -390,7 +448,7 @@ def test_unsaved_transaction_is_saved_whole_after_a_restart(known, network):
 # --- Keys ---
 
 
-def test_cluster_page_shows_whole_addresses_for_the_chosen_network(window):
+def test_cluster_page_shows_full_addresses_for_the_chosen_network(window):
     window.stage.turn_to(CLUSTER)
     page = window.stage.controller.cluster
     window.settle()
