@@ -6,13 +6,17 @@ from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QPushButton
 
 from approver_gui.codes.pictures import read_picture
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import to_pgp_words
 from approver_gui.ui.approver.approve_dialogs import RejectDialog
 from approver_gui.ui.codes import CodePanel, ReadCodeDialog, RejectionCodeDialog, as_png
 from approver_gui.ui.coordinator.ceremony_dialogs import ShowCodeDialog
+from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.theme import set_appearance
 from tests.codes.photographs import photograph
 from tests.flows.approving.operation import SALARIES, lay
 from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import told
 
 
@@ -116,6 +120,51 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
         assert "Approved the whole operation" in table.seat(name)
     table.act()
     assert table.ending.name == "executed"
+
+
+def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver, tmp_path):
+    window = TransactionWindow(seated)
+
+    def screenshot(panel, name):
+        (path := tmp_path / f"{name}.png").write_bytes(as_png(panel.view.picture()))
+        return path
+
+    window.begin()
+    window.press(window.view.show_code)
+    shown = seated.dialog(ShowCodeDialog)
+    tokens = screenshot(shown.code, "tokens")
+    shown.cancel.click()
+    people = {name: approver(name) for name in ("user2", "user3")}
+    for count, (name, person) in enumerate(people.items(), 1):
+        read(person, person.page.blank.read_code, tokens)
+        opened = person.page.state
+        assert (person.outcomes(), len(opened.parts)) == (["waiting"], 3)
+        assert to_pgp_words(opened.comparison_digest)[:8] == window.view.phrase.words
+        person.signs_as = name
+        person.approve("I confirmed the payee by telephone")
+        assert person.page.done.replies[0].code.startswith(b"AT1")
+        read(seated, window.view.box.read_code, screenshot(person.page.done.code, name))
+        window.settle()
+        assert window.view.counted.text() == f"{count} of 2 approvals"
+        assert (window.view.objections.isVisible(), window.view.problems.isVisible()) == (
+            False,
+            False,
+        )
+        person.click(person.page.done.next)
+    window.press(window.view.act)
+    assert window.outcome.headline.text() == "Signed and verified"
+
+    window.press(window.outcome.receipt_code)
+    receipts = screenshot(seated.dialog(ReceiptCodeDialog).code, "receipts")
+    person, matched = people["user2"], []
+    person.tick(minutes=1)  # Each scan is stored under its time.
+    read(person, person.page.blank.read_code, receipts)
+    for _receipt in range(3):
+        match = person.page.match
+        matched.append((match.receipt.sheet.sheet.part, match.is_match, match.verdict))
+        person.click(person.page.receipt.next)
+    assert matched == [(part, True, Verdict.GOOD) for part in (1, 2, 3)]
+    assert person.outcomes() == ["receipt"] * 3
 
 
 def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, take, tmp_path):
