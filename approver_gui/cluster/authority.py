@@ -230,7 +230,10 @@ class AuthorityRequests:
         if self._shelf.read(name) is not None:
             raise KeyStoreError(
                 say("The CA is waiting for its certificate"),
-                say("'{name}' has requested its certificate from another CA.").put(name=name),
+                say(
+                    "'{name}' is still waiting for the certificate that it requested from"
+                    " another CA."
+                ).put(name=name),
                 say("Import the certificate when you receive it, or delete the CA."),
             )
 

@@ -171,7 +171,8 @@ def _missing(
             missing.append(doubt("C1", message, paper=NAMES[place]))
         elif place in near:
             message = say(
-                "{paper} is missing: {wanted}. If {file} is the right file, rename it."
+                "{paper} is missing. The expected file name is {wanted}. If {file} is the"
+                " right file, rename it."
             )
             names = {"wanted": _name(place), "file": near[place]}
             missing.append(stop("C1", message, paper=NAMES[place], **names))
@@ -232,7 +233,8 @@ def _hsm(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, Senten
         yield CertificateRole.HSM, say("{paper}: the file contains a hardware certificate.")
     elif cert.issuer in roots:
         message = say(
-            "{paper} was issued directly by a root, {issuer}, and not by the hardware."
+            "{paper} was issued directly by a root certificate, {issuer}, instead of by a"
+            " hardware certificate."
         )
         yield CertificateRole.HSM, message.put(issuer=name_text(cert.issuer))
     elif any(cert.key.is_held_with(above.key) for above in hardware):
@@ -256,7 +258,7 @@ def _check_independent(
         if left and other:
             shown = True
             if left.der == other.der or (places is Root and left.key.is_held_with(other.key)):
-                message = say("{what}: a single attestation is presented as two.")
+                message = say("{what}, so the two chains are not independent proofs.")
                 duplicates.append(stop("C3", message, what=what))
     for root, other_root in permutations(Root):
         other_issuers = (*intermediates[other_root], read.get(other_root))
@@ -264,7 +266,9 @@ def _check_independent(
         if any(first.key.is_held_with(second.key) for first, second in pairs_of_issuers):
             message = say("Both chains depend on the same CA key, so they are not independent.")
             return (*duplicates, stop("C3", message))
-    fine = say("The two chains are independent: they share no root or certificate.")
+    fine = say(
+        "The two chains are independent: they have no root or other certificate in common."
+    )
     return or_good("C3", fine, duplicates) if shown else ()
 
 
@@ -393,7 +397,10 @@ def _unfit_intermediates(
     for depth, (name, issuer) in enumerate(intermediates):
         # An hsm2m's hardware certificate is a CA too, but one HSM must not certify another.
         if hardware_serial(issuer):
-            message = say("{paper} belongs to an HSM, which may not certify other hardware.")
+            message = say(
+                "{paper} belongs to an HSM, and an HSM is not allowed to certify other"
+                " hardware."
+            )
         elif not issuer.is_ca or issuer.may_sign is False:
             message = say("{paper} is not a CA certificate, so it may not certify hardware.")
         elif issuer.unknown_critical:
@@ -431,8 +438,8 @@ def _root(root: Root, top: Certificate, trust: TrustedRoots) -> Finding:
         return good("C4", message, **values)
     message = say(
         "{paper}, {name}, is unknown to Approver GUI. The file's SHA-256 fingerprint is"
-        " {fingerprint}. Compare it with the fingerprint that the owner publishes, obtained"
-        " through a different channel from the file."
+        " {fingerprint}. Compare it with the fingerprint that the certificate's owner"
+        " publishes. Do not get that fingerprint through the same channel as the file."
     )
     shown = grouped_hex(top.fingerprint, groups_per_line=16)
     return stop("C4", message, fingerprint=shown, **values)
@@ -681,20 +688,25 @@ def require_compared(typed: str, key_fingerprint: bytes) -> None:
     )
     if matched < len(given):
         message = say(
-            "The text you typed does not match the key of this CSR. It differs at {place}."
+            "The text you typed does not match the fingerprint of this CSR's key. The first"
+            " difference is at {place}."
         )
         raise RefusedError(
             say("The CSR has a different key"),
             message.put(place=place.put(number=matched + 1)),
             say(
-                "Read the key again on the computer that verified the cluster. If it still"
-                " differs, the CSR was replaced in transit. Do not sign it."
+                "Check the key's fingerprint again on the computer that verified the"
+                " cluster. If it still differs, the CSR was replaced in transit. Do not sign"
+                " it."
             ),
         )
     if len(given) < least:
         message = say("At least {words} words or {digits} hex digits are required.")
         raise RefusedError(
-            say("Not enough of the key was compared"),
+            say("Too little of the key's fingerprint was entered"),
             message.put(words=LEAST_WORDS, digits=LEAST_WORDS * _DIGITS_A_BYTE),
-            say("Type more of the key, as shown on the computer that verified the cluster."),
+            say(
+                "Type more of the key's fingerprint, as shown on the computer that verified"
+                " the cluster."
+            ),
         )

@@ -53,7 +53,10 @@ def review_psbt(psbt: Psbt, public_key: bytes, network: BitcoinNetwork) -> Trans
     total = sum(spend.spent.satoshis for spend in spends)
     fee = total - sum(output.satoshis for output in psbt.transaction.outputs)
     if fee < 0 or total > _ALL_COINS:
-        message = say("The outputs exceed the inputs, or the inputs exceed all bitcoin.")
+        message = say(
+            "The outputs total more than the inputs, or the inputs total more bitcoin than"
+            " can exist."
+        )
         raise TransactionError(stop("X3", message))
     builder, own = ReviewBuilder(network), key_scripts(public_key)
     scripts = (*own, *(spend.spent.script for spend in ours))
@@ -126,7 +129,9 @@ def _read_outputs(
         else:
             builder.transfers.append(Transfer(address, satoshis, BTC, others))
     if lost:
-        builder.headline = say("Send {amount} to no address").put(amount=BTC.format(lost))
+        builder.headline = say("Send {amount} to outputs without an address").put(
+            amount=BTC.format(lost)
+        )
     elif not builder.transfers:
         message = say("Move {amount} within the same wallet")
         builder.headline = message.put(amount=BTC.format(change))
@@ -256,7 +261,10 @@ def _other_sections(psbt: Psbt) -> Iterator[PreviewSection]:
     )
     note = (
         say("Other fields"),
-        say("Fields such as derivation paths are not signed and never identify change."),
+        say(
+            "Fields such as derivation paths are not signed, so they are never used to"
+            " identify change outputs."
+        ),
     )
     yield PreviewSection(say("Transaction"), (*rows, note))
     if fields := _fields(psbt.global_fields, GlobalField):

@@ -79,7 +79,9 @@ def verify_input(psbt: Psbt, index: int, public_key: bytes) -> Spend:
         )
         raise TransactionError(stop("X5", message, number=number))
     script = own.p2wpkh if spent.script == own.p2sh_p2wpkh else spent.script
-    wrong_script = say("The script given for input {number} is not the one that it spends.")
+    wrong_script = say(
+        "The script given for input {number} does not match the output that this input spends."
+    )
     if InputField.REDEEM_SCRIPT.key in fields:
         script = fields[InputField.REDEEM_SCRIPT.key]
         if p2sh(script) != spent.script:
@@ -127,8 +129,8 @@ def _spent_output(psbt: Psbt, index: int) -> TxOutput:
     txid, output, _sequence = psbt.transaction.inputs[index]
     if previous.txid != txid or output >= len(previous.outputs):
         message = say(
-            "The previous transaction given for input {number} is not the one that it spends."
-            " Its amount may be false."
+            "The previous transaction given for input {number} is not the one that this"
+            " input refers to. The input's amount may be false."
         )
         raise TransactionError(stop("X3", message, number=index + 1))
     if claimed not in (None, previous.outputs[output]):

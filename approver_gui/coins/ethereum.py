@@ -166,7 +166,9 @@ def _check_fee(fee: int, coin: Asset) -> Finding:
 
 def _check_chain(chain: EthereumNetwork, requested: EthereumNetwork) -> Finding:
     if not chain.chain_id:
-        message = say("The file names no chain, so the signature would work on every chain.")
+        message = say(
+            "The file does not specify a chain, so the signature would work on every chain."
+        )
         return stop("X9", message)
     if chain != requested:
         message = say("The file is for {chain}, but the request is for {requested}.")

@@ -50,12 +50,16 @@ _THRESHOLD = "threshold"  # the only parameter below that is not an address
 _OWNER_CHANGES = {
     "0d582f13": (
         ("owner", _THRESHOLD),
-        say("{owner} becomes an owner of the Safe. Signatures needed then: {threshold}."),
+        say(
+            "{owner} becomes an owner of the Safe. Signatures required after this change:"
+            " {threshold}."
+        ),
     ),
     "f8dc5dd9": (
         ("prevOwner", "oldOwner", _THRESHOLD),
         say(
-            "{oldOwner} is removed from the Safe's owners. Signatures needed then: {threshold}."
+            "{oldOwner} is removed from the Safe's owners. Signatures required after this"
+            " change: {threshold}."
         ),
     ),
     "e318b52b": (
@@ -118,14 +122,15 @@ class CallReader:
             return
         if selector in _TOKEN_CALLS:  # Contracts ignore the irregularity and act anyway.
             message = say(
-                "The call of {function} at {contract} has irregular data or also sends coins,"
-                " so its effect cannot be shown."
+                "The call of {function} at {contract} has non-standard call data or also"
+                " sends coins, so its effect cannot be shown."
             )
             self._add(stop("X2", message, contract=to, **values))
         elif selector in _RIGHTS:
             message = say(
-                "The call of {function} at {contract} hands over rights. Their later use needs"
-                " no approval and cannot be shown."
+                "The call of {function} at {contract} grants rights to someone else. These"
+                " rights can be used later without approval, and how they will be used"
+                " cannot be shown."
             )
             self._add(stop("X12", message, contract=to, **values))
         else:

@@ -40,7 +40,7 @@ def _library() -> tuple[_HashFunction, _HashFunction]:
     except ImportError as error:
         message = say(
             "Transactions cannot be read because the package pycryptodome is not installed."
-            " It is in the extra named coins."
+            " It is part of the optional dependency group named coins."
         )
         hint = say('Run pip install ".[coins]" in the source folder.')
         raise TransactionError(stop("X1", message), hint) from error

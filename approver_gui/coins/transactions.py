@@ -97,7 +97,9 @@ def finish_transaction(
     """
     digests = read_transaction(untrusted, public_key, network).digests
     if len(signatures) != len(digests):
-        message = say("The transaction needs {needed} signatures, but there are {count}.")
+        message = say(
+            "The transaction needs {needed} signatures, but the number provided is {count}."
+        )
         raise TransactionError(
             stop("X1", message, needed=len(digests), count=len(signatures)),
             say("Use the transaction file and the receipts of the same ceremony."),

@@ -448,8 +448,8 @@ class DrillResult:
         if not self.absent:
             return say("All keys work: {proven}.").put(proven=", ".join(self.proven))
         message = say(
-            "Working keys: {proven}. No signature from: {absent}. Find out why before these"
-            " approvals are needed."
+            "Keys confirmed to work: {proven}. No signature was received from: {absent}."
+            " Find out why now, before a real operation needs their approvals."
         )
         return message.put(
             proven=", ".join(self.proven) or say("none"), absent=", ".join(self.absent)

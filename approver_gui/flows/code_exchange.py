@@ -141,7 +141,7 @@ def pack_files(files: Mapping[str, bytes]) -> bytes:
             )
         if _is_login(content):
             raise RefusedError(
-                say("Cannot show a login as QR code"),
+                say("Cannot show an MFA token as QR code"),
                 say("{file} is the MFA token for a login.").put(file=name),
                 say("Sign it on the computer that is logging in, or use a USB drive."),
             )

@@ -75,7 +75,7 @@ MAX_REJECTIONS = 256
 def _token_in(untrusted: object) -> ServiceToken:
     token = codec.parse(base64_bytes(exactly(str, untrusted)))
     if not isinstance(token, ServiceToken):
-        raise RecordError(say("its token is not a token for approvals"))
+        raise RecordError(say("its token is not an approval token"))
     return token
 
 
@@ -180,7 +180,7 @@ _QUESTIONS = {
     "Q2": say("Is this the token that the sheet names, and was it approved?"),
     "Q3": say("Is the file the one that was approved?"),
     "Q4": say("Did the approved key sign the approved file?"),
-    "Q5": say("Is it the HSM key that you expect?"),
+    "Q5": say("Is the approved key the HSM key that you expect?"),
     "Q6": say("Was the token still usable at the claimed time?"),
     "Q7": say("Did anyone reject the operation?"),
 }
@@ -349,8 +349,8 @@ def _refuse_signed_transaction(untrusted: bytes, signature: bytes, name: str) ->
         raise TokenFileError(
             say("This file is already signed"),
             say(
-                "A receipt is verified with the unsigned transaction, from which the digests"
-                " are computed."
+                "To verify a receipt, the unsigned transaction is needed, because the"
+                " digests are computed from it."
             ),
             say("Choose the file that was approved as {name}.").put(name=name),
         )
@@ -456,8 +456,9 @@ def _quorum(tally: ApprovalCount, *, is_known: bool, requires_sheet: bool) -> Fi
         verdict = _DOUBT
         message = say(
             "{count} approved the whole operation: {names}. The quorum of {needed} is stated"
-            " only by the receipt itself, so one approver could have forged it. Specify the"
-            " number of approvals required (--need), or use a roster that contains it."
+            " only in the receipt itself, so a single approver could have forged the"
+            " receipt. Specify the number of approvals required (--need), or use a roster"
+            " that contains that number."
         )
     listed = ", ".join(names) or say("no one")
     message = message.put(count=len(names), needed=tally.needed, names=listed)
@@ -482,7 +483,7 @@ def _token(receipt: ReceiptFile, tally: ApprovalCount) -> Finding:
         worst = next((item for item in problems if item.verdict is _STOP), problems[0])
         return Finding("Q2", worst.verdict, worst.words)
     message = say(
-        "The token is the one that the sheet names, and {count} of its approvals count."
+        "The token is the one specified in the sheet, and {count} of its approvals are counted."
     )
     return good("Q2", message, **counts)
 
@@ -584,14 +585,14 @@ def _payload(receipt: ReceiptFile, seen: SeenPayload | None) -> Iterator[Finding
         verdict, message = _STOP, say("The file is not the one that was approved as {name}.")
     elif seen.has_signature:
         message = say(
-            "The file's signed part was approved as {name}, and its signature is the one in"
-            " the receipt."
+            "The signed content of this file was approved as {name}, and the file's"
+            " signature is the one in the receipt."
         )
     elif seen.has_signature is False:
         verdict = _STOP
         message = say(
-            "The file's signed part was approved as {name}, but its signature is not the one"
-            " in the receipt."
+            "The signed content of this file was approved as {name}, but the file's"
+            " signature is not the one in the receipt."
         )
     yield Finding("Q3", verdict, message.put(name=wanted.name))
 
@@ -611,8 +612,8 @@ def _signature(
         message = say("The receipt contains signature data, but the operation signs nothing.")
         return stop("Q4", message)
     message = say(
-        "No signature proves what the cluster did. Look for the operation in the HSM's audit"
-        " log."
+        "This operation creates no signature that could prove what the cluster did. Look for"
+        " the operation in the HSM's audit log."
     )
     return note("Q4", message)
 
@@ -631,7 +632,8 @@ def _signed(
         return _STOP, _OTHER_KEY
     if is_right is None:
         return _DOUBT, say(
-            "The signature can be verified only with the signed file. Provide that file."
+            "The signature cannot be verified without the file that was signed. Provide that"
+            " file."
         )
     if sheet.argument("sent_as") == "digest":
         is_approved = hashlib.sha256(receipt.digest).digest() == wanted

@@ -202,7 +202,7 @@ def signed_by(sign: Callable[[bytes], bytes], untrusted: bytes) -> bytes:
     if isinstance(token, ServiceToken | PolicyToken | ReviewRequest):
         raise RefusedError(
             say("This is not a registration token"),
-            say("The cluster returned a token for approvals."),
+            say("The cluster returned an approval token instead."),
             say("Do not sign this token."),
         )
     return dump(with_signatures(token, [sign(digest) for digest in digests(token)]))

@@ -132,7 +132,9 @@ class CaFolder:
             )
         due = self.crl.next_update
         if due is None:
-            return Verdict.DOUBT, say("This CRL has no next update. Publish a new one.")
+            return Verdict.DOUBT, say(
+                "This CRL has no date for the next update. Publish a new CRL."
+            )
         verdict, text = Verdict.GOOD, say("Next update by {day}")
         if due <= now:
             verdict, text = Verdict.STOP, say("Expired on {day}. Publish the next CRL now.")

@@ -155,9 +155,9 @@ def _not_latest(
 ) -> RefusedError:
     date = f"{last.at:%Y-%m-%d}"
     hint = say(
-        "Nothing was changed. Use the roster with the latest policy, or import one that was"
-        " exported since then. If there is none, set the journal aside, which records that the"
-        " policy history starts again."
+        "Nothing was changed. Use the roster with the latest policy, or import a roster that"
+        " was exported after that policy took effect. If there is none, archive the journal."
+        " This records that the policy history starts again."
     )
     return RefusedError(title, message.put(number=number, known=last.number, date=date), hint)
 
@@ -334,7 +334,9 @@ class FileRosterKeeper:
             return data, roster
         raise RosterError(
             say("Cannot use this roster"),
-            say("{path} is a plain list of keys.").put(path=str(self.path)),
+            say("{path} is only a list of keys, not a complete roster.").put(
+                path=str(self.path)
+            ),
             say("Move the file to another folder and import it from there."),
         )
 

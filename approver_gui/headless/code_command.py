@@ -271,5 +271,5 @@ def _incomplete_error(codes: ReadCodes) -> ApproverError:
     return RefusedError(
         say("The QR code series is incomplete"),
         message,
-        say("Photograph the QR codes again from closer up."),
+        say("Take closer photos of the QR codes."),
     )

@@ -208,7 +208,9 @@ class RequestedOperation:
             raise RefusedError(
                 say("Cannot find the matching public key"),
                 message.put(key=name.words()),
-                say("No token was requested. Specify the key's public half with --public-key."),
+                say(
+                    "No token was requested. Specify the matching public key with --public-key."
+                ),
             )
         source = cast("FileSource", self._source)
         return transaction_operations(name, source, self._arguments.network, public_pem)

@@ -176,7 +176,7 @@ def _translate_error(error: BaseException) -> BaseException:
     if isinstance(error, KeyringLocked) or type(error).__name__ in _LOCKED:
         return KeyStoreError(
             say("The keyring is locked"),
-            say("The keyring was not unlocked when prompted. No data was lost."),
+            say("The prompt to unlock the keyring was not completed. No data was lost."),
             say("Unlock the keyring with its own password, then try again."),
         )
     if isinstance(error, PasswordDeleteError):

@@ -257,7 +257,7 @@ def _card_missing_error() -> KeyStoreError:
 _KNOWN: Mapping[str, Callable[[], KeyStoreError]] = {
     "pin-wrong": lambda: WrongPassphraseError(
         say("Wrong PIN"),
-        say("The smart card counts wrong attempts and blocks the PIN after a few."),
+        say("The smart card blocks the PIN after a few wrong attempts."),
         say(
             "Type the PIN again carefully. A blocked smart card can be unblocked with the PUK."
         ),

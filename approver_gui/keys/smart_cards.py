@@ -304,7 +304,7 @@ class SmartCardKeys:
     def _start_client(self, module: str) -> "SmartCardClient":
         if self._connect is None:
             raise KeyStoreError(
-                say("Smart cards are not supported here"),
+                say("Smart cards are not supported in this mode"),
                 say("This part of Approver GUI does not load {module}.").put(module=module),
                 say(
                     "Use the smart card in the approver's window, or with the 'sign' and"
@@ -325,7 +325,7 @@ class SmartCardKeys:
                 "This key already signs tokens or certificates under the name '{name}'."
             )
             raise KeyStoreError(
-                say("This key already has another purpose"),
+                say("This key is already used for another purpose"),
                 message.put(name=other.name),
                 say(
                     "Generate a second key on the smart card, so that tokens and certificates"

@@ -469,7 +469,6 @@ def trailing_bytes(root: FieldRecord, rest: bytes) -> tuple[Sentence, ...]:
         return ()
     root.add("trailing bytes", bytes_text(rest))
     message = say(
-        "The content is followed by extra bytes, which are signed too. Number of bytes:"
-        " {count}."
+        "Extra bytes follow the content and are also signed. Number of extra bytes: {count}."
     )
     return (message.put(count=len(rest)),)

@@ -290,16 +290,16 @@ class PayeeState(Enum):
     OTHER_ACCOUNT = (
         say(
             "The account of {name} has changed since your last approval. New account:"
-            " {account}. Verify it through a contact that you already have for the payee, not"
-            " with the coordinator."
+            " {account}. Verify it with the payee, using contact details that you already"
+            " have. Do not rely on the coordinator."
         ),
         say("More payees whose account has changed since your last approval: {count}."),
     )
     LOOKS_KNOWN = (
         say(
-            "{name} resembles a payee that you approved before, but the name is not the same."
-            " Account: {account}. Verify it through a contact that you already have for the"
-            " payee, not with the coordinator."
+            "{name} resembles a payee that you approved before, but the name is not the"
+            " same. Account: {account}. Verify it with the payee, using contact details that"
+            " you already have. Do not rely on the coordinator."
         ),
         say(
             "More payees whose names resemble, but do not match, ones that you approved"

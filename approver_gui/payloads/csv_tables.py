@@ -374,7 +374,10 @@ def _ambiguities(layout: CsvLayout, rows: _Rows) -> Iterator[Sentence]:
         if len(line.values) > layout.width or "".join(line.values[named:]).isdigit():
             yield message.put(number=line.number)
             break
-    message = say("Row {number} has a formula. A spreadsheet runs it and shows another value.")
+    message = say(
+        "Row {number} contains a formula. A spreadsheet program would evaluate it and show a"
+        " different value."
+    )
     for line in rows.shown:
         if any(map(_FORMULA.match, line.values)):
             yield message.put(number=line.number)

@@ -266,7 +266,10 @@ def _header_record(head: bytes) -> FieldRecord:
 def _read_fit(head: bytes, size: int) -> PayloadPreview | None:
     root = FieldRecord()
     if len(head) < min(size, int.from_bytes(head[4:8])):
-        reason = say("its header extends beyond the part of a large file that is read")
+        reason = say(
+            "the file is too large to be read in full, and its header extends beyond the"
+            " part that was read"
+        )
         raise UnreadablePayloadError("FIT", reason)
     top, duplicates = _parse_tree(head, root)
     images, configurations = top.below("images"), top.below("configurations")
@@ -288,7 +291,7 @@ def _read_fit(head: bytes, size: int) -> PayloadPreview | None:
         notes.append(message.put(names=", ".join(unsafe)))
     if default and default not in configurations:
         message = say(
-            "The image names {name} as its default configuration, but has no such"
+            "The image specifies {name} as its default configuration, but contains no such"
             " configuration."
         )
         doubts.append(message.put(name=default))
@@ -406,8 +409,8 @@ def _check_hashes(head: bytes, images: Mapping[str, _TreeNode]) -> tuple[Payload
     checks = check_results("checksum", failures, _CHECKSUMS_MATCH)
     if skipped := [name for name, is_equal in results if is_equal is None]:
         message = say(
-            "Checksums were not checked for {names}: the data or a supported hash is missing,"
-            " or the file is too large."
+            "The checksums of {names} were not verified, because the data is missing, there"
+            " is no supported hash, or the file is too large."
         )
         unchecked = not_checked("checksum", message.put(names=", ".join(skipped)))
         return (*checks, *unchecked) if failures else unchecked

@@ -146,14 +146,18 @@ def read_order(
     doubts = [*_ambiguities(orders, blocks, irregular)]
     if not _is_only_content(root, orders):
         doubts.append(
-            say("The payment order is inside another document, which a bank may read instead.")
+            say(
+                "The payment order is embedded in another document. A bank may read the"
+                " outer document instead."
+            )
         )
     if uncounted := _count_transactions(root) - len(payments):
         message = say(
-            "Payments in an unexpected place, which the totals do not include: {count}."
+            "Payments that are in an unexpected part of the file and are not included in the"
+            " totals: {count}."
         )
         doubts.append(message.put(count=uncounted))
-        summary = say("a document with payments that cannot all be read")
+        summary = say("a document in which some payments cannot be read")
     preview = PayloadPreview(
         say("direct debits (ISO 20022 pain.008)")
         if is_debit
@@ -370,7 +374,7 @@ def _check_totals(
     failures: Sequence[Sentence], payments: Sequence[Payment], rows: Sequence[_Row]
 ) -> tuple[PayloadCheck, ...]:
     results = check_results(
-        "totals", failures, say("No stated total differs from the payments.")
+        "totals", failures, say("Any totals stated in the file match the payments.")
     )
     unknown = next((payment for payment in payments if payment.amount is None), None)
     if unknown is None:

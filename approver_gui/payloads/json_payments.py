@@ -378,7 +378,8 @@ class _Extractor:
 
     def _report_account(self, path: str) -> None:
         message = say(
-            "The account in {place} was not checked: it is not part of a known payment."
+            "The account in {place} was not checked, because it does not belong to a"
+            " recognised payment."
         )
         self._unchecked += not_checked("payees", message.put(place=path))
 

@@ -226,8 +226,8 @@ def _change_of_kind(
         return
     if preview.coverage is Coverage.NONE:
         message = say(
-            "The content cannot be shown, although the earlier payloads for this key could be"
-            " shown."
+            "The content of this file cannot be shown, unlike that of the earlier payloads"
+            " for this key."
         )
         yield message, True
         return

@@ -326,8 +326,8 @@ def compare_payments(
     is_truncated = any(history.is_truncated for _salt, history in histories)
     if is_truncated or len(traits.payees) > MAX_PAYEES:
         message = say(
-            "The history keeps only the last {payees} payees and {references} references of a"
-            " key. Older ones are not compared."
+            "For each key, the history keeps only the last {payees} payees and {references}"
+            " references. Older ones are not compared."
         )
         comparison.notes.append(message.put(payees=MAX_PAYEES, references=MAX_REFERENCES))
     return PaymentFindings(
@@ -404,8 +404,8 @@ class _PaymentComparison:
         self.warnings[:0] = payee_warnings(states, numbers)
         if without_amounts:
             message = say(
-                "Known payees whose amounts were not compared, because no earlier amounts are"
-                " stored: {count}."
+                "Known payees whose amounts were not compared, because the history has no"
+                " earlier amounts for them: {count}."
             )
             self.notes.append(message.put(count=without_amounts))
 
@@ -455,10 +455,14 @@ class _PaymentComparison:
 
     def _check_direction(self, payments: Sequence[Payment]) -> None:
         for direction in _directions(payments) - self.directions:
-            message = say("The file has transfers, but this key has signed only direct debits.")
+            message = say(
+                "The file contains transfers, but until now this key has signed only direct"
+                " debits."
+            )
             if direction == DEBIT:
                 message = say(
-                    "The file has direct debits, but this key has signed only transfers."
+                    "The file contains direct debits, but until now this key has signed only"
+                    " transfers."
                 )
             (self.notes if self._is_unrecorded else self.warnings).append(message)
 
@@ -558,8 +562,8 @@ class _PaymentComparison:
             new = {item for item in fields if self._routing_tag(salt, item) not in earlier}
             numbers = (p.number for p in payments if not new.isdisjoint(p.routing))
             message = say(
-                "{finding} Verify it through a contact that you already have for the payee, not"
-                " with the coordinator."
+                "{finding} Verify it with the payee, using contact details that you already"
+                " have. Do not rely on the coordinator."
             ).put(finding=message)
             self.warnings.append(about_rows(message, say("Bank or routing changed"), numbers))
             return
@@ -591,7 +595,7 @@ class _PaymentComparison:
                 )
             elif amounts:
                 message = say(
-                    "The amount for {name} is {amount}. The highest recent one was {before}."
+                    "The amount for {name} is {amount}. The highest recent amount was {before}."
                 )
             elif any(
                 stored_direction == direction for stored_direction, _code, _amount in earlier

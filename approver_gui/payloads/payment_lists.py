@@ -32,7 +32,9 @@ from approver_gui.text import Sentence, same_name, say
 
 MAX_CURRENCIES = 200
 NO_AMOUNTS = say("Totals were not checked: no amounts were recognised.")
-_MIXED_TOTAL = say("A stated total adds up amounts in different currencies: {total}.")
+_MIXED_TOTAL = say(
+    "A total stated in the file combines amounts in different currencies: {total}."
+)
 
 
 class Context(NamedTuple):
@@ -429,7 +431,10 @@ class TotalsCheck:
                 if len(sums) > 1:
                     self.notes.append(_MIXED_TOTAL.put(total=text))
                 return
-        message = say("The file gives {total} as the total of {label}, but the sum is {sum}.")
+        message = say(
+            "The file states that the total of {label} is {total}, but the computed sum is"
+            " {sum}."
+        )
         self._failures.append(
             message.put(label=label, total=text, sum=format_sums(expected) or "0")
         )
@@ -440,14 +445,17 @@ class TotalsCheck:
         ``counts`` lists the possible numbers, the most likely first.
         """
         if text not in map(str, counts):
-            message = say("The file gives {stated} as the number of entries, but has {count}.")
+            message = say(
+                "The file states that the number of entries is {stated}, but it contains"
+                " {count}."
+            )
             self._failures.append(message.put(stated=text, count=counts[0]))
 
     def results(self, unchecked: Sequence[PayloadCheck]) -> Iterator[PayloadCheck]:
         """Yield the results of the totals check, then the checks that could not run."""
         skipped = (*unchecked, *self._skipped)
         if self._failures or all(check.name != "totals" for check in skipped):
-            passed = say("No stated total differs from the computed sum.")
+            passed = say("Any totals stated in the file match the computed sum.")
             yield from check_results("totals", self._failures, passed)
         yield from skipped
 

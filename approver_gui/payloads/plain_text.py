@@ -105,7 +105,7 @@ def lone_carriage_return(text: str) -> tuple[Sentence, ...]:
 
 def hidden_by_whitespace(text: str, most_blanks: int) -> Iterator[Sentence]:
     """Yield a warning for content that follows a long run of blanks or empty lines."""
-    message = say("Whitespace pushes content out of sight: {content}")
+    message = say("Content is hidden after a long run of spaces or empty lines: {content}")
     for run in _BLANK_RUN.finditer(text):
         is_indent = (
             most_blanks < MOST_BLANKS_IN_TEXT and text[run.start() - 1 : run.start()] == "\n"

@@ -249,7 +249,7 @@ def _with_certificates(preview: PayloadPreview, source: _Source) -> PayloadPrevi
         parts=(*preview.parts, *(part for block in inner for part in block.parts)),
         notes=(
             *preview.notes,
-            say("The surrounding text was not compared with the embedded PEM data."),
+            say("The text around the PEM data was not checked against that data."),
             *(note for block in inner for note in block.notes),
         ),
         doubts=(*preview.doubts, *(doubt for block in inner for doubt in block.doubts)),

@@ -247,7 +247,10 @@ def package(head: bytes, size: int | None = None) -> PayloadPreview | None:
     except (struct.error, ValueError, OverflowError, OSError, EOFError) as error:
         reason = say("its header is damaged or incomplete")
         if isinstance(error, EOFError) and len(head) < size:
-            reason = say("its header extends beyond the part of a large file that is read")
+            reason = say(
+                "the file is too large to be read in full, and its header extends beyond the"
+                " part that was read"
+            )
         raise UnreadablePayloadError("RPM", reason) from error
 
 

@@ -159,7 +159,7 @@ def _check_amounts(
         return
     # If one figure is the total, other figures in the same currency are details.
     confirmed = {amount.currency for amount in totals if amount not in wrong}
-    message = say("The reason says {stated}, but the payments add up to {total}.")
+    message = say("The stated reason mentions {stated}, but the payments add up to {total}.")
     for amount in [amount for amount in wrong if amount.currency not in confirmed][:1]:
         is_detail = not amount.is_total and any(
             amount.matches(payment.amount or Decimal(), payment.currency)
@@ -189,6 +189,6 @@ def _check_counts(text: str, payments: Sequence[Payment]) -> Iterator[tuple[Sent
         return
     # One payment can settle several invoices, and one payee can receive several payments.
     is_exact = all(match["exact"] for _count, match in stated)
-    message = say("The reason says {stated}, but the number of payments is {count}.")
+    message = say("The stated reason mentions {stated}, but the number of payments is {count}.")
     if is_exact or sum(counts) < payees:
         yield message.put(stated=stated[0][1]["figure"], count=len(payments)), True

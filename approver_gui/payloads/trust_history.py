@@ -157,8 +157,8 @@ def compare_subjects(
             (warnings if right.is_warning and not is_unrecorded else notes).append(right.gained)
     if grants and any(len(subjects) >= MAX_SUBJECTS for _salt, subjects in histories):
         message = say(
-            "The history keeps only the last {count} subjects of a key. Older ones are not"
-            " compared."
+            "For each key, the history keeps only the last {count} subjects. Older ones are"
+            " not compared."
         )
         notes.append(message.put(count=MAX_SUBJECTS))
     return list(dict.fromkeys(warnings)), list(dict.fromkeys(notes))
@@ -200,7 +200,9 @@ def _validity(subject: str, days: int, usual_days: int) -> _Right:
     Periods are rounded to powers of two. A period of up to four times the longest earlier one
     is therefore never reported, and one that is eight times as long always counts as longer.
     """
-    message = say("The lifetime for {subject} is {count} days, far longer than before.")
+    message = say(
+        "The validity period for {subject} is {count} days, which is far longer than before."
+    )
     scale = max(days, 1).bit_length()
     return _Right(
         f"validity {scale}",
@@ -217,7 +219,7 @@ def _certificate_rights(certificate: CertificateFacts, subject: str) -> Iterator
     if certificate.is_ca:
         message = say("{subject} becomes a CA. It was not one when you approved it before.")
         yield _Right("ca", message.put(subject=subject))
-        message = say("The CA {subject} may have more levels of CAs below it than before.")
+        message = say("The CA {subject} is allowed more levels of subordinate CAs than before.")
         limit = certificate.path_length
         for depth in range(min(_DEEPEST_PATH, _DEEPEST_PATH if limit is None else limit)):
             yield _Right(f"depth {depth}", message.put(subject=subject), only_after="ca")
@@ -272,7 +274,7 @@ def _usage_rights(certificate: CertificateFacts, subject: str) -> Iterator[_Righ
         for right, pattern in _POWERFUL.items():
             is_implied = certificate.is_ca and right in ("certificates", "crls")
             if re.search(pattern, plain):
-                message = say("{subject} gains a powerful key usage: {usage}.")
+                message = say("{subject} gains a security-sensitive key usage: {usage}.")
                 message = message.put(subject=subject, usage=cut(usage))
                 yield _Right(f"usage {right}", None if is_implied else message)
     # A CSR often leaves the Extended Key Usage to the CA, so only certificates are compared.
@@ -343,7 +345,7 @@ def _token_grants(traits: ComparableFacts) -> Iterator[_Grant]:
 
 def _key_url_rights(claims: Mapping[str, str]) -> Iterator[_Right]:
     """Yield a right for each domain in a JWT header's key URLs (``jku``, ``x5u``)."""
-    message = say("The token tells verifiers to fetch its key from a new domain: {url}.")
+    message = say("The token directs verifiers to fetch its key from a new domain: {url}.")
     for url in filter(None, map(claims.get, _KEY_URLS)):
         is_issuers = _domain(url) == _domain(claims.get("iss", ""))
         yield _Right(

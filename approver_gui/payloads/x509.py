@@ -286,7 +286,10 @@ def _read_der(
         preview = _read_certificate(body, algorithms, is_in_bundle=is_in_bundle)
     doubts = [*preview.doubts, *reader.doubts(tuple(_duplicate_extensions(body)))]
     if len({algorithm.encoded for algorithm in algorithms}) > 1:
-        message = say("The signature algorithm in the signed part differs from the outer one.")
+        message = say(
+            "The signature algorithm inside the signed part differs from the one stated"
+            " outside it."
+        )
         doubts.append(message)
     rest = data[len(outer.header) + len(outer.content) :]
     if armour:
@@ -583,4 +586,6 @@ def _scope_notes(
         shown: list[Value] = [*restored[:MOST_NAMED]]
         if hidden := len(restored) - len(shown):
             shown.append(say("and {count} more").put(count=hidden))
-        yield say("Certificates that are trusted again: {numbers}.").put(numbers=tuple(shown))
+        yield say("Certificates that are no longer revoked: {numbers}.").put(
+            numbers=tuple(shown)
+        )

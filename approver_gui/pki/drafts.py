@@ -146,11 +146,13 @@ def check_draft(
     """
     stated = draft.algorithm or _pss_algorithm(draft)
     if draft.identifier and stated != algorithm:
-        message = say("The {kind} names the algorithm {named}, but will be signed with {used}.")
+        message = say(
+            "The {kind} specifies the algorithm {named}, but will be signed with {used}."
+        )
         named = "/".join(stated) if stated else say("(unknown)")
         yield stop("K1", message, kind=draft.kind.value, named=named, used="/".join(algorithm))
     elif draft.identifier:
-        yield good("K1", say("The draft names the algorithm that will be used to sign it."))
+        yield good("K1", say("The draft specifies the algorithm that will be used to sign it."))
     if draft.is_root or draft.kind is DraftKind.CSR:
         yield _check_own_key(draft, key_sha256)
     if draft.is_root and draft.is_for_key(key_sha256):
@@ -171,11 +173,14 @@ def _pss_algorithm(draft: Draft) -> Algorithm | None:
 
 def _check_own_key(draft: Draft, key_sha256: bytes | None) -> Finding:
     if draft.is_for_key(key_sha256):
-        return good("K2", say("The draft is for the signing key that the sheet names."))
+        return good(
+            "K2",
+            say("The draft contains the public key of the signing key specified in the sheet."),
+        )
     if key_sha256 is None:
         message = say(
-            "The draft must be for the signing key itself, but the sheet has no key fingerprint"
-            " to compare it with."
+            "The draft must contain the signing key's own public key. This cannot be"
+            " checked, because the sheet has no key fingerprint."
         )
     elif draft.is_root:
         message = say(
@@ -183,7 +188,9 @@ def _check_own_key(draft: Draft, key_sha256: bytes | None) -> Finding:
             " Signing it would certify that key under the root's name."
         )
     else:
-        message = say("This CSR is for another key than the one that signs it.")
+        message = say(
+            "The public key in this CSR does not belong to the key that will sign it."
+        )
     return stop("K2", message)
 
 
@@ -193,6 +200,11 @@ def _check_authority_key(draft: Draft) -> Finding:
     key_bits = next(whole_elements(children(draft.spki)[1]))[1][1:]
     own = subject.digest if subject else hashlib.sha1(key_bits, usedforsecurity=False).digest()
     if authority and authority.key_identifier not in (None, own):
-        message = say("This is the key's own root, but it names another key as its issuer.")
+        message = say(
+            "This is the signing key's own root certificate, but it identifies a different"
+            " key as its issuer."
+        )
         return stop("K3", message)
-    return good("K3", say("The root names no other key as its issuer."))
+    return good(
+        "K3", say("The root certificate does not identify a different key as its issuer.")
+    )

@@ -48,7 +48,8 @@ _SECP256K1 = bytes.fromhex("06052b8104000a")
 _PEM_START = b"-----BEGIN "
 _UNREADABLE = (ValueError, IndexError, *NOT_UNDERSTOOD)
 _GIVE_CERTIFICATE = say(
-    "Provide the signing key's own certificate (--certificate), followed by those above it."
+    "Provide the signing key's own certificate (--certificate), followed by the certificates"
+    " of its issuers."
 )
 _PREPARE_AGAIN = say("Choose the key that the draft was prepared for, or prepare it again.")
 
@@ -142,7 +143,7 @@ class Finisher:
                 message = message.put(why=finding.words, check=finding.check_id)
                 raise cannot_finish(message, _PREPARE_AGAIN)
         if draft.identifier and draft.identifier not in self._identifiers:
-            message = say("The draft names another ML-DSA parameter set than the key has.")
+            message = say("The ML-DSA parameter set in the draft differs from that of the key.")
             raise cannot_finish(message, _PREPARE_AGAIN)
         if not draft.is_root and not isinstance(draft.parsed, x509.CertificateSigningRequest):
             self._check_issuer(draft.parsed)

@@ -23,7 +23,7 @@ from approver_gui.incoming.text import ParseError, toml_problem, toml_text
 from approver_gui.pki.record import about, read_file
 from approver_gui.text import Sentence, is_one_line, say
 
-_HINT = say("Correct the order and try again. Nothing was written.")
+_HINT = say("Correct the order file and try again. Nothing was written.")
 _FIRST_YEAR, _MOST_DAYS, _MAX_DNS_NAME = 1950, 36_525, 253
 _LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 _DNS_NAME = re.compile(rf"(?:{_LABEL}\.)*(?![0-9]+\Z){_LABEL}", re.ASCII | re.IGNORECASE)
@@ -120,12 +120,12 @@ class OrderTable:
         for key in self._values:
             if key not in known:
                 if similar := nearest(key, known):
-                    message = say("this key is unknown here; did you mean {key}")
+                    message = say("this field is not recognised; did you mean {key}")
                     detail = say("{place}: {words}?").put(
                         place=self._prefix + key, words=message.put(key=similar)
                     )
                     raise OrderError(self._prefix + key, detail)
-                message = say("this key is unknown here; the keys are {keys}")
+                message = say("this field is not recognised; the allowed fields are {keys}")
                 raise self.error(key, message.put(keys=tuple(known)))
 
     def _get(self, key: str) -> object:

@@ -186,7 +186,9 @@ def _hash(order: OrderTable, signer: _Key) -> Any:  # noqa: ANN401  # a private 
     elif isinstance(signer, ec.EllipticCurvePublicKey):
         default = {384: "sha384", 521: "sha512"}.get(signer.key_size, "sha256")
     elif "hash" in order:
-        raise order.error("hash", say("Ed25519 and ML-DSA keys have no choice of hash"))
+        raise order.error(
+            "hash", say("Ed25519 and ML-DSA keys do not let you choose a hash function")
+        )
     else:
         return None
     return _HASHES[order.text("hash", one_of(_HASHES)) if "hash" in order else default]
@@ -242,7 +244,7 @@ def _is_self_signed(csr: x509.CertificateSigningRequest) -> bool:
 def _profile(order: OrderTable, name: x509.Name, key: _Key, *, is_ca: bool) -> _Extensions:
     for ca_key in ("path_length", "permitted_dns"):
         if ca_key in order and not is_ca:
-            raise order.error(ca_key, say("it needs ca = true"))
+            raise order.error(ca_key, say("this field requires ca = true"))
     yield x509.BasicConstraints(is_ca, _path_length(order)), True
     yield _key_usage(order, key, is_ca=is_ca), True
     if purposes := order.texts("purposes", _purpose):
@@ -309,10 +311,13 @@ def _key_usage(order: OrderTable, key: _Key, *, is_ca: bool) -> x509.KeyUsage:
     elif unfit := tuple(sorted(uses - possible)):
         problem = say("a key of this type cannot be used for {uses}").put(uses=unfit)
     elif is_ca != ("key_cert_sign" in uses):
-        problem = say("it must contain key_cert_sign if ca = true, and only then")
+        problem = say(
+            "this field must contain key_cert_sign if ca = true, and must not contain it"
+            " otherwise"
+        )
     elif limits and (len(limits) > 1 or "key_agreement" not in uses):
         problem = say(
-            "encipher_only and decipher_only need key_agreement and exclude each other"
+            "encipher_only and decipher_only require key_agreement and cannot be used together"
         )
     else:
         return key_usage(*uses)
@@ -329,7 +334,9 @@ def _certificate(order: OrderTable, chain: _Chain, now: datetime) -> bytes:
     profile = list(_profile(order, name, key, is_ca=is_ca))
     name_key = "subject" if "subject" in order else "for"
     if not name and (is_ca or not order.texts("dns_names", parse_host)):
-        raise order.error("subject", say("it is missing, and the CSR's subject is empty"))
+        raise order.error(
+            "subject", say("this field is required because the CSR's subject is empty")
+        )
     validity = order.validity(now)
     if validity[1] > (expiry := min(above.not_valid_after_utc for above in chain)):
         message = say("the certificate would outlive its issuer, which expires at {time}")
@@ -344,7 +351,9 @@ def _certificate(order: OrderTable, chain: _Chain, now: datetime) -> bytes:
     profile.append((authority_identifier(issuer), False))
     draft = _draft(order, builder, profile, issuer.public_key())
     if (parsed := read_draft(draft)) and parsed.is_root:
-        message = say("the subject is the issuer's own name; a certificate needs another name")
+        message = say(
+            "the subject is the same as the issuer's name; choose a different subject"
+        )
         raise order.error(name_key, message)
     return draft
 
@@ -352,7 +361,9 @@ def _certificate(order: OrderTable, chain: _Chain, now: datetime) -> bytes:
 def _subject(order: OrderTable, holder: _Holder) -> x509.Name:
     if isinstance(holder, x509.Certificate):
         if "subject" in order:
-            raise order.error("subject", say("a cross-certificate keeps its subject"))
+            raise order.error(
+                "subject", say("the subject cannot be changed in a cross-certificate")
+            )
         return holder.subject
     if "subject" in order:
         return order.text("subject", parse_subject)
@@ -374,7 +385,7 @@ def _check_path_length(order: OrderTable, chain: _Chain) -> None:
         return
     most, wanted = min(limits), _path_length(order)
     if most < 0:
-        raise order.error("ca", say("the issuer's path length allows no CA below it"))
+        raise order.error("ca", say("the issuer's path length does not allow subordinate CAs"))
     if wanted is None or wanted > most:
         message = say("the issuer's path length requires a value of at most {most}")
         raise order.error("path_length", message.put(most=most))
@@ -435,7 +446,9 @@ def _is_within(name: x509.GeneralName, tree: x509.GeneralName) -> bool:
 
 def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
     if (usage := extension(issuer, x509.KeyUsage)) and not usage.crl_sign:
-        raise order.error("issuer", say("the certificate's Key Usage does not allow CRLs"))
+        raise order.error(
+            "issuer", say("the certificate's Key Usage does not allow signing CRLs")
+        )
     begin, end = order.validity(now)
     newest = order.file("record", lambda folder: scan(folder, issuer)[1])
     entries: list[x509.RevokedCertificate] = []
@@ -443,7 +456,7 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
     if newest is not None:
         path, last = newest
         if order.flag("first"):
-            message = say("the record already contains a CRL, {file}; remove this key")
+            message = say("the CA's record already contains a CRL, {file}; remove this field")
             raise order.error("first", message.put(file=path.name))
         if begin < last.last_update_utc:  # verifiers prefer the CRL with the later time
             message = say("the CRL would be older than {file}, which was issued at {time}")
@@ -453,8 +466,8 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
         entries, number = list(last), crl_number(last) + 1
     elif not order.flag("first"):
         message = say(
-            "the record contains no CRL; add the newest CRL to its folder, or set first = true"
-            " if this CA has never issued one"
+            "the CA's record contains no CRL; add the newest CRL to the record's folder, or"
+            " set first = true if this CA has never issued one"
         )
         raise order.error("first", message)
     revoked = {entry.serial_number for entry in entries}
@@ -477,7 +490,9 @@ def _revocations(
         serial = table.file("certificate", lambda path: _revocable_serial(path, issuer))
         reason = table.text("reason", one_of(REASONS)) if "reason" in table else REASONS[0]
         if reasons.setdefault(serial, reason) != reason:
-            message = say("an earlier entry gives another reason for the same certificate")
+            message = say(
+                "an earlier entry gives a different revocation reason for the same certificate"
+            )
             raise table.error("reason", message)
     for serial, reason in reasons.items():
         entry = x509.RevokedCertificateBuilder(serial).revocation_date(moment)

@@ -154,7 +154,9 @@ def as_chain(objects: Sequence[object]) -> tuple[x509.Certificate, ...]:
         left.remove(current)
         current = next((above for above in left if is_from(chain[-1], above)), None)
     if left:
-        raise ParseError(say("the file contains several certificates that are not one chain"))
+        raise ParseError(
+            say("the file contains several certificates that do not form a single chain")
+        )
     return tuple(chain)
 
 
@@ -262,7 +264,9 @@ def scan(
         # A CA with the same name and another key must be proved by its own certificate.
         # Otherwise a damaged CRL would be skipped, and its revocations would be lost.
         elif _claims(signed, issuer) and not any(is_from(signed, ca) for ca in others):
-            raise _damaged(path, say("it names this issuer, but its signature does not verify"))
+            raise _damaged(
+                path, say("it claims to be from this issuer, but its signature does not verify")
+            )
     return list(certificates.values()), _newest(list(crls.values()))
 
 
@@ -302,8 +306,8 @@ def _newest(crls: Sequence[tuple[Path, _Crl]]) -> tuple[Path, _Crl] | None:
             say("Cannot identify the newest CRL"),
             detail.put(first=path.name, second=rivals[0][0].name, number=highest),
             say(
-                "Move one of them out of the folder. In the next CRL, revoke again any"
-                " certificate that only that one revokes."
+                "Move one of the two CRLs out of the folder. If any certificates are revoked"
+                " only in that CRL, revoke them again in the next CRL."
             ),
         )
     if any(item.critical for item in crl.extensions):

@@ -111,13 +111,17 @@ def require_consent(found: Verdict, decision: Decision) -> None:
     if found is Verdict.GOOD:
         return
     typed = decision.overrule
-    hint = say("Request a new token. To sign anyway, type your reason for overruling the stop.")
+    hint = say(
+        "Request a new token. To sign anyway, type your reason for overruling the Stop verdict."
+    )
     if found is Verdict.DOUBT:
         typed = decision.acknowledgement
         hint = say("Read the warnings. To sign anyway, type an acknowledgement.")
     if not is_reason(typed):
         if typed.strip():
-            hint = say("{hint} Use words, with at least 3 characters in total.").put(hint=hint)
+            hint = say(
+                "{hint} Your text must consist of words and be at least 3 characters long."
+            ).put(hint=hint)
         detail = say("Result of the checks on this token: {verdict}.").put(
             verdict=WORDS[found.value]
         )

@@ -296,7 +296,7 @@ def _service(claim: ServiceToken, record: Record) -> Finding:
         return stop("T4", message, **values)
     is_same = signed is not None and (named or not claim.service)
     if is_same and not claim.service:
-        message = say("The file names no service; the signed data says {signed}.")
+        message = say("The file does not state a service; the signed data specifies {signed}.")
     elif is_same and claim.service == signed:
         message = say("The file claims service {claimed}, which matches the signed data.")
     elif is_same:
@@ -315,8 +315,8 @@ def _service(claim: ServiceToken, record: Record) -> Finding:
         )
     else:
         message = say(
-            "The file names no service; the signed data contains service code {code}, which is"
-            " undocumented."
+            "The file does not state a service; the signed data contains service code"
+            " {code}, which is undocumented."
         )
     return (good if is_same else doubt)("T4", message, **values)
 
@@ -332,13 +332,17 @@ def _key(claim: ServiceToken, record: Record) -> Finding:
         )
         return stop("T5", message, **values)
     if service in KEY_SERVICES and not handle:
-        message = say("Service {service} requires a key, but the signed data names no key.")
+        message = say(
+            "Service {service} requires a key, but the signed data does not specify one."
+        )
     elif service in ADMIN_SERVICES and handle:
         message = say(
             "Service {service} does not use a key, but the signed data names key {signed}."
         )
     elif handle and claimed is None:
-        message = say("The file names no key, but the signed data names key {signed}.")
+        message = say(
+            "The file does not state a key, but the signed data specifies key {signed}."
+        )
     else:
         same = say("The file claims key {signed}, which matches the signed data.")
         return good("T5", same if handle else say("No key is involved."), **values)
@@ -470,9 +474,9 @@ def _approvals(token: ServiceToken, whose: FindOwnKey) -> Iterator[Finding]:
 LOGIN = doubt(
     "T12",
     say(
-        "This file looks like a login token, so its content cannot be decoded. Anyone who has"
-        " the signed file can use it as the signer's MFA, or as the signer's approval if the"
-        " file was made from a service token."
+        "This file looks like a login token, so its content cannot be decoded. Anyone who"
+        " has the signed file can use it to pass the signer's MFA check. If the file was"
+        " derived from a service token, they can use it as the signer's approval."
     ),
 )
 
@@ -531,8 +535,8 @@ def registration(token: RegistrationToken) -> Iterator[Finding]:
         yield good("T1", say("The digest of each entry is the SHA-256 of its approval data."))
     if not hidden and not any(entry.records for entry in entries):
         message = say(
-            "The approval data cannot be decoded, which is normal for a registration. No entry"
-            " looks like a request for approval."
+            "The approval data cannot be decoded, which is normal for a registration. None"
+            " of the entries looks like a request for approval."
         )
         yield note("T2", message)
     for entry in entries:

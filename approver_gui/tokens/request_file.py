@@ -82,13 +82,16 @@ def check_request(request: ReviewRequest, now: datetime) -> Iterator[Finding]:
     """Yield the findings about a request's review period and service."""
     if request.sheet.service not in SERVICE_CODES.values():
         message = say(
-            "AWS does not document the code of the service {service}, so the token's service"
-            " cannot be verified when you confirm this request."
+            "AWS does not document the service code for {service}, so when you confirm this"
+            " request, Approver GUI cannot verify that the token is for that service."
         )
         yield note("T4", message, service=request.sheet.service)
     made_at, until = request.sheet.made_at, request.sheet.valid_until
     if until - made_at > LONGEST_REVIEW:
-        message = say("The request does not expire until {time}, but the limit is 14 days.")
+        message = say(
+            "The request does not expire until {time}, but a request can be open for at most"
+            " 14 days."
+        )
         yield stop("V1", message, time=until)
     elif made_at - now > _CLOCK_TOLERANCE:
         message = say(

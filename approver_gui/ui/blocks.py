@@ -132,7 +132,7 @@ class TimeLeft(QWidget):
     def show_left(self, left: timedelta) -> None:
         is_over = left <= timedelta()
         self.is_urgent = left < LAST_MINUTE
-        words = tr("left, expiring") if self.is_urgent else tr("left")
+        words = tr("left, expires soon") if self.is_urgent else tr("left")
         words = tr("expired") if is_over else words
         if self.is_urgent:
             self._icon.draw("stop" if is_over else "doubt", lambda: colours().stop)

@@ -549,8 +549,8 @@ class ReadCodeDialog(TaskDialog):
             )
         elif self.codes.count:
             message = tr(
-                "These QR codes do not fit together. They are from two different screens or"
-                " from another program. Scan them again from one screen."
+                "These QR codes do not belong to the same set. They are from two different"
+                " screens or from another program. Scan them again from one screen."
             )
             self._show_status(message)
         else:
@@ -564,6 +564,6 @@ def not_expected() -> ApproverError:
     """Return the error for a QR code that contains a token instead of a response."""
     return TokenFileError(
         say("This QR code contains a token"),
-        say("It contains files for approvers, not an approver's response."),
+        say("It contains files meant for approvers, not a response from an approver."),
         say("Point the camera at the approver's screen."),
     )

@@ -365,7 +365,7 @@ class ContentView(Surface):
             and enclosed.compared
             and model.row_flags.last_amounts is None
         ):
-            texts.append(tr("No earlier payments to compare with on this computer."))
+            texts.append(tr("This computer has no earlier payments to compare these with."))
         return texts if texts and self.width() < scaled(_NARROW) else [*texts, hint]
 
     def _order_tabs(self) -> None:
@@ -422,5 +422,7 @@ class ContentView(Surface):
             return ""
         listed = ", ".join(map(str, numbers[:_MOST_ACKNOWLEDGED]))
         listed += ", ..." * (len(numbers) > _MOST_ACKNOWLEDGED)
-        message = tr("Flagged payments accepted one by one: {count} (numbers {numbers}).")
+        message = tr(
+            "Flagged payments that were accepted individually: {count} (numbers {numbers})."
+        )
         return message.format(count=len(numbers), numbers=listed)

@@ -52,7 +52,7 @@ class CompareDigestDialog(PlainDialog):
         self._sha256 = sha256
         advice = tr(
             "Get the SHA-256 from the file's author or build system, not from the requester."
-            " Paste it below, or compare the words by voice."
+            " Paste it below, or compare the words in person or by phone."
         )
         digest = DigestLabel(groups_per_line=8, words=len(sha256), focus=True)
         digest.show_digest(sha256)

@@ -104,7 +104,7 @@ class WelcomeView(QWidget):
         steps = TurningRow(
             _step(1, tr("Review"), tr("See exactly what will be signed.")),
             _step(2, tr("Approve offline"), tr("By USB drive or QR code.")),
-            _step(3, tr("The HSM signs"), tr("Only once the quorum is met.")),
+            _step(3, tr("The HSM signs"), tr("Only after enough people approve.")),
             narrowest=_NARROWEST_CARD,
         )
         self.below = vbox(spacing=GAP)

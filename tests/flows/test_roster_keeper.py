@@ -56,7 +56,7 @@ def test_saved_roster_is_loaded_again_and_journalled(coordinator):
 def test_changed_key_must_be_confirmed_and_both_fingerprints_are_journalled(coordinator):
     coordinator.keep(ROSTER)
     changed = coordinator.keeper.load().with_key(USER1, NEW)
-    with pytest.raises(RefusedError, match="A key has not been compared"):
+    with pytest.raises(RefusedError, match="A new key has not been confirmed"):
         coordinator.keeper.save(changed)
     assert coordinator.another_keeper().load() == ROSTER
     coordinator.keeper.save(changed, (USER1,))
@@ -129,7 +129,7 @@ def test_import_needs_review_and_confirmation_of_each_new_key(coordinator):
     proposed = coordinator.keeper.review(path)
     assert proposed.to_be_named == {USER2}
     assert coordinator.another_keeper().load() == ROSTER
-    with pytest.raises(RefusedError, match="A key has not been compared"):
+    with pytest.raises(RefusedError, match="A new key has not been confirmed"):
         coordinator.keeper.take(proposed, (USER1,), path)
     other = coordinator.another_keeper()
     other.save(replace(other.load(), policy=Policy(3)))

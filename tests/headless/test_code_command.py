@@ -61,7 +61,7 @@ def test_token_and_approval_make_round_trip_as_qr_code_images(keyed, folders, tm
         (("show", "token"), DONE, ""),
         (("show", "token", "--answer"), REFUSED, "The token has not been signed"),
         (("show", "large"), REFUSED, "Too much data for QR codes"),
-        (("show", "login"), REFUSED, "Cannot show a login as QR code"),
+        (("show", "login"), REFUSED, "Cannot show an MFA token as QR code"),
         (("show", "token", "key"), REFUSED, "Cannot show a private key as QR code"),
         (("read", "token", "--out", "."), FILE, "Unsupported image format"),
     ],

@@ -336,7 +336,7 @@ def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):
         assert (refusal.code, "has already sent" in refusal.err) == (REFUSED, True)
     report = tmp_path / "report.html"
     coordinator.run("report", ended.json["ceremony"], "--out", report)
-    assert "Review before the token" in report.read_text(encoding="utf-8")
+    assert "Review before the token was issued" in report.read_text(encoding="utf-8")
 
 
 def test_status_reports_stored_rejections_and_withdrawal(tmp_path):

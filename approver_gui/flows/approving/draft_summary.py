@@ -25,8 +25,12 @@ _PURPOSES = {
 }
 _ANY_PURPOSE = "2.5.29.37.0"
 _CA_RIGHTS = {  # by whether it can issue CAs, and whether its DNS names are restricted
-    (True, False): say("{subject} can issue certificates for any name, and further CAs"),
-    (True, True): say("{subject} can issue certificates under {names}, and further CAs"),
+    (True, False): say(
+        "{subject} can issue certificates for any name, including CA certificates"
+    ),
+    (True, True): say(
+        "{subject} can issue certificates under {names}, including CA certificates"
+    ),
     (False, False): say("{subject} can issue only end-entity certificates, for any name"),
     (False, True): say("{subject} can issue only end-entity certificates under {names}"),
 }
@@ -54,7 +58,9 @@ def summarise_draft(enclosed: AttachedSheet) -> DraftSummary | None:
     if preview.traits.kind == "csr":
         is_specific = certificate.is_ca or draft.purposes
         headline = say("CSR: {rights}").put(rights=headline if is_specific else draft.owner)
-        details.append(say("the issuing CA decides the rights and the validity"))
+        details.append(
+            say("the issuing CA decides the certificate's permissions and validity period")
+        )
         return DraftSummary(headline, _joined(details))
     can_be_ca = checked.is_root or "key cert sign" in certificate.usages
     if can_be_ca and "ca" not in dict(preview.traits.facts):

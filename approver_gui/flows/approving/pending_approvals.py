@@ -12,7 +12,7 @@ PENDING_LIMIT = say(
     "A missing receipt does not prove misuse, because a token that expired unused has no"
     " receipt. Ask the coordinator for the receipt or the HSM's audit log."
 )
-NO_SHEET = say("Token only, without a sheet: no receipt can match it")
+NO_SHEET = say("You approved a token without a sheet, so no receipt can be matched to it")
 
 
 @dataclass(frozen=True, slots=True)

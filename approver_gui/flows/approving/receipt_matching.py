@@ -28,11 +28,11 @@ from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.operation_file import encoding
 
 NOT_VERIFIED = say(
-    "Not verified here: the other approvers' signatures and the quorum. That needs a roster"
-    " (receipt verify)."
+    "The other approvers' signatures and the quorum are not verified here. To verify them,"
+    " run receipt verify with a roster."
 )
 SIGNATURE_LIMIT = say(
-    "The HSM's signature does not name the token, and it is evidence only if the key"
+    "The HSM's signature does not show which token was used. It is evidence only if the key"
     " fingerprint on the sheet really belongs to the HSM key."
 )
 
@@ -92,8 +92,8 @@ class ReceiptMatch:
         """A message that states whether the receipt is recorded in the journal."""
         if self.verdict is Verdict.STOP:
             return say(
-                "Not recorded. Keep this file, and inform the other approvers and the person"
-                " responsible for the key."
+                "The receipt was not recorded in the journal. Keep this file, and inform the"
+                " other approvers and the person responsible for the key."
             )
         if not self.is_match:
             return say("Not recorded: only a matching receipt is recorded in the journal.")
@@ -125,7 +125,9 @@ def match_receipt(
         # Choosing the wrong file is not evidence against the receipt.
         raise TokenFileError(
             say("This is not the approved file"),
-            say("The sheet in the receipt does not name {file}.").put(file=payload.name),
+            say("The sheet in the receipt does not describe the file {file}.").put(
+                file=payload.name
+            ),
             say("Choose the file that you approved."),
         )
     digest, sheet_digest = receipt.token.digest.hex(), sha256(receipt.sheet.body).hexdigest()
@@ -254,8 +256,9 @@ def _reuse_findings(receipt: ReceiptFile, journal: Journal) -> Iterator[Finding]
         if receipt.token.digest.hex() not in entry.texts("digests"):
             message = say(
                 "The same HSM signature is in the receipt for another token, recorded at"
-                " {time}. Some mechanisms always produce the same signature for a file, but it"
-                " cannot show how a second token was used."
+                " {time}. Some mechanisms always produce the same signature for the same"
+                " file, but a repeated signature does not prove what the second token was"
+                " used for."
             )
             yield doubt("J4", message, time=entry.at)
             return

@@ -70,8 +70,8 @@ def _check_digests(sheets: Iterable[OperationRequest], digests: tuple[bytes, ...
     for sheet in sheets:
         if sheet.argument("parts") != str(len(digests)):
             message = say(
-                "The number of signatures is {claimed} in the sheet, but {count} in the"
-                " transaction."
+                "The sheet gives the number of signatures as {claimed}, but the transaction"
+                " needs {count}."
             )
             return stop("X1", message, claimed=sheet.argument("parts"), count=len(digests))
         if sheet.argument("digest") != expected.get(sheet.argument("part")):
@@ -105,7 +105,8 @@ def check_token_set(related: RelatedFiles, now: datetime) -> Iterator[Finding]:
     if names := tuple(part.path.name for part in spare):
         message = say(
             "The folder has more tokens for this transaction than it needs: {files}. Each"
-            " token allows one signature of anything. Ask the coordinator which are current."
+            " token can be used to sign any data once. Ask the coordinator which tokens are"
+            " current."
         )
         yield stop("X1", message, files=names[:MOST_NAMED])
 
@@ -133,4 +134,10 @@ def check_payees(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     yield from (stop("X13", message) for message in capped(look_alikes))
     yield from (doubt("X13", message) for message in capped(new))
     if not look_alikes and not new and any(use.payments for use in facts.addresses):
-        yield good("X13", say("You have approved payments to every payee with this key."))
+        yield good(
+            "X13",
+            say(
+                "You have already approved payments with this key to every payee in this"
+                " transaction."
+            ),
+        )

@@ -133,7 +133,7 @@ def read_approved_file(receipt: receipts.ReceiptFile, file: Path) -> FileSource:
 
 def _unusable(why: Sentence) -> RefusedError:
     hint = say("Provide the receipt of a signature and the exact file that was signed.")
-    return RefusedError(say("Cannot finish from this receipt"), why, hint)
+    return RefusedError(say("Cannot create the signed file from this receipt"), why, hint)
 
 
 def _finisher(payload: Payload, public_pem: bytes, certificate: bytes) -> "Finisher":

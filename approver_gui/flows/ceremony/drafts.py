@@ -84,8 +84,8 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
     findings = (*check_operation(draft.sheet, seen), *check_payload(enclosed))
     if draft.sheet.key and draft.sheet.key.fingerprint is None:
         message = say(
-            "The public key has not been read from the cluster yet. Approvers get a Stop unless"
-            " this draft is for the signing key itself."
+            "The public key has not been read from the cluster yet. Approvers will see the"
+            " verdict Stop unless this draft is for the signing key itself."
         )
         findings = tuple(note("K2", message) if f.check_id == "K2" else f for f in findings)
     return DraftPreview(enclosed, overview(enclosed), findings)

@@ -71,7 +71,9 @@ def recover_transaction(
     }
     parts = tuple(stored[digest] for digest in digests if digest in stored)
     if len(parts) < len(digests):
-        message = say("The transaction needs {needed} signatures, but there are {count}.")
+        message = say(
+            "The transaction needs {needed} signatures, but the number provided is {count}."
+        )
         hint = say("Discard these signatures, and sign the transaction again.")
         raise RefusedError(title, message.put(needed=len(digests), count=len(parts)), hint)
     signatures = [part.signature for part in parts]

@@ -130,5 +130,8 @@ def _require_enforceable(
         raise RefusedError(
             title,
             say("The cluster has no trust anchor."),
-            say("Register a trust anchor, then reconnect with a client certificate from it."),
+            say(
+                "Register a trust anchor, then reconnect with a client certificate that it"
+                " issued."
+            ),
         )

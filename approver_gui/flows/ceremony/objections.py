@@ -88,8 +88,9 @@ def rejected_by(ceremonies: Iterable[Ceremony]) -> str:
 
 def token_only_words(names: Iterable[str]) -> Sentence:
     message = say(
-        "These users approved only the token: {names}. Without their signed sheet, there is no"
-        " evidence that they reviewed this operation and not a different one."
+        "These users approved the token but not the sheet: {names}. Without their signed"
+        " sheet, there is no evidence that they reviewed this operation and not a different"
+        " one."
     )
     return message.put(names=", ".join(names))
 

@@ -173,5 +173,8 @@ def review_status(stored: StoredRequest, roster: Roster) -> ReviewStatus:
     return ReviewStatus(tuple(rows), max(sheet.needed, policy.needed or 0), unmet)
 
 
-_NOT_ELIGIBLE = say("The policy or the key's sharing excludes this user from approving.")
+_NOT_ELIGIBLE = say(
+    "This user may not approve, because of the approval policy or because the key is not"
+    " shared with them."
+)
 _DUPLICATE = say("The same person or key has already been counted.")

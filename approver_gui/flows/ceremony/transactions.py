@@ -198,7 +198,9 @@ def require_all_approved(
 ) -> None:
     """Raise RefusedError unless every part of a ceremony's transaction can be executed."""
     if count := waiting_parts(ceremony.operation, ceremonies):
-        message = say("Tokens of this transaction that do not have their quorum: {count}.")
+        message = say(
+            "Tokens of this transaction that do not have enough approvals yet: {count}."
+        )
         raise RefusedError(
             say("The transaction is not fully approved"),
             message.put(count=count),
@@ -283,7 +285,7 @@ def finish_from_receipts(receipt: ReceiptFile, path: Path, file: Path) -> "Signe
         "{folder} has no usable receipt for these signatures of the transaction: {parts}."
     )
     raise RefusedError(
-        say("Cannot finish from this receipt"),
+        say("Cannot create the signed file from this receipt"),
         message.put(folder=str(path.parent), parts=", ".join(map(str, missing))),
         say("Put the receipts of all the transaction's tokens in one folder."),
     )

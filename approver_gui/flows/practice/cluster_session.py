@@ -121,9 +121,9 @@ class ClusterPracticeSession(PracticeSession):
         """Create a session with the practice cluster. Raises RefusedError for any other."""
         if connection != self.connection:
             raise RefusedError(
-                say("Practice uses only its own cluster"),
+                say("Practice mode uses only its own cluster"),
                 say("A practice window cannot connect to any other cluster."),
-                say("Open the coordinator's window outside practice."),
+                say("Open the coordinator's window outside practice mode."),
             )
         return self._cluster.connect()
 

@@ -325,7 +325,7 @@ class ClusterActs(ClusterInfo):
             message = say("A cluster is already selected: {cluster}.")
             raise wrong_state_error(
                 message.put(cluster=self.cluster_id),
-                say("Continue with this cluster, or clear the selection first."),
+                say("Continue with this cluster, or deselect it first."),
             )
         facts: dict[str, Fact] = {"kind": wish.hsm_type, "subnets": wish.subnets}
         with journalled_change(self, Task.CLUSTER_CREATION, **facts):
@@ -429,8 +429,8 @@ class ClusterActs(ClusterInfo):
                 "An HSM in {zone} was requested on {at}, but no response was received."
             )
             hint = say(
-                "The HSM may be listed after a delay, and you would be charged for it. Check"
-                " again after {time}."
+                "The HSM may still appear in the list after a delay, and you would then be"
+                " charged for it. Check again after {time}."
             )
             raise wrong_state_error(
                 message.put(zone=zone, at=events[-1].at), hint.put(time=again_at)

@@ -224,8 +224,8 @@ def _rounded(amount: Decimal) -> Decimal:
 
 
 _RUNS = say(
-    "{cluster} has been running since {since} and now has {running}. So far: {hours}, about"
-    " {cost} {currency}. Each day costs {day} {currency}."
+    "{cluster} has been running since {since} and now has {running}. Usage so far is"
+    " {hours}, which costs about {cost} {currency}. Each day costs {day} {currency}."
 )
 _RUNS_EMBEDDED = say(
     "{cluster} is embedded and costs nothing. A real cluster running since {since} with"

@@ -230,13 +230,13 @@ def _users(facts: Facts) -> Iterator[Section]:
         say("Role"),
         say("Quorum key"),
         say("Comparison words"),
-        say("Key proven"),
+        say("Key confirmed to work"),
         say("On the HSMs"),
     )
     note = say(
-        "The user, role, registration and coverage are reported by the cluster. The cluster"
-        " does not show users' public keys, so a user's key is known only from a registration"
-        " on this computer."
+        "The cluster reports each user's name, role, key registration and status on the"
+        " HSMs. It does not show users' public keys, so a user's key is known only if it was"
+        " registered from this computer."
     )
     yield Section(say("Users"), columns=columns, lines=tuple(lines), note=note)
 
@@ -267,8 +267,8 @@ def _key(facts: Facts) -> Iterator[Section]:
         (say("Key reference"), key.reference),
         (say("Owner"), key.owner),
         (say("Shared with"), ", ".join(key.share_with) or say("no one")),
-        (say("Approvals to manage it"), say("{count}").put(count=key.manage)),
-        (say("Approvals to use it"), say("{count}").put(count=key.use)),
+        (say("Approvals needed to manage it"), say("{count}").put(count=key.manage)),
+        (say("Approvals needed to use it"), say("{count}").put(count=key.use)),
     ]
     if key.destroyable is not None:
         rows.append((say("Can be deleted"), say("yes") if key.destroyable else say("no")))

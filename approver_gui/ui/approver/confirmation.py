@@ -129,7 +129,7 @@ class ConfirmationView(QWidget):
         parts = (self.banner, self._entries, self.limit, None)
         self._summary = vbox(None, *parts, spacing=_SPACING)
         self.area = ScrollArea(self._summary)
-        self.repeat = CheckBox(tr("I approved this before, and I approve it again"))
+        self.repeat = CheckBox(tr("I have approved this before and want to approve it again"))
         self._caption, self.passphrase = Label(role="small", wrap=True), SecretField()
         self._caption.setBuddy(self.passphrase)
         self.status = Label(role="small", wrap=True)
@@ -174,12 +174,12 @@ class ConfirmationView(QWidget):
         if not self._is_locked:
             caption = tr("Key {key} is unlocked").format(key=review.key_name)
             self.passphrase.clear()
-        signer = tr("You approve as {user} ({role})").format(
+        signer = tr("You are approving as {user} ({role})").format(
             user=review.username, role=review.role
         )
         self._caption.show_text(f"{caption} \u00b7 {signer}")
         if not self._has_key:
-            missing = tr("Key {key}, with which you reviewed this, is not on this computer.")
+            missing = tr("You reviewed this with key {key}, which is not on this computer.")
             self._caption.show_text(missing.format(key=review.key_name))
         self.passphrase.setVisible(self._is_locked and self._has_key)
         self.show_time(now)

@@ -72,7 +72,7 @@ class DecisionSteps:
         ).format(count=len(self.accepted))
         return self.may_drop_signatures() and (
             not self.accepted
-            or ask_to_discard(self._page, tr("Acceptances not signed"), question)
+            or ask_to_discard(self._page, tr("Accepted requests are not signed"), question)
         )
 
     def may_drop_signatures(self) -> bool:

@@ -84,7 +84,7 @@ class StickNotice(MessagePanel):
     def __init__(self, find: Callable[[], Sequence[Path]] = media) -> None:
         self._find, self._connected = find, list[Path]()
         open_all = button(
-            tr("Open requests on drive"), lambda: self.chosen.emit(self._connected)
+            tr("Open the drive's requests"), lambda: self.chosen.emit(self._connected)
         )
         super().__init__("next", acts=(open_all,))
         self._poll_timer = Timer(self, _EVERY_MS, self._on_poll)

@@ -85,6 +85,6 @@ class ReceiptMatchView(QWidget):
             panel.show_facts(translate(headline(sheet)), facts)
         self._signed.setVisible(match.approval is not None)
         self._unsigned.setVisible(match.approval is None)
-        note = tr("No signature covers these fields of the receipt.")
+        note = tr("These fields of the receipt are not signed.")
         self.claims.show_facts(note, facts_of(match.claims))
         self.compare.setVisible(match.is_signed and match.approval is not None)

@@ -121,7 +121,7 @@ class RequestList(QWidget):
             if len(rows) > MAX_ROWS:
                 more = tr("and {count} more").format(count=len(rows) - MAX_ROWS)
                 layout.addWidget(Label(more, role="muted"))
-        self.folded.link.setText(tr("Expired and used ({count})").format(count=len(parts[1])))
+        self.folded.link.setText(tr("Expired or used ({count})").format(count=len(parts[1])))
         self._open.setVisible(bool(parts[0]))
         self.folded.setVisible(bool(parts[1]))
         self.setVisible(bool(listed))

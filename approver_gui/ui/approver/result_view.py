@@ -173,7 +173,7 @@ class SavedView(QWidget):
             self.stick.hide()
         self._mark.draw("good" if is_saved else "doubt")
         self._afterwards.tell(
-            tr("Nothing is approved yet. When the token arrives, you only confirm it.")
+            tr("Nothing is approved yet. When the token arrives, you only need to confirm it.")
             if is_request
             else ""
         )

@@ -205,9 +205,9 @@ class TokenCountdown(TimeLeft):
     def show_age(self, issued: datetime, now: datetime) -> None:
         left = TOKEN_LIFE - (now - issued)
         self.show_left(min(left, TOKEN_LIFE))
-        note = tr("by this computer's clock; the cluster has the final say")
+        note = tr("by this computer's clock; the cluster's clock decides")
         if is_slightly_ahead(issued, now):
-            self.state.show_text(tr("left at most; this computer's clock is slow"))
+            self.state.show_text(tr("or less left; this computer's clock is slow"))
         elif left > TOKEN_LIFE:
             self.face.show_text(tr("not yet"))
             self.state.show_text(tr("issued in the future, by this computer's clock"))
@@ -265,7 +265,7 @@ class TokenFacts(TurningRow):
         if isinstance(token, PolicyToken):
             note = tr("all of this is signed")
         if isinstance(token, ReviewRequest):
-            note = tr("a request has no token yet")
+            note = tr("no token has been issued for this request yet")
         elif not read:
             note = tr("the signed data cannot be decoded")
         self._read.show_facts(note, facts_of(read))
@@ -276,11 +276,13 @@ class TokenFacts(TurningRow):
 def _signature_scope(token: Token) -> str:
     match token:
         case ServiceToken():
-            template = tr("you sign this digest; check T1 compares it with the {count} bytes")
+            template = tr(
+                "you sign this digest; check T1 verifies it against the {count} bytes of data"
+            )
             return template.format(count=len(token.approval_data))
         case RegistrationToken() | LoginToken():
             if len(token.entries) == 1:
-                return tr("you sign this digest of the only entry")
+                return tr("you sign this digest of the file's single entry")
             template = tr("you sign the digest of each of the {count} entries")
             return template.format(count=len(token.entries))
         case PolicyToken() | ReviewRequest():

@@ -44,8 +44,8 @@ class AddressDialog(TaskDialog):
         self.cancel.hide()
         self.note(
             tr(
-                "The key cannot leave AWS, and its owner can delete it. Use it as one cosigner"
-                " of a multisig or a Safe."
+                "The key cannot be exported from AWS, and its owner can delete it. Use it as"
+                " one of several signers of a multisig wallet or a Safe account."
             )
         )
         self.network = NetworkChoice()

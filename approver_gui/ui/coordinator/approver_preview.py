@@ -144,5 +144,5 @@ class ApproverPreview(QWidget):
             self.status.show_status("note", tr("No warnings. Payees were not compared."))
         else:
             self.status.show_status(
-                "note", tr("No warnings. Approvers also check their history.")
+                "note", tr("No warnings. Approvers also compare it with their past approvals.")
             )

@@ -166,7 +166,7 @@ class ConfirmExecutionDialog(TaskDialog):
         parent: QWidget | None,
     ) -> None:
         is_rejected = any(ceremony.verified_rejections for ceremony in ceremonies)
-        question = tr("Execute with approvals that cover only the token?")
+        question = tr("Execute although only the token was approved?")
         if is_rejected:
             question = tr("Execute despite the rejection?")
         super().__init__(question, tr("Execute anyway"), parent, role="")
@@ -208,12 +208,12 @@ def ask_to_cancel(parent: QWidget, *, is_batch: bool) -> bool:
 
 def ask_to_remove(parent: QWidget, unsaved: int, *, is_batch: bool) -> bool:
     """Ask whether to remove a ceremony or batch that has unsaved signatures."""
-    question = tr("Remove without saving the signature?")
+    question = tr("Remove from list without saving the signature?")
     kept = tr(
         "This signature has not been saved yet. It will be kept so that you can save it later."
     )
     if is_batch:
-        question = tr("Remove without saving the signatures?")
+        question = tr("Remove from list without saving the signatures?")
         template = tr(
             "Unsaved signatures: {count}. They will be kept so that you can save them later."
         )

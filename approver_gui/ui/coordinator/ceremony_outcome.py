@@ -188,7 +188,8 @@ class OutcomeView(ScrolledView):
             )
             if may_ask_again:
                 kept = tr(
-                    "The reviews are kept. With a new token, approvers only confirm again."
+                    "The reviews are kept. If you request a new token, approvers only need"
+                    " to confirm again."
                 )
                 self.notice.show_status("good", kept)
                 self.notice.show()

@@ -337,7 +337,9 @@ class CeremonyPage(FileDropPage):
             if ceremony_id := self.board.newest_live():
                 self.adder.add(ceremony_id, others, are_found=True)
             if not are_found:
-                message = say("Not a reply to an open request, or damaged: {files}")
+                message = say(
+                    "These files are damaged or are not replies to an open request: {files}"
+                )
                 event = CeremonyEvent(
                     now, Verdict.DOUBT, message.put(files=", ".join(names[:MAX_NAMED]))
                 )

@@ -609,5 +609,7 @@ class LiveView(ScrolledView):
         self.problems.show_chronicle(state.chronicle)
         for control in (self.give_up, self.show_code, self.hand_out):
             control.setEnabled(not state.is_acting)
-        kept = tr("If the token expires, the reviews are kept. Approvers only confirm again.")
+        kept = tr(
+            "If the token expires, the reviews are kept. Approvers only need to confirm again."
+        )
         self.period.tell("" if state.reviewed is None else kept)

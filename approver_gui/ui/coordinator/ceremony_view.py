@@ -90,7 +90,7 @@ def _status(
             is_counted = seat.state is ApprovalState.APPROVED
             return (
                 "stop",
-                tr("Approved and rejected") if is_counted else tr("Rejected"),
+                tr("Both approved and rejected") if is_counted else tr("Rejected"),
                 file.rejection.reason,
             )
     if seat.state is ApprovalState.REFUSED:
@@ -125,9 +125,9 @@ def _waiting(
         return "waiting", tr("No reply"), tr("Did not approve")
     if reviewed and seat.voter.name in reviewed:
         received = reviewed[seat.voter.name]
-        text = tr("Reviewed; only has to confirm")
+        text = tr("Has reviewed; still needs to confirm")
         if received:
-            text = tr("Review received {time}; only has to confirm").format(
+            text = tr("Review received {time}; still needs to confirm").format(
                 time=local_time(received)
             )
         return "clock", tr("Waiting"), text
@@ -284,7 +284,7 @@ def _retry_label(status: BatchStatus) -> str:
     names = [status.places[at].item.path.name for at in status.undone]
     if len(names) == 1:
         return tr("Retry {file}").format(file=button_words(names[0], SHORT_NAME))
-    return tr("Continue with the other {count}").format(count=len(names))
+    return tr("Continue with {count} other files").format(count=len(names))
 
 
 BATCH_ROW, FEWEST_ROWS = 26, 4
@@ -331,7 +331,7 @@ class BatchView(LiveView):
         live = next((c for c in executions if isinstance(c, Ceremony) and c.is_live), None)
         if live:
             self.phrase.show_digest(comparison_digest(live.token, live.sheet))
-            text = tr("For {file}. Select a row to see the words for another file.")
+            text = tr("These words are for {file}. Select a row to see another file's words.")
             self._whose.show_text(text.format(file=translate(live.operation.title())))
 
     def show_scene(self, found: BatchStatus, scene: CeremonyViewState, now: datetime) -> None:

@@ -208,7 +208,7 @@ def status_text(deed: Deed, now: datetime) -> Sentence:
         return say("rejected, {left} left").put(left=left)
     if isinstance(deed.stage, ReadyToExecute):
         return say("{ready}, {left} left").put(ready=short, left=left)
-    template = say("{counted} of {needed}, {left} left")
+    template = say("{counted} of {needed} approved, {left} left")
     return template.put(counted=len(deed.tally.votes), needed=deed.tally.needed, left=left)
 
 
@@ -291,7 +291,11 @@ def _files_headline(found: BatchStatus, *, is_acting: bool) -> Sentence:
         return message.put(names=names, rejected=rejected, count=live)
     if found.is_blocked and live == 1:
         message = say("One file at a time: {signed} of {count} signed; {step}")
-        step = say("the next is ready to sign") if ready else say("the next needs approvals")
+        step = (
+            say("the next file is ready to sign")
+            if ready
+            else say("the next file needs approvals")
+        )
         return message.put(signed=found.signed, count=count, step=step)
     if live and ready == live:
         return say("Enough approvals: ready to sign {count} files").put(count=ready)

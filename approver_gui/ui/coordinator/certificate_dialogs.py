@@ -93,8 +93,8 @@ class CreateRootDialog(OrderDialog):
     def __init__(self, context: CoordinatorContext, ca: CaFolder, parent: QWidget) -> None:
         super().__init__(tr("Create a root certificate"), context, ca, parent)
         text = tr(
-            "The key stays in the HSM, and each certificate or CRL needs its quorum. The name"
-            " cannot be changed later."
+            "The key stays in the HSM, and each certificate or CRL must be approved by the"
+            " key's quorum. The name cannot be changed later."
         )
         self.note(text)
         name = partial(QLineEdit, maxLength=MAX_NAME_CHARACTERS)
@@ -112,7 +112,10 @@ class CreateRootDialog(OrderDialog):
         self.unsaved_fields = (self.common_name, self.organisation)
         if ca.under_review:
             self.warn(
-                tr("A root for this folder is still under review. A CA has only one root.")
+                tr(
+                    "A root certificate for this folder is still under review. A CA can have"
+                    " only one root."
+                )
             )
 
     def _subject(self) -> tuple[str, str, str]:
@@ -242,7 +245,7 @@ class PublishCrlDialog(OrderDialog):
             self.note(text.format(subject=revoked.subject, serial=revoked.serial))
             self.field(tr("Reason"), self.reason)
         if ca.crl:
-            text = tr("CRL {next} keeps all revocations of CRL {last}.")
+            text = tr("CRL {next} includes all revocations from CRL {last}.")
             self.note(text.format(next=ca.crl.number + 1, last=ca.crl.number))
         else:
             text = tr(

@@ -209,10 +209,11 @@ class CertificatesPage(Page):
         self._start.setVisible(folder is None or needs_root)
         self.choose.setVisible(folder is None)
         self.create_root.setVisible(needs_root)
-        step = tr("Run a root CA with a quorum key")
+        step = tr("Run a root CA with a quorum-protected key")
         advice = tr(
-            "Choose or create a folder for the CA. It stores the root, the issued certificates"
-            " and the CRLs, and contains no secrets. Back it up: each CRL builds on the last."
+            "Choose or create a folder for the CA. It stores the root, the issued"
+            " certificates and the CRLs, and contains no secrets. Back it up, because each"
+            " new CRL is based on the previous one."
         )
         if needs_root:
             step = tr("This folder has no root yet")

@@ -141,7 +141,7 @@ def keys_of(page: "ClusterPage") -> TitledTable[Key]:
         able = page.seen.able.get(key.reference)
         if able is None:
             return tr("none needed")
-        template = tr("{use} of {able} to use, {manage} to manage")
+        template = tr("{use} of {able} for key use, {manage} for management")
         return template.format(use=key.use_quorum, able=able, manage=key.manage_quorum)
 
     def risk(key: Key) -> QIcon:
@@ -530,7 +530,7 @@ class ClusterPage(Page):
             since = sum(
                 ceremony.requested_at >= state.survey.taken_at for ceremony in state.live()
             )
-            asked = tr("Tokens requested since then and still valid: {count}.")
+            asked = tr("Valid tokens requested since that refresh: {count}.")
             text += (" " + asked.format(count=since)) * bool(since)
             text += " " + tr("You can start a drill once you have no valid tokens.")
         self._taken.show_text(text)
@@ -659,8 +659,8 @@ class ClusterNameDialog(TaskDialog):
         super().__init__(tr("Name this cluster"), tr("Save name and colour"), parent)
         self._before = (face.name, face.colour, face.purpose)
         text = tr(
-            "The name and colour appear on every page and in every report, to prevent clusters"
-            " from being confused."
+            "The name and colour appear on every page and in every report, so that you do"
+            " not confuse one cluster with another."
         )
         self.note(text)
         self.name = self.field(tr("Name"), QLineEdit(face.name, maxLength=MAX_NAME_CHARACTERS))

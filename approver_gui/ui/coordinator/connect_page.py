@@ -539,8 +539,8 @@ class ConnectPage(Page):
             case SignedOut():
                 headline = tr("Connect to a cluster")
                 text = tr(
-                    "Open requests are kept when you disconnect. A token is lost when its"
-                    " session ends."
+                    "Open requests are kept when you disconnect. A token is lost when the"
+                    " session that requested it ends."
                 )
                 shown = (self.way, self.connect_button, self.set_up)
                 self._read_known()

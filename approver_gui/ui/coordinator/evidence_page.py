@@ -234,7 +234,7 @@ class ReceiptDialog(TaskDialog):
         facts = [fact for fact in facts_of(sheet_statements(sheet)) if fact[1]]
         operation.show_facts(translate(headline(sheet)), facts)
         self.claims = TokenFactsPanel("claimed", tr("Unverified metadata"))
-        note = tr("No signature covers these fields of the receipt.")
+        note = tr("These fields of the receipt are not signed.")
         self.claims.show_facts(note, facts_of(claims_of(opened.receipt)))
         self.need = NumberField(0, MAX_USERS, 0)
         self.need.setSpecialValueText(tr("As in the roster"))
@@ -313,7 +313,10 @@ class RecordOutcomeDialog(TaskDialog):
     def __init__(self, what: str, checks: Sequence[Sentence], parent: QWidget | None) -> None:
         super().__init__(tr("What was the outcome?"), tr("Record outcome"), parent)
         self.note(what)
-        text = tr("First check the following, in order. Your answer does not execute anything.")
+        text = tr(
+            "First check the following, in order. Recording the outcome does not execute"
+            " anything."
+        )
         self.note(text)
         for number, check in enumerate(checks, 1):
             self.note(f"{number}.  {translate(check)}")

@@ -67,7 +67,7 @@ _WIDTHS = (28, 24, 30, 18, 30)
 _USER, _TARGET = "user name", "target user name"
 _SHORT = {
     MatchKind.NOT_LOGGED: say("logging not expected"),
-    MatchKind.NOT_COVERED: say("not covered"),
+    MatchKind.NOT_COVERED: say("outside log period"),
 }
 
 

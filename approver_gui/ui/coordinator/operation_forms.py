@@ -191,7 +191,9 @@ class _PasswordForm(OperationForm):
         self.typed = NewHsmPasswordField(self.changed.emit)
         self.typed.setMaximumWidth(scaled(WIDEST))
         self.form.captioned(tr("New password"), self.typed.first, self.typed)
-        text = tr("A review needs no password. You enter it when you request the token.")
+        text = tr(
+            "No password is needed for the review. You enter it when you request the token."
+        )
         self.form.addRow("", Label(text, role="small", wrap=True))
 
     def password(self) -> SecretField:
@@ -355,7 +357,7 @@ class ShareForm(OperationForm):
         self._gives = gives
         self._state: LoggedIn | None = None
         self.key = self.field(tr("Key"), KeyChoice())
-        caption = tr("With crypto user") if gives else tr("From crypto user")
+        caption = tr("Share with user") if gives else tr("Remove access for")
         self.user = self.field(caption, SearchableComboBox())
         self.key.currentTextChanged.connect(lambda _text: self._offer_users())
 
@@ -441,8 +443,8 @@ class NewKeyForm(OperationForm):
             self.field(tr("Owner"), self.owner)
         self.shares = self.field(tr("Shared with"), CheckList(tr("Shared with")))
         numbers = [str(value) if value else tr("no one") for value in VALUES]
-        self.use = self.field(tr("Approvals to use"), ComboBox(items=numbers))
-        self.manage = self.field(tr("Approvals to manage"), ComboBox(items=numbers))
+        self.use = self.field(tr("Quorum for key use"), ComboBox(items=numbers))
+        self.manage = self.field(tr("Quorum for key management"), ComboBox(items=numbers))
         for combo in (self.use, self.manage):
             combo.setCurrentIndex(1)
         self.protected = CheckBox(tr("Protect from deletion"))

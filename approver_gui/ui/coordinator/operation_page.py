@@ -111,7 +111,9 @@ def preview_of_files(
 ) -> OperationPreview:
     """Return the preview of a batch, based on the preview of its first file."""
     if transaction_of(items[0].wish):
-        message = say("{approvers} Each of them decides once for all {count} signatures.")
+        message = say(
+            "{approvers} Each approver makes one decision that covers all {count} signatures."
+        )
         approvers = message.put(approvers=first.approvers, count=len(items))
         first = replace(first, sentence=sentence_of(items))
         return replace(first, approvers=approvers) if first.needed else first
@@ -177,7 +179,9 @@ class PreviewPanel(Panel):
         self.period.setCurrentIndex(REVIEW_DAYS.index(DEFAULT_REVIEW.days))
         period_caption = Label(tr("Review period"), role="small")
         period_caption.setBuddy(self.period)
-        hint = tr("Approvers review first. You request the token when they are ready.")
+        hint = tr(
+            "Approvers review the request first. You request the token when they are ready."
+        )
         fields = (self._why, self.reason, period_caption, self.period)
         self._fields = widget_of(
             vbox(None, Rule(), *fields, Label(hint, role="small", wrap=True), spacing=6)

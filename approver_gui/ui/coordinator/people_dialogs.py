@@ -57,9 +57,9 @@ class PersonDialog(TaskDialog):
         question = tr("Who is {user}?").format(user=member.username)
         super().__init__(question, tr("Save name"), parent)
         text = tr(
-            "The cluster stores only user names. If you record the person behind each user,"
-            " the policy can count one approval per person, or prevent the requester from"
-            " approving."
+            "The cluster stores only user names. If you record which person each user"
+            " belongs to, the policy can count one approval per person, or prevent the"
+            " requester from approving."
         )
         self.note(text)
         self.typed = QLineEdit(member.person, maxLength=MAX_PERSON_CHARACTERS)
@@ -385,15 +385,15 @@ class PolicyDialog(TaskDialog):
             tr("The requester cannot approve their own token"), on=policy.excludes_requester
         )
         self.votes = self.check_box(
-            tr("A person with several users counts once"), on=policy.one_vote_a_person
+            tr("A person with several user accounts counts once"), on=policy.one_vote_a_person
         )
         self.sheet = self.check_box(
             tr("Approvers must also sign the operation sheet"),
             on=policy.requires_sheet,
         )
         tip = tr(
-            "Approvals made with openssl or another tool cover only the token. If this option"
-            " is on, they do not count."
+            "Approvals made with openssl or another tool sign only the token, not the sheet."
+            " If this option is on, they do not count."
         )
         self.sheet.setToolTip(tip)
 
@@ -416,7 +416,7 @@ class PolicyDialog(TaskDialog):
         return (
             ""
             if self.wish() != self._before
-            else tr("Change a setting. This is the current policy.")
+            else tr("These settings match the current policy. Change at least one.")
         )
 
 

@@ -176,7 +176,7 @@ class PersonPanel(ScrollArea):
         caption = tr("Key fingerprint and comparison words")
         self._caption = Label(caption, role="small", wrap=True)
         self._digest = DigestLabel(words=FINGERPRINT_WORDS)
-        self.add, self.person = button(""), button(tr("Name person..."))
+        self.add, self.person = button(""), button(tr("Assign person..."))
         self.register = button(tr("Register a key..."))
         self.retire = button(tr("Remove person..."))
         self.remove = button(tr("Remove key..."), role="stop")
@@ -201,7 +201,7 @@ class PersonPanel(ScrollArea):
         proof = tr("This key has not been tested yet. Run a drill.")
         if member.proven_at:
             when = local_time(member.proven_at)
-            proof = tr("This key last worked on {when}.").format(when=when)
+            proof = tr("This key was last used successfully on {when}.").format(when=when)
         self._proof.show_text(proof)
         for part in (self._caption, self._proof, self._digest, self.remove):
             part.setVisible(member.key is not None)
@@ -351,7 +351,7 @@ class PeoplePage(Page):
         if review.proposed.items:
             self._ask(ReviewDialog(review, self), partial(self.people.accept, review))
         else:
-            self.said.emit(tr("The file contains nothing new"))
+            self.said.emit(tr("The file contains no changes to the roster"))
 
     def _ask(self, dialog: TaskDialog, step: Callable[[T, CoordinateFlow], Roster]) -> None:
         dialog.open_for(lambda value: self.carry_out(dialog, partial(step, value)))
@@ -434,7 +434,7 @@ def _columns() -> tuple[Column[RosterUser], ...]:
         ),
         Column(tr("User"), lambda member: member.username),
         Column(tr("Role"), lambda member: member.role or tr("unknown")),
-        Column(tr("Person"), lambda member: member.person or tr("not named")),
+        Column(tr("Person"), lambda member: member.person or tr("not assigned")),
         Column(tr("Key last tested"), proved),
     )
 

@@ -235,7 +235,9 @@ class OpenRequests(QObject):
             rejections=tuple(translate(words) for words in _rejections(group)),
             ready=group.ready,
             needed=group.needed,
-            unmet=tr("The policy requires {names}.").format(names=", ".join(unmet))
+            unmet=tr("The policy requires approval from {names}.").format(
+                names=", ".join(unmet)
+            )
             if unmet
             else "",
             until=group.until,

@@ -116,7 +116,7 @@ class RequestView(LiveView):
             tr("The review ended at {time}.")
             if request.is_expired
             else tr(
-                "Open for review until {time}. The clock starts when you request the token."
+                "Open for review until {time}. The countdown starts when you request the token."
             )
         )
         self.period.tell(period.format(time=local_time(request.until)))

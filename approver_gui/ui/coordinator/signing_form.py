@@ -180,7 +180,7 @@ class SignForm(OperationForm):
         self.file = ElidedLabel(tr("No file selected"))
         self.choose = icon_button("file", tr("Choose files..."), self._on_choose)
         self.choose_folder = button(tr("Choose folder..."), self._on_choose_folder)
-        self.from_order = button(tr("From an order..."), self._on_from_order)
+        self.from_order = button(tr("From order file..."), self._on_from_order)
         sources = FlowLayout(self.choose, self.choose_folder, self.from_order)
         self.form.captioned(tr("File"), self.choose, vbox(None, sources, self.file, spacing=4))
         self.certificate = ElidedLabel(tr("No file selected"))
@@ -310,7 +310,9 @@ class SignForm(OperationForm):
         self.files.read(self.files.paths, self._payload_factory(), known)
 
     def _on_from_order(self) -> None:
-        if path := ask_file(self, tr("Order for a certificate, CSR or CRL"), "TOML (*.toml)"):
+        if path := ask_file(
+            self, tr("Order file for a certificate, CSR or CRL"), "TOML (*.toml)"
+        ):
             self._run(partial(_prepare_order, path, self._context.clock()), self.take_draft)
 
     def take_draft(self, draft: "PreparedDraft") -> None:
@@ -410,13 +412,13 @@ class SignForm(OperationForm):
         sources = (file.source for file in self.files.picks)
         if any(source and looks_like_transaction(source.data or b"") for source in sources):
             text = tr(
-                "This file looks like a transaction. A wallet cannot use a signature of the"
-                " file itself."
+                "This file looks like a transaction. If you sign it as an ordinary file, a"
+                " wallet cannot use the signature."
             )
         elif key and is_secp256k1(key):
             text = tr(
                 "This key is for Bitcoin and Ethereum. If you sign a transaction as an"
-                " ordinary file, approvers cannot see what it pays."
+                " ordinary file, approvers cannot see its recipients or amounts."
             )
         self.transaction_note.tell(text)
         self.form.setRowVisible(self._transaction_row, bool(text))
@@ -455,7 +457,7 @@ class SignForm(OperationForm):
         if done < count:
             return tr("Reading the files: {done} of {all}...").format(done=done, all=count)
         if self.output.form() is OutputForm.CMS and not self._certificate:
-            return tr("Choose the key's certificate. A CMS signature includes it.")
+            return tr("Choose the key's certificate. It must be included in a CMS signature.")
         if self.wishes():
             return ""
         none = tr("None of these files can be signed.")

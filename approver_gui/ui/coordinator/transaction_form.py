@@ -147,7 +147,7 @@ class TransactionForm(OperationForm):
             self.failed.emit(
                 RefusedError(
                     say("Too many files at once"),
-                    say("Each transaction needs its own decision."),
+                    say("Each transaction must be approved separately."),
                     say("Choose one file."),
                 )
             )
@@ -272,7 +272,9 @@ class ConfirmStopDialog(TaskDialog):
     """
 
     def __init__(self, stops: Sequence[Finding], parent: QWidget) -> None:
-        super().__init__(tr("Sign despite the Stop?"), tr("Sign anyway"), parent, role="stop")
+        super().__init__(
+            tr("Sign despite the Stop verdict?"), tr("Sign anyway"), parent, role="stop"
+        )
         self.note(tr("This key needs no approvals, so no one else will check the transaction."))
         for finding in stops[:MAX_STOPS]:
             self.put_above(MessagePanel("stop", words=translate(finding.words)))

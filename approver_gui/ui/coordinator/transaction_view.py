@@ -115,7 +115,9 @@ class TransactionView(LiveView):
         step = CeremonyStep.SIGN if status.ready else CeremonyStep.COLLECT
         self.steps.show_step(step, is_reviewed=state.reviewed is not None, signs=True)
         self.counted.show_text(translate(progress(slowest)))
-        text = tr("{count} signatures, one for each input. Approvers decide once for all.")
+        text = tr(
+            "{count} signatures, one for each input. Each approver's decision covers them all."
+        )
         self.signatures.tell(text.format(count=count) if count > 1 else "")
         self.segments.show_count(len(slowest.tally.votes), slowest.tally.needed)
         self._demand.tell(translate(demand(slowest)))
@@ -256,7 +258,7 @@ class HandOutTransactionDialog(CopyDialog):
         self.note(
             tr(
                 "A new folder is created for the transaction and its tokens. Approvers need"
-                " the whole folder, and decide once."
+                " the whole folder, and make one decision for all the tokens."
             )
         )
         self.watched = self.check_box(tr("Watch this folder for signed files"))

@@ -102,7 +102,7 @@ def test_empty_page_explains_next_step(qtbot, tmp_path):
     stage.log_in()
     assert len(rows(page.rows)) == 6
     last = rows(page.rows)[-1]
-    assert last == ["key not in roster", "user3", "crypto-user", "not named", ""]
+    assert last == ["key not in roster", "user3", "crypto-user", "not assigned", ""]
     stage.close()
 
 
@@ -253,7 +253,7 @@ def test_roster_is_imported_after_each_key_is_compared(coordinator_ui, page):
     coordinator_ui.choose(coordinator_ui.lay(dump(a_roster()), "same.json"))
     with coordinator_ui.bot.waitSignal(page.said) as blocker:
         page.load.click()
-    assert blocker.args == ["The file contains nothing new"]
+    assert blocker.args == ["The file contains no changes to the roster"]
 
 
 def test_review_without_key_changes_needs_no_comparison(page):

@@ -72,9 +72,9 @@ class VerifyPanel(StepPanel):
 
     def __init__(self, acts: SetupController) -> None:
         about = tr(
-            "Each link in the chain is checked: genuine hardware issued the HSM's certificate,"
-            " AWS and the manufacturer certified that hardware, and the CSR contains the HSM's"
-            " own key. Do this before you initialise the cluster."
+            "These checks confirm that genuine hardware issued the HSM's certificate, that"
+            " AWS and the manufacturer certified that hardware, and that the CSR contains"
+            " the HSM's own key. Complete them before you initialise the cluster."
         )
         super().__init__(SetupStep.VERIFY, acts, tr("Verify that the HSM is genuine"), about)
         self.checks = ChecksTable()
@@ -137,8 +137,8 @@ class VerifyPanel(StepPanel):
         if not self.act_words() or self._unknown or is_reason(self.reason.text()):
             return ""
         return tr(
-            "Enter why the warnings are acceptable. The reason appears in the journal and the"
-            " report."
+            "Explain why the warnings are acceptable. The reason appears in the journal and"
+            " the report."
         )
 
     def act(self) -> None:
@@ -445,9 +445,9 @@ class AuthorityPanel(StepPanel):
 
     def __init__(self, acts: SetupController) -> None:
         about = tr(
-            "The holder of this certificate's key signs for the cluster. Every host that uses"
-            " the cluster gets the certificate as customerCA.crt. It should be valid for ten"
-            " years, and its key should be protected like an approver's key."
+            "The key of this certificate signs the cluster's certificate. Every host that"
+            " uses the cluster gets the issuing certificate as customerCA.crt. It should be"
+            " valid for ten years, and its key should be protected like an approver's key."
         )
         super().__init__(SetupStep.AUTHORITY, acts, tr("Choose the issuing certificate"), about)
         self._ca_infos: tuple[CaInfo, ...] = ()

@@ -291,7 +291,7 @@ class PriceDialog(TaskDialog):
         self.field(tr("Price per HSM per hour"), self.price)
         self.field(tr("Currency (three letters)"), self.currency)
         self.field(tr("Price date (such as 2026-11-25)"), self.noted_on)
-        self.field(tr("Cost reminder every"), self.every)
+        self.field(tr("Cost reminder interval"), self.every)
 
     def lacks(self) -> str:
         lacking = tr("Enter the price as a number, such as 1.50.")
@@ -375,7 +375,7 @@ class TearDownDialog(FinalDialog):
         self._acts.do(step, self._done, self._failed)
 
     def _report_progress(self, described: Description, seconds: float) -> None:
-        template = tr("{cluster}: {state}, {hsms} left. {seconds} s elapsed...")
+        template = tr("{cluster}: {state}, {hsms} remaining. Waiting for {seconds} s so far...")
         cluster, hsms = described.cluster_id, translate(cost.hsm_words(len(described.hsms)))
         text = template.format(
             cluster=cluster, state=described.state, hsms=hsms, seconds=int(seconds)
@@ -390,7 +390,7 @@ class TearDownDialog(FinalDialog):
         self.go_on()
         text = tr(
             "You stopped waiting. Deletions that were already requested will continue. Open"
-            " this dialog again to complete the rest."
+            " this dialog again to delete what remains."
         )
         self.progress.show_text(text)
 

@@ -327,17 +327,17 @@ class QuorumPanel(StepPanel):
 
     def act_words(self) -> str:
         if self._open:
-            return tr("Raise the user quorum")
+            return tr("Raise user service quorum")
         if not self._is_kept():
             return tr("Save decision")
         if self.acts.flow and self.acts.flow.needs_user_value:
-            return tr("Request token for the user quorum")
+            return tr("Request token for user service quorum")
         value = self.acts.facts.wishes.admin_quorum
         return tr("Raise quorum values to {value}...").format(value=value) if value else ""
 
     def lacks(self) -> str:
         if self._open:
-            missing = tr("Approvals are missing.") if self._open.tally.missing else ""
+            missing = tr("More approvals are needed.") if self._open.tally.missing else ""
             return self.token.lacks() or missing
         if not self._is_kept():
             if problems := self._config().problems():

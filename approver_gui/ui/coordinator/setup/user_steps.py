@@ -379,9 +379,10 @@ class CreateKeyPanel(StepPanel):
         applies = self._wants_key() and not self.key.lacks() and bool(self.key.key().use)
         self.sheets.setVisible(applies and not has_rules(facts.roster))
         text = tr(
-            "A token does not show what will be signed, but its sheet does. With this policy,"
-            " approvals that cover only the token, such as those made with openssl, do not"
-            " count. Changing the policy later needs approvals."
+            "A token does not show what will be signed, but its sheet does. With this"
+            " policy, an approval counts only if the sheet is also signed, so approvals made"
+            " with openssl, for example, do not count. Changing the policy later needs"
+            " approvals."
         )
         if has_rules(facts.roster):
             text = translate(sheet_rule(facts))
@@ -514,7 +515,7 @@ class RehearsePanel(StepPanel):
             " signed. This confirms that the keys are available and working before you need"
             " them."
         )
-        super().__init__(SetupStep.REHEARSE, acts, tr("Sign for the first time"), about)
+        super().__init__(SetupStep.REHEARSE, acts, tr("Create a first test signature"), about)
         self.how = Label(wrap=True)
         self.fill(self.how)
         self.add_look_again()

@@ -271,7 +271,7 @@ def test_raising_last_quorum_value_requires_approvals(stage):
         stage.press(SetupStep.QUORUM)
 
     raise_it()
-    assert panel.primary.text() == "Request token for the user quorum"
+    assert panel.primary.text() == "Request token for user service quorum"
     raise_it()
     assert panel.counted.text() == "Approvals: 0 of 2"
     panel.cancel.click()
