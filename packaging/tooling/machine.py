@@ -264,7 +264,9 @@ def _install(packages: tuple[str, ...]) -> str:
 
 def apt_mirrors() -> list[str]:
     """Return the repository URLs that apt on this computer uses."""
-    args = ("indextargets", "--format", "$(REPO_URI)", "Created-By: Packages")
+    # Without --no-release-info, apt omits repositories whose lists it has not downloaded.
+    query = ("--no-release-info", "--format", "$(REPO_URI)", "Created-By: Packages")
+    args = ("indextargets", *query)
     result = subprocess.run(["apt-get", *args], check=False, capture_output=True, text=True)
     return result.stdout.splitlines()
 
