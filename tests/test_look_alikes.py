@@ -65,7 +65,7 @@ def test_skeleton_returns_stable_values_for_ordinary_names():
     assert skeleton("\u0411\u043e\u0433\u0434\u0430\u043d") == "\u0431o\u0433\u0434a\u043d"
 
 
-def test_end_of_a_long_text_is_checked():
+def test_look_alike_and_hidden_characters_are_found_at_the_end_of_a_long_text():
     text = "An ordinary line.\n" * 100_000
     assert mixed_words(f"{text}N\u1d0frdwind") == ("N\u1d0frdwind",)
     assert (hidden_characters(f"{text}\x1b"), hidden_characters(f"{text}\ufeff")) == (1, 1)

@@ -171,7 +171,7 @@ def _set_bits(node: DerNode, count: int) -> list[int]:
 def _claim_bits(node: DerNode, names: Sequence[str]) -> str:
     """Return the names of the bits that are set in a BIT STRING.
 
-    The field is marked as displayed only if it is the exact DER encoding of those bits.
+    If the field is exactly the DER encoding of those bits, it is marked as displayed.
     """
     bits = _set_bits(node, len(names))
     if bits:

@@ -87,7 +87,7 @@ def test_transfer_is_executed_whether_the_cluster_returns_high_s_or_low_s(accoun
         assert account.chain.balance(payee) == value
 
 
-def test_transfer_of_type_4_is_executed_with_its_delegation(account, dice):
+def test_type_4_transaction_transfers_ether_and_applies_its_delegation(account, dice):
     payee, other = random_address(dice), Account.from_key(dice.randbytes(32))
     delegation = other.sign_authorization(
         {"chainId": CHAIN_ID, "address": account.token, "nonce": 0}
@@ -115,7 +115,7 @@ def test_allowance_is_granted_and_revoked(account, dice):
     assert account.tokens(spender, account.address) == [0, TOKENS]
 
 
-def test_safe_executes_with_a_cosigner_and_refuses_a_changed_amount(account, dice):
+def test_safe_executes_a_cosigned_transaction_and_refuses_a_changed_amount(account, dice):
     chain, cosigner = account.chain, Account.from_key(dice.randbytes(32))
     safe = chain.deploy("SafeProxy", eth_abi.encode(["address"], [chain.deploy("Safe")]))
     owners, unused = [account.address, cosigner.address], (ZERO_ADDRESS, b"", ZERO_ADDRESS)

@@ -330,7 +330,9 @@ def test_subordinate_ca_issues_certificate_that_cluster_and_openssl_accept(
     assert foundry.openssl_accepts(tmp_path, issued, top, below_root, **strictly)
 
 
-def test_certify_refuses_a_csr_that_cannot_become_a_subordinate_ca(root, below):
+def test_parent_ca_refuses_to_certify_a_csr_that_is_unsuitable_for_a_subordinate_ca(
+    root, below
+):
     same = create_ca_csr(below, "same", Subject("Root"))
     unasked = secret("never asked for")
     for request, why in (

@@ -109,7 +109,7 @@ def test_empty_certificate_set_causes_one_stop_for_each_missing_file():
     assert len([finding for finding in findings if finding.verdict is Verdict.STOP]) == 6
 
 
-def test_certificates_missing_after_initialisation_are_only_a_warning():
+def test_missing_certificates_are_only_a_warning_once_the_cluster_is_initialised():
     good = papers()
     later = replace(
         good, csr=None, manufacturer_hardware=None, manufacturer_root=None, cluster=good.hsm
@@ -238,7 +238,7 @@ def test_deceptive_certificate_sets_get_a_stop_verdict(spoiled, expected):
     assert stops(spoiled) == {*expected.split()}
 
 
-def test_trusted_root_is_not_trusted_for_the_other_chain():
+def test_root_trusted_for_the_aws_chain_is_not_trusted_for_the_manufacturer_chain():
     single_root, _expected = deceiving()["one root for both chains"]
     assert stops(single_root, TrustedRoots({Root.AWS: fingerprint(single_root.aws_root)})) == {
         "C3",
@@ -469,7 +469,7 @@ def test_real_hsm1_chain_verifies_with_warning_for_expired_root():
     assert sum("AWS's" in message for message in proven) == 3
 
 
-def test_real_chain_gets_an_unknown_root_stop_only_for_the_root_that_is_not_built_in():
+def test_real_chain_causes_an_unknown_root_stop_only_if_its_root_is_not_built_in():
     assert fingerprint(split().manufacturer_root) == KNOWN_ROOTS[1].sha256
     assert not_good(check_certificates(split(), trust(), BEFORE)) == {"C15": Verdict.STOP}
     findings = check_certificates(split(), TrustedRoots(), BEFORE)

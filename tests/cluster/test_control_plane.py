@@ -151,7 +151,7 @@ ASKED = {
 
 
 @pytest.mark.parametrize("act", CHANGES)
-def test_each_change_sends_exactly_the_expected_request(aws, plane, act):
+def test_each_cluster_change_sends_exactly_the_expected_aws_request(aws, plane, act):
     asked, response = ASKED[act]
     aws.will(answer(response))
     result = CHANGES[act](plane)
@@ -162,7 +162,7 @@ def test_each_change_sends_exactly_the_expected_request(aws, plane, act):
 # Responses
 
 
-def test_description_has_all_fields_except_password(aws, plane):
+def test_cluster_description_has_all_fields_except_the_password(aws, plane):
     aws.will(answer({"Clusters": [a_cluster()]}))
     description = plane.describe(CLUSTER)
     assert description.state == "UNINITIALIZED"
@@ -336,7 +336,9 @@ UNREADABLE = [
         ),
     ],
 )
-def test_change_with_incomplete_response_has_unknown_outcome(aws, plane, act, reply, words):
+def test_outcome_of_a_cluster_change_is_unknown_if_the_aws_response_is_incomplete(
+    aws, plane, act, reply, words
+):
     aws.will(reply)
     with pytest.raises(HsmOutcomeUnknownError, match=words):
         CHANGES[act](plane)

@@ -345,7 +345,7 @@ def test_root_with_pss_only_key_is_accepted(tmp_path):
 # --- real-world file layouts ---
 
 
-def test_unambiguous_chain_is_reordered_and_cleaned():
+def test_chain_is_reordered_and_deduplicated_if_its_order_is_unambiguous():
     issuing, policy, root = certificates(of_length(3))
     signed, whole = signed_by(of_length(3)[0]), issuing + policy + root
 

@@ -76,7 +76,7 @@ def test_missing_byte_is_detected_at_any_position(dice):
                 unpack(lost)
 
 
-def test_signed_answer_fits_in_one_qr_code(dice):
+def test_approvers_signed_answer_fits_in_one_qr_code(dice):
     answer = SignedAnswer(
         dice.randbytes(8), "u" * 31, "admin", (dice.randbytes(256), dice.randbytes(256))
     )

@@ -227,7 +227,7 @@ def test_reader_does_not_inherit_the_environment(monkeypatch):
 
 
 @pytest.mark.parametrize("kind", ["JPEG", "BMP"])
-def test_confined_reader_decodes_other_formats(tmp_path, kind):
+def test_confined_reader_decodes_image_formats_other_than_png(tmp_path, kind):
     series = split(parcel.pack({"payload": b"text"}))
     QImage.fromData(png(encode_grid(series.texts[0], series.version))).save(
         str(tmp_path / "a"), kind

@@ -179,7 +179,7 @@ def test_output_never_counts_as_change_because_of_its_derivation_path_or_labels(
         (OURS, TAPROOT),
     ],
 )
-def test_output_to_another_wallet_of_the_key_is_a_payment(source, script):
+def test_output_to_another_wallet_with_the_same_key_counts_as_a_payment(source, script):
     result = review([source], [(COIN - 1000, script)])
     assert (result.change, result.transfers[0].address) == (0, address(script))
 
@@ -351,7 +351,9 @@ def test_psbt_may_have_at_most_100_inputs(version):
         (50 * COIN, COIN // 10 + 1, ["X7 stop"]),
     ],
 )
-def test_fee_is_reported_if_high_for_the_payment_or_above_the_limits(paid, fee, expected):
+def test_fee_is_reported_if_it_is_high_relative_to_the_payment_or_exceeds_the_limits(
+    paid, fee, expected
+):
     outputs = [(paid, PAYEE_SCRIPT), (9 * COIN, OWN.p2wpkh)]
     result = review([(paid + fee + 9 * COIN, OWN.p2wpkh)], outputs)
     assert (alarms(result), result.fee) == (expected, fee)
@@ -385,7 +387,7 @@ def test_data_output_is_a_warning_and_is_shown_in_full():
     ],
     ids=lambda script: script[:3].hex(),
 )
-def test_one_satoshi_to_a_script_without_an_address_is_a_stop(script):
+def test_paying_even_one_satoshi_to_a_script_without_an_address_is_a_stop(script):
     result = review([OURS], [*PAYMENT, (1, script)])
     assert (alarms(result), result.change) == (["X8 stop"], 0)
     assert headline(result) == "Send 0.00000001 BTC to no address"
@@ -424,7 +426,7 @@ def test_look_alike_of_the_keys_own_address_is_a_stop(source):
     assert words(result, "X13").startswith(f"The address {fake} begins and ends like {real},")
 
 
-def test_every_look_alike_of_another_payee_is_marked_in_its_row():
+def test_every_address_that_resembles_another_payee_is_marked_in_its_row():
     scripts = [PAYEE_SCRIPT, *(look_alike(PAYEE_SCRIPT, number) for number in range(8))]
     result = review([OURS], [(11_111_000, script) for script in scripts])
     findings = [item for item in result.findings if item.check_id == "X13"]

@@ -93,7 +93,7 @@ def call(request):
 
 
 @pytest.mark.parametrize("kind", [0, 1, 2, 4])
-def test_payment_of_each_type_is_read(kind):
+def test_payment_is_read_from_each_transaction_type(kind):
     data = unsigned_transaction(kind)
     result = read(data, ETHEREUM)
     assert alarms(result) == (["X12 doubt"] if kind == 4 else [])
@@ -211,7 +211,7 @@ def test_maximum_fee_is_reported_if_it_exceeds_the_limits(kind, fee, expected):
     assert (alarms(result), result.fee) == (expected, fee)
 
 
-def test_largest_fee_is_shown_in_full():
+def test_largest_possible_fee_is_shown_in_full():
     data = unsigned_transaction(2, gasLimit=2**256 - 1, gasPrice=2**256 - 1)
     whole, fraction = divmod((2**256 - 1) ** 2, ETHER)
     assert f"{whole:,}.{fraction:018} ETH" in shown(read(data, ETHEREUM).preview)
@@ -262,7 +262,7 @@ def test_zero_payment_to_the_zero_address_causes_no_warning(call):
 
 
 @pytest.mark.parametrize("data", [ethereum_payment(OWN, 0), safe_transaction(SAFE, 0)])
-def test_cancellation_has_no_payee(data):
+def test_cancellation_transaction_has_no_payee(data):
     result = read(data, ETHEREUM)
     assert (alarms(result), result.preview.transaction.addresses) == ([], ())
 
@@ -286,7 +286,7 @@ def test_each_selector_is_the_hash_of_the_named_function(table, signatures):
     assert names == {selector(item): item.partition("(")[0] for item in signatures}
 
 
-def test_each_selector_of_an_owner_change_is_the_hash_of_its_parameters():
+def test_owner_change_selectors_and_parameter_types_match_their_function_signatures():
     parameters = {
         key: ",".join("uint256" if name == "threshold" else "address" for name in names)
         for key, (names, _message) in ethereum_calls._OWNER_CHANGES.items()
@@ -367,7 +367,7 @@ def test_verdict_of_an_allowance_depends_on_its_amount(call, units, expected, te
     assert (alarms(result), headline(result)) == (expected, text.format(in_groups(TO)))
 
 
-def test_allowance_of_zero_at_an_unknown_contract_is_a_warning(call):
+def test_allowance_of_zero_is_a_warning_if_the_contract_is_unknown(call):
     # For an NFT contract, the same call gives away the token with the number 0.
     assert alarms(call(PAYEE, 0, call_data(APPROVE, OWN, 0))) == ["X10 doubt"]
 
@@ -375,7 +375,7 @@ def test_allowance_of_zero_at_an_unknown_contract_is_a_warning(call):
 # --- Delegations and look-alikes ---
 
 
-def test_delegation_in_a_transaction_is_a_warning_that_names_the_code():
+def test_delegation_causes_a_warning_that_names_the_delegate_contract():
     data = unsigned_transaction(4, authorizationList=[[0, PAYEE, 3, 1, 10, 11]])
     result = read(data, ETHEREUM)
     assert (alarms(result), TO in words(result, "X12")) == (["X12 doubt"], True)

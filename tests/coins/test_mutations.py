@@ -54,7 +54,7 @@ class Observer:
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_change_to_any_byte_is_refused_or_visible_or_has_no_effect(name, dice, cases):
+def test_change_to_any_byte_is_refused_or_shown_unless_it_has_no_effect(name, dice, cases):
     data, network, _mutate = SAMPLES[name]
     observer, is_hex = Observer(data, network), name in TRANSACTIONS
     raw = bytes.fromhex(data[2:].decode()) if is_hex else data
@@ -66,7 +66,7 @@ def test_change_to_any_byte_is_refused_or_visible_or_has_no_effect(name, dice, c
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_changing_any_fields_is_refused_or_shown_or_has_no_effect(name, dice, cases):
+def test_change_to_any_fields_is_refused_or_shown_unless_it_has_no_effect(name, dice, cases):
     original, network, mutate = SAMPLES[name]
     observer, accepted = Observer(original, network), [original]
     for _ in range(cases(1000, 200)):
@@ -105,7 +105,7 @@ def assert_handled(data, network):
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_damaged_file_is_previewed_and_is_refused_or_can_be_signed(name, dice, cases):
+def test_damaged_file_does_not_crash_preview_review_or_signing(name, dice, cases):
     original, network, mutate = SAMPLES[name]
     for _ in range(cases(100, 25)):
         data = mutate(original, dice) if dice.randrange(3) else original
@@ -119,7 +119,7 @@ def test_damaged_file_is_previewed_and_is_refused_or_can_be_signed(name, dice, c
 
 
 @pytest.mark.parametrize("network", [BITCOIN, ETHEREUM])
-def test_random_bytes_are_previewed_and_are_refused_or_can_be_signed(network, dice, cases):
+def test_random_bytes_do_not_crash_preview_review_or_signing(network, dice, cases):
     starts = (b"", MAGIC, b"cHNidP8", b"70736274ff", b"0x02", b"0xc9", b"{", b'"', b"\xff\xfe")
     for _ in range(cases(1000, 100)):
         noise = dice.randbytes(dice.choice((0, 1, 3, 9, 200)))

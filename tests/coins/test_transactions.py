@@ -140,14 +140,14 @@ def test_preview_with_an_invalid_public_key_shows_no_transaction(key):
     assert preview_transaction(ethereum_payment(), key, ETHEREUM).transaction is None
 
 
-def test_preview_shows_the_fee_and_digests_of_the_review():
+def test_preview_shows_the_fee_and_the_same_digests_as_the_review():
     preview = preview_transaction(PSBT, KEY.point.hex(), BITCOIN)
     assert "Fee | 0.00003 BTC" in shown(preview)
     digests = [value for _label, value in preview.parts[-1].rows]
     assert digests == [digest.hex() for digest in read(PSBT, BITCOIN).digests]
 
 
-def test_addresses_of_the_private_key_1_are_the_well_known_ones():
+def test_private_key_with_value_1_yields_its_well_known_addresses():
     point = b"\2" + GENERATOR.x.to_bytes(32)
     assert key_addresses(point, BITCOIN) == {
         "p2wpkh": "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
@@ -235,7 +235,7 @@ def test_high_s_and_low_s_signatures_normalise_to_the_same_s_and_recovery_id(dic
 
 
 @pytest.mark.parametrize("short", [0, 1], ids=["r", "s"])
-def test_short_r_or_s_is_accepted_unpadded_and_is_written_as_each_format_requires(short):
+def test_signature_with_a_short_r_or_s_is_accepted_and_encoded_correctly_in_each_format(short):
     for data in (ethereum_payment(), safe_transaction()):
         (digest,) = read(data, ETHEREUM).digests
         signatures = (sign(digest, nonce) for nonce in count(1))
@@ -251,7 +251,9 @@ def test_short_r_or_s_is_accepted_unpadded_and_is_written_as_each_format_require
 
 
 @pytest.mark.parametrize(("kind", "chain"), [(0, 1), (0, 11155111), (1, 1), (2, 1), (4, 1)])
-def test_signed_transaction_has_the_same_fields_and_the_v_of_its_type(kind, chain):
+def test_signed_transaction_keeps_its_fields_and_has_the_correct_v_value_for_its_type(
+    kind, chain
+):
     data, network = unsigned_transaction(kind, chainId=chain), f"eip155:{chain}"
     start, (digest,) = 4 if kind else 2, read(data, network).digests
     fields = decode_rlp(bytes.fromhex(data[start:].decode()))

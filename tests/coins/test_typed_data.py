@@ -88,7 +88,7 @@ def digest(signature, *values):
     ],
     ids=lambda value: value[:10] if isinstance(value, str) else "",
 )
-def test_value_is_signed_and_shown(kind, value, word, text):
+def test_value_of_each_type_is_included_in_the_digest_and_shown(kind, value, word, text):
     result = review(single(kind, value))
     assert result.digests == (digest(f"Note({kind} item)", word),)
     assert f"\nitem | {text}\n" in shown(result.preview)
@@ -213,14 +213,14 @@ def nested(levels, name="a", leaf=7, kind="uint8"):
 
 
 @pytest.mark.parametrize("wrap", [bytes, lambda data: json.dumps(data.decode()).encode()])
-def test_typed_data_may_have_32_levels(wrap):
+def test_typed_data_may_be_nested_at_most_32_levels_deep(wrap):
     data = parse_typed_data(wrap(nested(32)))
     assert data.number("message" + ".a" * 31) == 7
     with pytest.raises(TransactionError, match="nested too deeply"):
         parse_typed_data(wrap(nested(33)))
 
 
-def test_most_values_are_shown_at_the_deepest_level_with_the_longest_names():
+def test_preview_shows_typed_data_with_the_maximum_value_count_depth_and_name_length():
     name = "n" * 100
     preview = review(nested(31, name, [7] * 1999, "uint8[]")).preview
     assert f"{'.'.join([name] * 30)}[1998] | 7" in shown(preview)
@@ -320,7 +320,7 @@ def test_gas_limits_without_a_refund_cause_no_warning():
     ],
     ids=["add", "remove", "swap", "threshold"],
 )
-def test_change_of_owners_is_a_warning_or_a_stop_if_malformed(data, text):
+def test_change_of_safe_owners_is_a_warning_if_well_formed_and_a_stop_otherwise(data, text):
     result = review(safe_transaction(SAFE, 0, data))
     assert (alarms(result), words(result, "X12")[: len(text)]) == (["X12 doubt"], text)
     for irregular in (data + b"\0", data[:-1]):
@@ -337,11 +337,11 @@ def test_change_of_owners_is_a_warning_or_a_stop_if_malformed(data, text):
     ],
     ids=bytes.hex,
 )
-def test_other_call_of_a_safe_to_itself_is_a_stop(data):
+def test_call_from_a_safe_to_itself_is_a_stop_unless_it_is_an_owner_change(data):
     result = review(safe_transaction(SAFE, 0, data))
     assert (alarms(result), headline(result)) == (["X12 stop"], "Change how the Safe works")
 
 
-def test_new_owner_that_imitates_the_key_is_a_stop():
+def test_new_safe_owner_that_resembles_the_keys_own_address_is_a_stop():
     data = call_data("0d582f13", f"{OWN[:6]}{'5' * 32}{OWN[-4:]}", 1)
     assert alarms(review(safe_transaction(SAFE, 0, data))) == ["X12 doubt", "X13 stop"]

@@ -184,7 +184,7 @@ def hsm(serial: str) -> HsmInfo:
     return HsmInfo("Marvell", "LS2", serial, "2")
 
 
-def test_cluster_is_recognised_on_any_connection_if_one_hsm_remains(book):
+def test_cluster_is_recognised_on_any_connection_if_one_known_hsm_remains(book):
     first, is_new = book.meet(HERE, FIRST, NOW)
     later = ClusterIdentity("", frozenset({"3.0A0102", "3.0A0199"}))
     assert is_new

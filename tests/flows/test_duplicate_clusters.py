@@ -118,7 +118,7 @@ def test_duplicates_are_merged_without_loss(recognition, tmp_path):
     assert examine(recognition.journal.path).entries == journal.entries
 
 
-def test_merge_keeps_the_setup_roster_if_the_record_without_identity_has_no_roster(
+def test_merging_duplicate_clusters_keeps_the_roster_if_only_the_identified_one_has_it(
     recognition, tmp_path
 ):
     _, identified = store_duplicates(recognition, create_cluster(tmp_path / "a.cluster"))

@@ -152,7 +152,7 @@ def test_write_detects_drive_that_corrupts_data(path, monkeypatch, changed):
 
 
 @pytest.mark.not_under_wine("Wine 8 makes no symbolic links")
-def test_require_free_rejects_taken_name_and_missing_folder(path):
+def test_output_path_is_refused_if_it_already_exists_or_its_folder_is_missing(path):
     require_free(path)
     assert not path.exists()
     path.symlink_to(path.with_name("nowhere"))
@@ -286,7 +286,7 @@ TEXTS = (
 )
 
 
-def test_spreadsheet_guard_marks_formulas_numbers_and_dates_as_text():
+def test_escape_cell_marks_formulas_numbers_and_dates_as_text():
     for text in (*FORMULAS, *MORE_FORMULAS, *VALUES, *DATES, "falsch"):
         assert escape_cell(text) == f"'{text}"
     for text in TEXTS:

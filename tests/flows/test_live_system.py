@@ -87,13 +87,13 @@ def test_folder_outside_any_drive_is_not_reported_as_removed(first_process, stic
         write_file(locked / "a.json", b"{}")
 
 
-def test_writable_folder_does_not_need_init_process(monkeypatch, tmp_path):
+def test_writing_to_a_writable_folder_does_not_contact_the_init_process(monkeypatch, tmp_path):
     monkeypatch.setenv("APPROVER_LIVE", str(tmp_path / "nobody"))
     write_file(tmp_path / "a.json", b"{}")
     assert (tmp_path / "a.json").exists()
 
 
-def test_take_out_releases_usb_drive(first_process, sticks, tmp_path):
+def test_eject_drive_releases_the_usb_drive(first_process, sticks, tmp_path):
     eject_drive(tmp_path)
     assert sticks.released == [tmp_path]
 

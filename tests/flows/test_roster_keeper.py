@@ -68,7 +68,7 @@ def test_changed_key_must_be_confirmed_and_both_fingerprints_are_journalled(coor
     }
 
 
-def test_key_proof_and_user_removal_are_saved_and_journalled(coordinator):
+def test_proof_of_key_possession_and_user_removal_are_saved_and_journalled(coordinator):
     coordinator.keep(ROSTER)
     coordinator.keeper.save(coordinator.keeper.load().proved([USER1], coordinator.clock()))
     assert coordinator.another_keeper().load().members[0].proven_at == coordinator.clock()
@@ -143,7 +143,7 @@ def test_import_needs_review_and_confirmation_of_each_new_key(coordinator):
     assert imported["named"] == (USER2,)
 
 
-def test_import_ignores_proof_times_in_file(coordinator):
+def test_import_ignores_the_times_of_key_possession_proofs_in_the_imported_file(coordinator):
     proved = ROSTER.with_key(USER2, NEW).proved([USER1, USER2], coordinator.clock())
     coordinator.keep(ROSTER.proved([USER1], coordinator.clock()))
     coordinator.clock.move(days=9)

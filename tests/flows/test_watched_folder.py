@@ -55,7 +55,7 @@ def stick(tmp_path):
     return Stick(tmp_path)
 
 
-def test_file_is_reported_once_it_is_stable_and_is_not_modified(stick):
+def test_file_is_reported_when_it_stops_changing_and_is_left_untouched(stick):
     path = stick.put()
     os.utime(path, ns=(10**18, 10**18))
     before = path.stat()

@@ -47,7 +47,7 @@ OF_CLUSTERS = {
 LINUX = pytest.mark.linux_only("it has the terminal of an embedded cluster")
 
 
-def test_every_json_command_is_covered():
+def test_every_command_with_a_json_option_has_a_failure_test():
     tried = " ".join((*FAILING, *OF_CLUSTERS))
     with_json = [command.name for command in COMMANDS if "--json" in command.options]
     assert [name for name in with_json if name not in tried] == []

@@ -82,7 +82,9 @@ def test_inspect_uses_the_history_of_payees_and_keys(keyed, paths, out, tmp_path
     assert [check["id"] for check in result["checks"] if check["verdict"] == "stop"] == ["X14"]
 
 
-def test_sign_signs_all_tokens_with_one_passphrase_and_overwrites_nothing(keyed, paths, out):
+def test_sign_command_signs_all_tokens_with_one_passphrase_and_overwrites_nothing(
+    keyed, paths, out
+):
     (existing := out.with_name(f"{paths[0].stem}.user1.signed.json")).write_text("keep")
     result = sign(keyed, paths[1], out)
     assert (result.code, len(keyed.asked), existing.read_text()) == (DONE, 1, "keep")

@@ -192,7 +192,7 @@ def test_import_accepts_encrypted_key_from_fd_and_refuses_invalid_pair(console, 
     assert (ended.code, console.asked) == (DONE, [])
 
 
-def test_list_without_cas_is_empty_and_creates_nothing(console):
+def test_list_command_is_empty_and_creates_no_files_if_there_are_no_cas(console):
     assert "no CAs on this computer yet" in console.run("authority", "list").out
     nothing = {name: [] for name in ("authorities", "unfinished", "waiting", "troubles")}
     output = console.run("authority", "list", "--json").json
@@ -314,7 +314,7 @@ def test_pending_csr_is_written_again_without_passphrase(console, stick):
     assert console.run("authority", "list", "--json").json["waiting"] == ["issuing"]
 
 
-def test_complete_accepts_chain_in_separate_file(offline, console, stick):
+def test_complete_command_accepts_the_chain_in_a_separate_file(offline, console, stick):
     certify(offline, stick, "--key-words", asked(console, stick))
     for name, pem in zip(
         ("own", "root"), each_of((stick / "issuing.crt").read_bytes()), strict=True

@@ -18,7 +18,9 @@ def ca(tmp_path, console):
     return SoftwareCa(tmp_path / "ca")
 
 
-def test_prepare_uses_clock_and_never_overwrites(console, ca):
+def test_prepare_command_starts_validity_at_the_current_time_and_never_overwrites_a_file(
+    console, ca
+):
     out = ca.folder / "leaf.draft"
     assert console.run("prepare", ca.order(LEAF), "--out", out).code == 0
     draft = out.read_bytes()
@@ -27,14 +29,14 @@ def test_prepare_uses_clock_and_never_overwrites(console, ca):
     assert out.read_bytes() == draft
 
 
-def test_prepare_writes_nothing_for_bad_order(console, ca):
+def test_prepare_command_writes_nothing_if_the_order_file_is_invalid(console, ca):
     out = ca.folder / "leaf.draft"
     ended = console.run("prepare", ca.order(LEAF | {"day": 1}), "--out", out)
     assert (ended.code, out.exists()) == (3, False)
     assert "did you mean days?" in ended.err
 
 
-def test_issued_shows_expiry_and_revocation(console, ca):
+def test_issued_command_shows_expiry_and_revocation_status(console, ca):
     line = ("issued", ca.folder, "--issuer", ca.folder / "root.pem")
     assert console.run(*line, "--json").json["list_number"] is None
     leaf = ca.issue("leaf.pem", LEAF)
@@ -59,7 +61,7 @@ def test_issued_shows_expiry_and_revocation(console, ca):
     assert (ended.code, "1.crl" in ended.err) == (3, True)
 
 
-def test_issued_escapes_subjects(console, ca):
+def test_issued_command_escapes_control_characters_in_subjects(console, ca):
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "a\x1b[2J\nRevoked no")])
     builder = certificate_builder(name, ca.root.subject, ca.key.public_key(), (NOW, NOW))
     ca.save("odd.pem", builder.sign(ca.key, SHA256()))

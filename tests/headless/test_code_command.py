@@ -87,7 +87,7 @@ def test_code_command_explains_each_refusal(console, tmp_path, dice, args, code,
         (100, ("--no-payload",), set(), ""),
     ],
 )
-def test_show_adds_the_payload_if_it_fits(
+def test_show_command_includes_the_payload_if_it_fits_in_the_qr_codes(
     console, folders, dice, size, options, expected, remark
 ):
     source, target, pictures = folders

@@ -120,7 +120,9 @@ def test_nothing_is_signed_until_every_token_has_its_quorum(terminal):
     assert terminal.made.waiting() == ()
 
 
-def test_first_token_is_written_last_and_its_folder_is_watched(terminal):
+def test_first_token_file_is_written_last_and_the_token_folder_is_watched_for_approvals(
+    terminal,
+):
     folder = terminal.token.parent
     ended = terminal.sign("--json", meanwhile=[terminal.approve(folder=folder)])
     parts = ended.json["transaction"]["parts"]
@@ -131,7 +133,9 @@ def test_first_token_is_written_last_and_its_folder_is_watched(terminal):
     assert (folder / "payment.psbt").read_bytes() == terminal.file.read_bytes()
 
 
-def test_json_has_the_fields_of_a_single_operation_and_a_transaction(terminal, tmp_path):
+def test_json_output_has_the_usual_result_fields_and_an_extra_transaction_field(
+    terminal, tmp_path
+):
     terminal.token = terminal.token.parent
     output = terminal.sign("--json", meanwhile=[terminal.approve()]).json
     (tmp_path / "other").mkdir()
@@ -147,13 +151,13 @@ def test_json_has_the_fields_of_a_single_operation_and_a_transaction(terminal, t
     assert transaction["parts"][2]["receipt"] == f"{terminal.out}.3.receipt.json"
 
 
-def test_comparison_words_equal_those_of_the_approver(terminal, console):
+def test_execute_and_inspect_show_the_same_comparison_words(terminal, console):
     output = terminal.sign("--json", "--wait", 0).json
     shown = console.run("inspect", terminal.token.with_name("token.part2.json")).out
     assert output["transaction"]["comparison_words"] in " ".join(shown.split())
 
 
-def test_stop_is_shown_but_the_transaction_is_signed_if_the_approvers_approve(terminal):
+def test_stop_verdict_is_shown_but_an_approved_transaction_is_still_signed(terminal):
     terminal.use_ethereum(UNLIMITED)
     ended = terminal.sign(meanwhile=[terminal.approve()])
     assert ended.code == DONE
@@ -181,7 +185,7 @@ def test_key_that_requires_no_approvals_signs_immediately(tmp_path):
     assert names_in(terminal.token.parent) == []
 
 
-def test_key_that_requires_no_approvals_signs_despite_a_stop_only_with_a_reason(tmp_path):
+def test_stop_verdict_needs_an_override_reason_if_the_key_requires_no_approvals(tmp_path):
     terminal = TransactionTerminal(tmp_path, quorum=0)
     terminal.use_ethereum(UNLIMITED)
     with pytest.raises(RefusedError, match="reports a stop"):
@@ -201,7 +205,7 @@ def test_signing_options_are_refused_before_login(terminal, option):
     assert terminal.desk.asked == []
 
 
-def test_network_is_required_with_a_transaction_and_refused_otherwise(terminal):
+def test_network_option_is_required_for_a_transaction_and_refused_otherwise(terminal):
     for operation in (
         ("--sign-transaction", terminal.file),
         ("--sign", terminal.file, "--network", "bitcoin"),
@@ -286,7 +290,9 @@ def test_failure_after_the_first_signature_writes_no_file(terminal, fault, code)
     assert names_in(terminal.out.parent) == []
 
 
-def test_transaction_can_be_finished_if_the_output_cannot_be_written(terminal, console):
+def test_finish_command_recovers_a_signed_transaction_that_could_not_be_saved(
+    terminal, console
+):
     def approve_and_block():
         terminal.approve()()
         terminal.out.mkdir()
@@ -299,7 +305,7 @@ def test_transaction_can_be_finished_if_the_output_cannot_be_written(terminal, c
     assert (ended.code, terminal.verified_signatures()) == (DONE, 3)
 
 
-def test_error_contains_the_transaction_if_no_copy_can_be_stored(terminal):
+def test_error_message_contains_the_signed_transaction_if_it_cannot_be_saved_anywhere(terminal):
     terminal.made = SignatureStore(terminal.file / "signatures")
     with pytest.raises(FileAccessError, match="signed but not saved") as raised:
         terminal.sign(meanwhile=[lambda: (terminal.approve()(), terminal.out.mkdir())])
@@ -375,7 +381,9 @@ def test_options_that_do_not_apply_are_refused_with_a_request(terminal, option):
         terminal.run("--request", request, "--out", terminal.out, *option)
 
 
-def test_approvers_review_a_transaction_and_confirm_its_reissued_tokens(terminal, console):
+def test_approvers_review_a_transaction_once_and_then_confirm_its_reissued_tokens(
+    terminal, console
+):
     console.clock, drive = terminal.desk.clock, terminal.stick
     approvers = {name: approver_console(terminal, name) for name in USERS[1:]}
 

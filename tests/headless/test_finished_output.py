@@ -60,7 +60,9 @@ def receipt_of(out):
 
 
 @pytest.mark.parametrize("kind", ["rsa-2048", "ec-secp384r1", "ec-ed25519", "ml-dsa-65"])
-def test_each_key_type_creates_every_artefact_now_and_from_the_receipt(terminal, kind):
+def test_every_key_type_signs_each_kind_of_output_and_finish_rebuilds_it_from_a_receipt(
+    terminal, kind
+):
     terminal.desk.make_key("ca", KeyKind(kind))
     own, console = terminal.public("ca"), Console(terminal.folder / "home")
     drafts = {
@@ -112,7 +114,9 @@ def test_each_key_type_creates_every_artefact_now_and_from_the_receipt(terminal,
         ("cms", "must contain"),
     ],
 )
-def test_output_that_cannot_be_finished_is_refused_before_the_token(terminal, fault, words):
+def test_unusable_draft_or_certificate_is_refused_before_a_token_is_requested(
+    terminal, fault, words
+):
     terminal.desk.make_key("ed", KeyKind.ED25519)
     own, rsa, ed = map(terminal.public, ("release-key", "seal-key", "ed"))
     chain = certificate_of(own)
@@ -140,12 +144,12 @@ def test_output_that_cannot_be_finished_is_refused_before_the_token(terminal, fa
     assert terminal.desk.asked_for(GenerateToken) == 0
 
 
-def test_certificate_option_requires_a_finished_form(terminal):
+def test_certificate_option_is_usage_error_without_a_suitable_form_option(terminal):
     with pytest.raises(UsageError):
         terminal.sign("--certificate", "chain.pem")
 
 
-def test_finish_refuses_other_files_and_never_overwrites(terminal):
+def test_finish_refuses_a_wrong_payload_a_forged_receipt_and_an_existing_output_file(terminal):
     draft, console = certificate_draft(terminal.public()), Console(terminal.folder / "home")
     receipt, out = receipt_of(sign(terminal, "root", draft)), terminal.folder / "root.pem"
     parsed = receipts.parse(receipt.read_bytes())
@@ -164,7 +168,7 @@ def test_finish_refuses_other_files_and_never_overwrites(terminal):
     assert finish(receipt, draft).code == FILE
 
 
-def test_receipt_verify_compares_the_signed_part_and_the_signature(terminal):
+def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certificate(terminal):
     out = sign(terminal, "root", certificate_draft(terminal.public()), "--form", "pem")
     console = Console(terminal.folder / "home")
     der = x509.load_pem_x509_certificate(out.read_bytes()).public_bytes(Encoding.DER)
@@ -180,7 +184,9 @@ def test_receipt_verify_compares_the_signed_part_and_the_signature(terminal):
 
 
 @pytest.mark.parametrize("override", [(), ("--form", "base64")])
-def test_request_stores_the_form_and_certificate(terminal, override):
+def test_request_stores_the_form_and_certificate_options_for_later_execution(
+    terminal, override
+):
     draft = saved(terminal, "crl.der", crl_draft(terminal.public(), hash_name="sha512"))
     chain = saved(terminal, "root.pem", certificate_of(terminal.public()))
     options = ("--key", "release-key", "--form", "pem", "--certificate", chain)
@@ -191,7 +197,7 @@ def test_request_stores_the_form_and_certificate(terminal, override):
     assert terminal.out.read_bytes().startswith(b"-----BEGIN X509 CRL") is not bool(override)
 
 
-def test_folder_of_drafts_gets_a_file_name_for_each_type(tmp_path):
+def test_each_draft_in_a_folder_is_saved_with_the_file_extension_for_its_type(tmp_path):
     terminal = BatchTerminal(tmp_path)
     own = terminal.public()
     drafts = certificate_draft(own), crl_draft(own, hash_name="sha384"), csr_draft(own)
@@ -206,7 +212,7 @@ def test_folder_of_drafts_gets_a_file_name_for_each_type(tmp_path):
     assert terminal.desk.asked_for(GenerateToken) == 3
 
 
-def test_public_key_option_replaces_the_key_on_the_cluster(terminal):
+def test_draft_is_checked_against_the_public_key_option_instead_of_the_key_in_the_hsm(terminal):
     public = saved(terminal, "key.pem", terminal.public("free-key"))
     with pytest.raises(RefusedError):
         sign(

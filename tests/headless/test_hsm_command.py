@@ -219,7 +219,9 @@ def test_unexpected_response_fails_only_its_own_step(tmp_path):
 
 
 @pytest.mark.parametrize("version", ["5.16.1", "5.16.10", ""])
-def test_version_is_reported_with_a_caution_only_for_5_16_1(console, state, tmp_path, version):
+def test_cloudhsm_cli_version_is_reported_with_a_caution_only_for_5_16_1(
+    console, state, tmp_path, version
+):
     embedded = shlex.join(
         [sys.executable, "-m", "approver_gui.hsm.embedded", "--state", str(state)]
     )

@@ -86,14 +86,16 @@ def test_samples_have_expected_fields_and_exit_code(inspect, name, changes, code
         *(("2023-02-11 02:05", "good"), ("2023-02-11", "doubt")),
     ],
 )
-def test_at_option_judges_token_age_at_given_time(console, moment, verdict):
+def test_at_option_sets_the_time_used_to_check_token_age(console, moment, verdict):
     report = console.run("inspect", "--json", "--at", moment, SAMPLE).json
     assert (verdicts(report)["T6"], report["verdict"]) == (verdict, verdict)
     assert report["judged_at"] in ("2023-02-11T02:05:00Z", "2023-02-11T00:00:00Z")
     assert f"Verdict: {verdict}" in console.run("inspect", "--at", moment, SAMPLE).out
 
 
-def test_registration_token_is_identified_with_all_digests_and_one_phrase(inspect):
+def test_registration_token_is_shown_with_all_its_digests_and_combined_comparison_words(
+    inspect,
+):
     token = a_registration_token(entries=3)
     report, shown = inspect(token, "--json").json, inspect(token).out.split()
     assert (report["kind"], report["service"]) == ("registration", "registration")
@@ -139,7 +141,7 @@ def test_own_signature_is_identified_and_others_are_reported_as_unverified(
     assert inspect(login).out.count("not verified here") == 2
 
 
-def test_conflicting_records_list_every_requester(inspect):
+def test_every_requester_is_listed_if_the_records_of_a_token_disagree(inspect):
     names = [f"user{number}" for number in range(MAX_HSMS)]
     result = inspect(a_service_token(data=b"".join(a_record(requester=name) for name in names)))
     listed = "\n".join(f"{name:>{18 + len(name)}}" for name in names[1:])

@@ -104,7 +104,7 @@ def test_json_with_the_all_option_includes_the_checks_and_every_row(inspect):
     assert [value for _path, value in last["other_fields"]] == [f"mark-{MAX_ROWS + 1}"]
 
 
-def test_json_distinguishes_a_missing_payload_from_an_operation_without_one(
+def test_json_distinguishes_a_missing_payload_from_an_operation_that_has_no_payload(
     console, token_without_payload, tmp_path
 ):
     def payload_of(path: Path):
@@ -131,7 +131,7 @@ def test_local_payload_copy_is_shown_only_if_it_matches_the_sheet(
     )
 
 
-def test_sign_needs_no_acknowledgement_for_unseen_content(
+def test_sign_needs_no_acknowledgement_if_the_payload_cannot_be_shown(
     keyed, token_without_payload, tmp_path
 ):
     out = tmp_path / "signed.json"
@@ -142,7 +142,7 @@ def test_sign_needs_no_acknowledgement_for_unseen_content(
     assert "Content not shown" in result.out
 
 
-def test_sign_adds_the_local_payload_copy_to_the_history(
+def test_payload_given_to_sign_is_recognised_as_identical_by_a_later_inspect(
     keyed, token_without_payload, tmp_path
 ):
     (copy := tmp_path / "copy.csv").write_bytes(PAYLOAD)
@@ -170,7 +170,9 @@ def test_list_of_payload_changes_is_truncated_unless_the_all_option_is_given(key
     assert all(line in changes("--all") for line in added.split())
 
 
-def test_inspect_says_what_a_certificate_can_do(console, tmp_path):
+def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name(
+    console, tmp_path
+):
     data = certificate(CA, subject="Sub", key=STRANGER)
     output = console.run("inspect", lay_payload(tmp_path / "draft", "sub.tbs", data)).out
     expected = "Sub can issue certificates for any name, and further CAs (validity: 2026-01-01"

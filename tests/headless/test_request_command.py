@@ -50,7 +50,7 @@ def request_signature(terminal: Counter) -> Path:
     return create(terminal, "--sign", terminal.folder / "payment.json", "--key", "release-key")
 
 
-def test_request_survives_an_expired_token_and_closes_on_execution(tmp_path):
+def test_request_stays_open_after_too_few_approvals_and_is_closed_once_executed(tmp_path):
     terminal = Counter(tmp_path)
     options = ("--request", request_signature(terminal), "--out", terminal.out)
     terminal.desk.pass_time(24 * 60 * 60)
@@ -64,7 +64,9 @@ def test_request_survives_an_expired_token_and_closes_on_execution(tmp_path):
 
 
 @pytest.mark.parametrize("fault", ["changed", "missing", "expired", "requester"])
-def test_no_token_is_requested_if_the_request_does_not_match(tmp_path, fault):
+def test_no_token_is_requested_for_a_wrong_payload_wrong_requester_or_expired_request(
+    tmp_path, fault
+):
     terminal = Counter(tmp_path)
     request, payload = request_signature(terminal), terminal.stick / "payment.json"
     if fault == "changed":
@@ -104,7 +106,9 @@ def save_replies(path: Path, *names: str, make=reply) -> list[Path]:
 
 @pytest.mark.parametrize("options", [(), ("--with-payload",)])
 @pytest.mark.parametrize("is_folder", [False, True])
-def test_payload_that_everyone_accepted_is_saved_only_on_request(tmp_path, options, is_folder):
+def test_payload_is_not_saved_with_the_token_by_default_if_all_approvers_accepted_it(
+    tmp_path, options, is_folder
+):
     terminal, tokens = Counter(tmp_path), tmp_path / "tokens"
     tokens.mkdir()
     request = request_signature(terminal)
@@ -138,7 +142,9 @@ def test_execute_reports_a_rejection_of_the_request(tmp_path):
         (Policy(required_persons=frozenset({"Person user3"})), ("user1", "user3"), DONE),
     ],
 )
-def test_status_needs_only_the_files_and_applies_the_policy(tmp_path, policy, names, code):
+def test_status_applies_the_policy_to_a_request_that_is_not_stored_on_this_computer(
+    tmp_path, policy, names, code
+):
     terminal, console = Counter(tmp_path), Console(tmp_path / "home")
     request = request_signature(terminal)
     save_replies(request, *names)

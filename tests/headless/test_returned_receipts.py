@@ -61,7 +61,7 @@ def test_record_option_refuses_an_unknown_receipt_a_token_or_a_damaged_file(
     assert not other_console.home.exists()
 
 
-def test_receipt_survives_code_show_and_code_read(keyed, path, tmp_path):
+def test_receipt_round_trips_through_qr_codes(keyed, path, tmp_path):
     (out := tmp_path / "codes").mkdir()
     images = keyed.run("code", "show", path, "--out", out, "--json").json["files"]
     assert keyed.run("code", "read", *images, "--out", out).code == DONE

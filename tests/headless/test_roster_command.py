@@ -123,7 +123,7 @@ def test_policy_changes_only_with_enough_approvals(strict):
     assert (strict.kept.policy, strict.kept.policy_number) == (Policy(), 2)
 
 
-def test_change_accepts_every_option_and_keeps_omitted_settings(coordinator):
+def test_policy_change_accepts_every_option_and_keeps_omitted_settings(coordinator):
     more = ("--need", "3", "--requester", "excluded", "--count", "persons")
     coordinator.policy("change", *more, "--person", "Person user2")
     wanted = Policy(3, frozenset(), frozenset({"Person user2"}), True, True)

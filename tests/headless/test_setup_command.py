@@ -170,7 +170,7 @@ def test_manual_setup_shows_the_aws_command_and_resumes_once_given_the_certifica
     assert site.acts().count("initialisation_begun") == 1
 
 
-def test_unconfirmed_root_stops_setup_before_signing(site):
+def test_setup_stops_before_initialisation_if_a_root_fingerprint_is_wrong_or_missing(site):
     text = site.plan.read_text()
     first, second = (line for line in text.splitlines() if line.startswith("fingerprint"))
     site.plan.write_text(text.replace(first, second))

@@ -53,7 +53,7 @@ def test_sign_signs_the_sheet_as_well_as_the_token(keyed, laid, tmp_path):
     assert compared["changes"][0] == change
 
 
-def test_tally_counts_sheet_approvals_even_if_another_sheet_is_next_to_the_token(
+def test_tally_counts_sheet_approvals_even_if_the_token_folder_contains_the_wrong_sheet(
     keyed, laid, tmp_path
 ):
     signed, public = tmp_path / "out.json", tmp_path / "user1.pem"

@@ -47,7 +47,9 @@ def test_expect_option_refuses_a_swapped_sheet_or_token(keyed, tmp_path):
     assert sign(keyed, lay(tmp_path), "--expect", shown).code == DONE
 
 
-def test_expect_option_warns_if_it_covers_only_the_token_and_not_the_sheet(keyed, tmp_path):
+def test_expect_option_warns_if_given_the_digest_of_the_token_instead_of_the_sheet(
+    keyed, tmp_path
+):
     ended = sign(keyed, lay(tmp_path), "--expect", key_token().digest.hex())
     assert ended.code == DONE
     assert "--expect covers only the token" in ended.err
@@ -82,7 +84,7 @@ class ClosedPipe(io.StringIO):
             raise BrokenPipeError
 
 
-def test_backup_is_discarded_if_its_code_cannot_be_printed(keyed, tmp_path):
+def test_backup_is_discarded_if_its_recovery_code_cannot_be_printed(keyed, tmp_path):
     out = tmp_path / "backup.json"
     ended = keyed.run(
         "keys", "backup", "mine", "--out", out, typed=[PASSPHRASE], out=ClosedPipe()

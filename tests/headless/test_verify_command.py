@@ -72,7 +72,9 @@ def test_at_option_checks_validity_at_given_time(verify, folder):
         assert ended.json["judged_at"].startswith(at)
 
 
-def test_verify_reports_a_stop_if_a_root_is_unknown_or_missing(verify, folder):
+def test_verify_reports_a_stop_verdict_if_a_root_certificate_is_unknown_or_missing(
+    verify, folder
+):
     ended = verify(folder, "--json")  # no roots are given
     stops = [check["id"] for check in ended.json["checks"] if check["verdict"] == "stop"]
     assert (ended.code, stops) == (REFUSED, ["C4", "C4"])
@@ -158,7 +160,9 @@ def proofs(console):
     return [entry.facts["key_proven_by"] for entry in entries if entry.act == "csr_signed"]
 
 
-def test_sign_csr_verifies_key_with_certificates_in_any_folder(ca_console, folder, tmp_path):
+def test_sign_csr_verifies_the_csr_key_using_certificates_from_its_own_or_a_given_folder(
+    ca_console, folder, tmp_path
+):
     csr = shutil.copy(request_in(folder), tmp_path / "to be signed")
     assert sign(ca_console, csr, "--papers", folder, *roots_in(folder)).code == DONE
     ca_console.asked.clear()
@@ -209,7 +213,9 @@ def test_damaged_certificate_is_file_error_only_if_given_explicitly(ca_console, 
     assert "in the CSR's folder: cluster-abc_HsmCertificate.crt" in implicit.err
 
 
-def test_csr_without_certificates_is_signed_after_key_comparison(ca_console, lone_csr):
+def test_csr_without_certificates_is_signed_if_the_comparison_words_of_its_key_match(
+    ca_console, lone_csr
+):
     ended = sign(ca_console, lone_csr, typed=(SPOKEN, PASSPHRASE))
     assert ended.code == DONE, ended.err
     assert ca_console.asked == ["Comparison words of the CSR's key: ", ASKED]

@@ -81,7 +81,7 @@ def test_every_known_field_format_is_parsed(read, data, value):
         ([{"strategy": "a", "more": 1}, {"strategy": "b", "status": "enabled"}], ("a", "b")),
     ],
 )
-def test_only_enabled_strategies_are_reported(spelling, quorum):
+def test_only_enabled_mfa_and_quorum_strategies_of_a_user_are_reported(spelling, quorum):
     assert user(quorum=spelling).quorum == quorum
     assert user(mfa=spelling).has_mfa is (None if "inconsistent" in quorum else bool(quorum))
 

@@ -45,7 +45,7 @@ def test_unknown_error_is_a_refusal_if_the_command_has_no_lasting_effect(cluster
     assert session.ask(ListUsers())
 
 
-def test_change_is_not_executed_without_the_security_group(cluster):
+def test_change_fails_as_unreachable_if_the_security_group_is_missing(cluster):
     cluster.set_fault(Fault(FaultKind.NO_SECURITY_GROUP))
     with pytest.raises(HsmUnreachableError, match="security group"):
         cluster.session().ask(Activate(password("admin")))

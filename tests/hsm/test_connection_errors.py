@@ -28,7 +28,7 @@ QUERIES = [
 
 
 @pytest.mark.parametrize("request_", CHANGES, ids=lambda request: type(request).__name__)
-def test_sent_change_has_unknown_outcome_and_specific_hint(request_):
+def test_connection_failure_after_sending_a_change_gives_unknown_outcome_and_a_hint(request_):
     for fault in (WHY, ODD):
         error = connection_errors.broken(request_, "the line", fault)
         assert type(error) is HsmOutcomeUnknownError
@@ -45,7 +45,7 @@ def test_failure_after_sending_a_query_raises_session_lost_or_unexpected_answer(
     assert "\\u{1b}[2J" in str(error)
 
 
-def test_acknowledged_change_is_reported_as_executed():
+def test_error_reports_a_change_as_executed_if_cloudhsm_cli_acknowledged_it():
     error = connection_errors.unclear_success(CHANGES[0], "the line", ODD)
     assert type(error) is HsmOutcomeUnknownError
     assert 'acknowledged "the line", so it was executed' in str(error)
@@ -61,7 +61,7 @@ def test_lost_token_error_advises_requesting_new_token():
         assert "request a new token" in str(error.hint)
 
 
-def test_unlisted_change_type_gets_generic_hint():
+def test_change_request_without_its_own_recovery_hint_gets_the_generic_hint():
     class New(Request[None]):
         changes = True
 

@@ -63,7 +63,7 @@ def the_user(hsm, name):
 # --- Users ---
 
 
-def test_logged_out_session_can_list_but_not_change(quorum_cluster):
+def test_logged_out_session_can_run_queries_but_cannot_make_changes(quorum_cluster):
     hsm = quorum_cluster.session()
     assert {user.username for user in hsm.ask(r.ListUsers())} >= {"admin", "app_user"}
     message = refusal_of(hsm, r.ListTimeouts())

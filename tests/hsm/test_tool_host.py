@@ -45,7 +45,7 @@ def host(request):
     host.close()
 
 
-def test_placed_file_is_private_and_never_overwrites(host):
+def test_transfer_file_is_private_and_never_overwrites_an_existing_file(host):
     path = Path(host.place(TransferFile.PAYLOAD, ALL_BYTES))
     assert str(path) == host.path(TransferFile.PAYLOAD)
     assert path.read_bytes() == ALL_BYTES

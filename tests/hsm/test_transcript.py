@@ -109,7 +109,7 @@ def test_overlapping_secrets_are_fully_masked_even_after_they_are_wiped():
     assert transcript.text().splitlines()[-1] == MASK
 
 
-def test_seal_discards_secrets_and_keeps_text():
+def test_sealing_a_transcript_discards_its_secrets_and_keeps_its_text():
     transcript = transcript_with_secret()
     transcript.came(f"a\r\nb {PASSWORD}\r\n".encode())
     before = transcript.text()
@@ -162,5 +162,5 @@ def test_transcript_text_never_contains_control_characters(untrusted):
         ("a\x07\x00b", "ab"),
     ],
 )
-def test_as_seen_applies_terminal_redraw_sequences(drawn, seen):
+def test_render_plain_applies_terminal_redraw_sequences(drawn, seen):
     assert render_plain(drawn) == seen

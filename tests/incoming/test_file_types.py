@@ -63,7 +63,7 @@ FILES = {
 
 
 @pytest.mark.parametrize("name", FILES)
-def test_file_opened_as_token_is_identified_with_next_step(name):
+def test_error_names_the_file_type_and_the_next_step_if_a_file_is_not_a_token(name):
     kind, data = FILES[name]
     known = identify_file(data)
     assert known.kind is kind

@@ -80,7 +80,7 @@ def test_token_in_email_body_is_read(encoding):
 
 
 @pytest.mark.parametrize("mark", ["> ", ">", ">> ", "> > "])
-def test_one_quoted_token_is_read_and_two_are_rejected(mark):
+def test_token_quoted_in_an_email_reply_is_read_but_two_tokens_are_rejected(mark):
     quoted = "".join(f"{mark}{line}\n" for line in a_file(TOKEN).decode().splitlines())
     wrapped = quoted.replace("AAAAAAAA", f"AAAA\n{mark}AAAA", 3)
     answer = f"On Tuesday somebody wrote:\n{mark}Please:\n{wrapped}{mark}\nDone.\n"

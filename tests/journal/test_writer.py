@@ -331,7 +331,7 @@ def test_kill_at_any_step_loses_no_acknowledged_entry(tmp_path, tail):
 
 
 @pytest.mark.linux_only("what is killed is forked")
-def test_kill_during_set_aside_keeps_broken_journal(tmp_path):
+def test_broken_journal_is_kept_if_the_process_is_killed_while_archiving_it(tmp_path):
     broken = b"broken\n"
 
     def prepare() -> None:

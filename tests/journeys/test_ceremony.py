@@ -79,7 +79,7 @@ def test_new_approver_generates_key_and_signs_first_token(bare):
     assert PASSPHRASE.encode() not in bare.places.journal_file.read_bytes()
 
 
-def test_registration_shows_public_key_file_saved_with_token(approver):
+def test_registration_shows_the_path_of_the_public_key_file_saved_next_to_the_token(approver):
     approver.open(a_registration_token(entries=3))
     saved = approver.approve()
     assert saved.public_key_path == approver.stick / "request.user1.public.pem"

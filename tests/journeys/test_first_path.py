@@ -31,7 +31,9 @@ def connect_to_new_cluster(coordinator: SetupStage, controller: CoordinatorContr
     coordinator.click(controller.connecting.connect_button)
 
 
-def test_first_signature_is_verified_if_the_user_connects_before_setting_up(coordinator):
+def test_setup_reaches_a_valid_first_signature_if_the_user_connects_to_the_cluster_first(
+    coordinator,
+):
     controller = coordinator.open_window(tab=CEREMONY)
     connect_to_new_cluster(coordinator, controller)
     coordinator.click(controller.connecting.set_up)
@@ -59,7 +61,7 @@ def test_first_signature_is_verified_if_the_user_connects_before_setting_up(coor
     )
 
 
-def test_setup_tab_follows_a_new_connection_unless_another_cluster_is_chosen_later(coordinator):
+def test_setup_tab_uses_the_newly_connected_cluster_until_the_user_chooses_another(coordinator):
     other = coordinator.folder / "other.cluster"
     Cluster.create(other)
     controller = coordinator.open_window()

@@ -131,7 +131,7 @@ def test_strace_detects_internet_socket(tmp_path):
 
 @pytest.mark.usefixtures("strace_works")
 @pytest.mark.parametrize("journey", JOURNEYS, ids=lambda journey: journey.name)
-def test_journey_opens_no_internet_socket_and_imports_no_network_module(tmp_path, journey):
+def test_application_opens_no_internet_socket_and_imports_no_network_module(tmp_path, journey):
     trace, loaded = tmp_path / "trace", tmp_path / "loaded"
     trace.touch()
     home = tmp_path / "home"

@@ -285,7 +285,9 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
 
 
 @pytest.mark.parametrize("transfer", [ByDrive(), ByCode()], ids=["drive", "qr codes"])
-def test_batch_takes_one_passphrase_to_accept_and_one_to_confirm(coordinator, invite, transfer):
+def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confirm_it(
+    coordinator, invite, transfer
+):
     people = [invite(name) for name in USERS[1:]]
     coordinator.send_for_review(first=payments(SUPPLIERS[:2]), second=payments(SUPPLIERS[2:]))
     view, request_words = coordinator.view, {}
@@ -364,7 +366,9 @@ def test_rejection_that_cannot_be_saved_still_reaches_the_coordinator(coordinato
 
 
 @pytest.mark.parametrize("way", ["scan button", "dropped image"])
-def test_scanning_keeps_the_open_review_and_its_ticks(coordinator, invite, way):
+def test_scanning_a_qr_code_keeps_the_current_review_open_with_its_rows_still_ticked(
+    coordinator, invite, way
+):
     person = invite("user2")
     coordinator.send_for_review(suppliers=FLAGGED)
     ByDrive().send(coordinator, person)

@@ -228,11 +228,11 @@ REVOKE = ("Revoke a certificate", "The record")
 FINISH, CMS = "Create the result from a receipt", "Sign a file with CMS"
 
 
-def test_every_section_with_commands_is_known_to_these_tests():
+def test_every_guide_section_with_commands_is_listed_in_this_test_module():
     assert list(SECTIONS) == [*START, *ISSUE, *REVOKE, FINISH, CMS, RECIPES]
 
 
-def test_german_guide_has_the_same_commands_and_orders():
+def test_german_guide_has_the_same_steps_as_the_english_guide():
     assert list(steps(GERMAN_GUIDE)) == list(steps(GUIDE))
 
 

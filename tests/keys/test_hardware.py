@@ -36,7 +36,7 @@ def certificates(generated: HsmCertificates):
 # --- Structure ---
 
 
-def test_certificates_have_the_same_versions_and_extensions_as_real_ones(made):
+def test_rehearsal_certificates_have_the_same_versions_and_extensions_as_real_ones(made):
     parsed = certificates(made)
     for cert in parsed.values():
         assert cert.not_valid_before_utc == NOW - timedelta(days=1)

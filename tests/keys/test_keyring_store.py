@@ -76,7 +76,7 @@ keyring.backend.KeyringBackend._classes -= {
 }  # fmt: skip
 
 
-def test_secret_is_stored_under_application_service_without_roaming():
+def test_secret_is_stored_under_the_application_service_name_on_this_computer_only():
     backend = Backend()
     vars(backend)["persist"] = "enterprise"  # would roam within a Windows domain
     KeyringStore(backend).put("id", b"secret")
@@ -181,7 +181,9 @@ def test_unresponsive_keyring_times_out():
     woken.set()
 
 
-def test_keyring_from_environment_is_checked_like_any_other(monkeypatch):
+def test_keyring_backend_set_by_environment_variable_gets_the_usual_security_checks(
+    monkeypatch,
+):
     here = "tests.keys.test_keyring_store"
     for configured, message in {
         "no.such.module": "No keyring is running",

@@ -41,7 +41,7 @@ def test_signature_from_key_outside_policy_is_not_counted():
     assert (usernames(result), result.strangers, result.missing) == (["user1"], 1, 1)
 
 
-def test_duplicate_signature_counts_once_and_invalid_one_not_at_all():
+def test_duplicate_signature_counts_once_and_invalid_signature_is_not_counted():
     token = a_policy_token()
     once = signature_of(key_of("user2"), token)
     again = SheetSignature("another hint", once.signature)

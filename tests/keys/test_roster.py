@@ -68,7 +68,9 @@ def test_with_users_keeps_known_details_and_drops_deleted_users():
         ("unpublished", None, ["officer1", "user1", "user2"]),
     ],
 )
-def test_eligible_approvers_depend_on_role_registration_and_share(service, key, able):
+def test_approver_eligibility_depends_on_role_key_registration_and_key_sharing(
+    service, key, able
+):
     assert names(fed().can_approve(service, key)) == able
 
 
@@ -83,7 +85,7 @@ def test_key_reference_ignores_case_and_leading_zeros():
         assert {voter.has_key for voter in fed().voters("key-usage", reference)} == {None}
 
 
-def test_same_name_in_two_roles_gives_two_members_but_one_voter_per_service():
+def test_name_used_in_two_roles_is_two_roster_members_and_each_service_counts_only_one():
     both = Roster().with_users([("sam", "admin", True), ("sam", "crypto-user", True)])
     assert [member.ident for member in both.members] == ["admin/sam", "crypto-user/sam"]
     assert [voter.role for voter in both.voters("key-usage", None)] == ["crypto-user"]
@@ -131,7 +133,7 @@ def test_forecast_counts_people_if_policy_allows_one_vote_per_person():
     assert more.forecast("key-usage", None, 2).able == 3  # each unnamed user counts separately
 
 
-def test_proof_time_is_recorded_and_cleared_when_key_changes():
+def test_time_of_key_possession_proof_is_recorded_and_is_cleared_if_the_key_changes():
     at = datetime(2026, 3, 14, 14, 0, 0, 999, timezone(timedelta(hours=2)))
     proved = fed().with_key(IDENT, a_key().public, "Ann").proved([IDENT], at)
     proven = {member.ident: member.proven_at for member in proved.members}
@@ -142,7 +144,7 @@ def test_proof_time_is_recorded_and_cleared_when_key_changes():
     assert (other.members[2].proven_at, other.members[2].person) == (None, "Ann")
 
 
-def test_with_shares_replaces_previous_shares():
+def test_with_shares_replaces_the_previous_key_sharing_data():
     again = fed().with_shares([("0x220d", ["user1"], []), ("0x99", [], ["user3"])])
     assert names(again.can_approve("key-usage", KEY)) == ["user1"]
     assert sorted(again.shares) == [0x99, 0x220D]
@@ -197,7 +199,7 @@ def test_adding_a_user_with_a_key_needs_confirmation():
     assert kinds(OLD, admin) == [*added, ChangeKind.USER_REMOVED]
 
 
-def test_changes_lists_users_and_key_registrations_read_from_the_cluster():
+def test_roster_diff_lists_users_and_key_registrations_read_from_the_cluster():
     fed = OLD.with_users([("user1", "crypto-user", True), ("user2", "crypto-user", False)])
     later = fed.with_users([("user1", "crypto-user", False)])
     registration, added = ChangeKind.REGISTRATION, ChangeKind.USER_ADDED
@@ -217,7 +219,7 @@ def test_changed_person_is_shown_with_old_and_new_name():
         )
 
 
-def test_changes_lists_share_and_policy_changes():
+def test_roster_diff_lists_changes_to_key_sharing_and_to_the_policy():
     shared = OLD.with_shares([("0x1", ["user1"], [])])
     assert kinds(OLD, shared) == [ChangeKind.SHARES]
     (change,) = changes(OLD, replace(OLD, policy=Policy(3, excludes_requester=True))).items

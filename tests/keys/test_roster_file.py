@@ -210,7 +210,7 @@ def test_parsing_arbitrary_input_returns_a_roster_or_raises_roster_error(data):
 # --- Plain rosters ---
 
 
-def test_plain_roster_is_parsed_as_a_limited_mapping_of_user_names_to_paths():
+def test_plain_roster_maps_user_names_to_key_paths_and_enforces_size_limits():
     parsed = parse(b'\xef\xbb\xbf{"user1": "a.pem", "USER2": "/b/c.pem"}')
     assert parsed == {"user1": "a.pem", "user2": "/b/c.pem"}
     for paths, message in (

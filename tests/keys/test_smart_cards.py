@@ -165,7 +165,7 @@ def test_only_signing_keys_are_listed_and_duplicate_ids_are_distinguished(keyed_
 
 
 @needs_odd_card
-def test_error_suggests_vendor_tool_if_card_cannot_generate_a_key_with_the_pin(
+def test_error_suggests_the_vendor_tool_if_the_pin_does_not_allow_key_generation(
     odd_card, tmp_path
 ):
     odd_card.ask_for_administrator()

@@ -243,7 +243,7 @@ def test_read_choices_accepts_any_text(untrusted: str):
 
 
 @given(st.binary() | st.sampled_from([b"[]", b'{"act": "write"}', b'{"act": 1, "path": 2}']))
-def test_malformed_drive_request_is_answered_with_unknown_or_absent(untrusted: bytes):
+def test_drive_service_answers_unknown_or_absent_to_a_malformed_request(untrusted: bytes):
     nothing = Sticks(lambda _command: None, lambda: iter(()))
     assert answer_to(untrusted, nothing) in {"unknown", "absent"}
 

@@ -150,7 +150,9 @@ def test_first_key_is_created_backed_up_and_exported(bare, boot):
     assert not bare.window.isVisible()
 
 
-def test_key_in_memory_is_discarded_after_a_confirmation(bare, boot):
+def test_quitting_asks_for_confirmation_before_discarding_a_key_stored_only_in_memory(
+    bare, boot
+):
     machine = boot(keys_in_memory=True)
     key_steps.create_key(machine, "temporary")
     machine.press("esc")

@@ -41,7 +41,7 @@ def open_page(qtbot: QtBot, qapp: QApplication, tmp_path: Path) -> Open:
     install_translations(qapp, "en")
 
 
-def test_enter_starts_with_default_choices(open_page: Open):
+def test_enter_key_starts_the_application_with_the_default_choices(open_page: Open):
     page, answers = open_page()
     QTest.keyClick(page.focusWidget(), Qt.Key.Key_Return)
     assert answers == [Choices(act="start", zone="UTC")]
@@ -143,7 +143,9 @@ def test_key_drive_stays_unselected_after_the_text_size_changes(
     assert reopened.keys.thing() is None
 
 
-def test_preferences_on_the_key_drive_are_applied_once(open_page: Open, tmp_path: Path):
+def test_preferences_on_the_key_drive_are_applied_but_do_not_override_later_choices(
+    open_page: Open, tmp_path: Path
+):
     layouts: list[str] = []
     page, answers = open_page(choose_keyboard=layouts.append)
     home = tmp_path / "KEYS/approver"

@@ -74,7 +74,7 @@ def test_locked_versions_satisfy_the_project_requirements(part, requirements):
         assert locked[requirement.name.lower()][0] in requirement.specifier, requirement
 
 
-def test_run_environment_contains_every_extra():
+def test_run_and_aws_lock_files_together_contain_every_optional_dependency():
     requirements = [line for extra in EXTRAS.values() for line in extra]
     assert names(requirements) <= {*pins("run"), *pins("aws")}
 
@@ -83,7 +83,7 @@ def test_package_dependency_group_equals_the_build_requirements():
     assert PROJECT["dependency-groups"]["package"] == PROJECT["build-system"]["requires"]
 
 
-def test_locks_agree_on_shared_packages():
+def test_lock_files_pin_shared_packages_to_the_same_version():
     versions = {(name, pin[0]) for part in LOCKS for name, pin in pins(part).items()}
     assert len(versions) == len(dict(versions))
 
@@ -101,7 +101,7 @@ def test_pki_tools_are_pinned_by_hash_without_urls():
     assert "://" not in pkilint + openssl
 
 
-def test_chain_tools_are_pinned_by_hash_without_urls():
+def test_blockchain_tools_are_pinned_by_hash_without_urls():
     tools, build, npm = (
         lock.read_text("utf-8")
         for lock in (chains_check.LOCK, chains_check.BUILD_LOCK, npm_source.LOCK)
@@ -118,6 +118,6 @@ def test_chain_tools_are_pinned_by_hash_without_urls():
     assert "://" not in tools + build + npm
 
 
-def test_chain_tools_are_not_installed_with_the_program():
+def test_blockchain_tools_are_not_installed_with_the_program():
     tools = names(PROJECT["dependency-groups"]["chains"])
     assert not tools & {name for part in LOCKS for name in pins(part)}

@@ -69,7 +69,7 @@ def test_archive_with_another_hash_is_refused_and_deleted(published, tmp_path):
 
 
 @needs_npm
-def test_failed_download_names_the_file_to_copy(published, tmp_path):
+def test_download_error_names_the_file_to_copy_into_the_cache_manually(published, tmp_path):
     with pytest.raises(SetUpError, match="Cannot download") as raised:
         npm_source.download([replace(published, version="2.0.0")], tmp_path / "cache")
     assert f"copy sample-2.0.0.tgz into {tmp_path / 'cache'}" in raised.value.remedy

@@ -89,7 +89,7 @@ print(ed25519ph.verifies(public, bytes(64), ed25519ph.sign(bytes(32), bytes(64))
 
 
 @pytest.mark.parametrize("kept", [_KEPT, KEPT_ON_WINDOWS], ids=["Debian", "Windows"])
-def test_kept_parts_of_pycryptodome_suffice_for_transactions_and_ed25519ph(tmp_path, kept):
+def test_packaged_pycryptodome_files_are_enough_for_transactions_and_ed25519ph(tmp_path, kept):
     packages = Path(Crypto.__file__).parents[1]
     for path in (*packages.glob("Crypto/**/*.*"), Path(_cffi_backend.__file__)):
         if is_kept(name := path.relative_to(packages).as_posix(), kept):
@@ -101,7 +101,7 @@ def test_kept_parts_of_pycryptodome_suffice_for_transactions_and_ed25519ph(tmp_p
     assert not list(tmp_path.glob("Crypto/Cipher/*.so"))
 
 
-def test_sample_transactions_show_the_senders_that_the_installed_checks_expect(tmp_path):
+def test_sample_transactions_have_the_senders_expected_by_the_installation_checks(tmp_path):
     script = ROOT / "packaging/tooling/sample_transaction.py"
     subprocess.run([sys.executable, script, tmp_path], env={"PYTHONPATH": ROOT}, check=True)
     for name, sender in SENDERS.items():

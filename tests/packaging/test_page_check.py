@@ -35,7 +35,7 @@ def test_every_approver_page_is_opened(tmp_path):
     ]
 
 
-def test_token_is_shown_with_its_checks_and_details(tmp_path):
+def test_page_check_opens_the_technical_details_of_a_given_token(tmp_path):
     token = ROOT / "resources/samples/user-service.unsigned.json"
     result = check_pages(tmp_path, "approver", "--token", token)
     assert result.returncode == 0, result.stderr

@@ -157,7 +157,7 @@ DER = {
 
 
 @pytest.mark.parametrize("original", DER.values(), ids=DER)
-def test_change_to_any_der_element_is_noticed(original):
+def test_changing_any_der_element_changes_the_preview_or_is_reported(original):
     assert build_preview(original).coverage is Coverage.COMPLETE
     assert_all_noticed(original, der_mutants(original, random.Random(40)))
 
@@ -179,14 +179,14 @@ FIT = real_life.fit({"conf-1": ["kernel"]}, "conf-1", kernel=b"1", board=b"2")
     [real_life.dnskeys(), RPM, real_life.firmware(), pem(DER["CSR"], "CERTIFICATE REQUEST")],
     ids=["DNSKEY", "RPM", "U-Boot", "PEM"],
 )
-def test_change_to_any_byte_is_noticed(original):
+def test_changing_any_byte_changes_the_preview_or_is_reported(original):
     dice = random.Random(40)
     positions = (at for at in range(min(len(original), 500)) if original[at] != ord("\n"))
     mutants = [flip(original, position, dice) for position in positions]
     assert_all_noticed(original, [*mutants, original + b"x", original[:-2]])
 
 
-def test_change_to_any_word_in_a_zone_file_is_noticed():
+def test_changing_any_word_of_a_zone_file_changes_the_preview_or_is_reported():
     assert build_preview(ZONE).traits.kind == "dnskey"
     message = list(re.finditer(rb"[\w.]+", ZONE))
     mutants = (
@@ -197,7 +197,7 @@ def test_change_to_any_word_in_a_zone_file_is_noticed():
     assert_all_noticed(ZONE, mutants)
 
 
-def test_change_to_any_fit_node_or_property_is_noticed():
+def test_changing_any_fit_node_or_property_changes_the_preview_or_is_reported():
     dice = random.Random(40)
     is_shown = (at for at in range(len(FIT)) if FIT[at] or at < 40)  # Padding is not shown.
     assert_all_noticed(FIT, (flip(FIT, position, dice) for position in is_shown))

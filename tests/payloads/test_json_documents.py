@@ -178,7 +178,7 @@ def test_jwt_claims_are_shown_regardless_of_surrounding_bytes(token, expected):
     assert bool(preview.doubts) == bool(expected)
 
 
-def test_token_time_in_milliseconds_is_noted():
+def test_jwt_expiry_time_in_milliseconds_causes_a_note():
     (note,) = build_preview(as_token({"exp": 1831000000000})).notes
     assert "not a time in seconds" in str(note)
 

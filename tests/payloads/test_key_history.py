@@ -279,7 +279,7 @@ def test_recurring_reference_raises_no_finding(reference):
     assert (result.warnings, result.notes) == ((), ())
 
 
-def test_reference_repeated_a_month_later_causes_a_warning_only_if_it_usually_changes():
+def test_reference_reused_a_month_later_warns_only_if_earlier_references_varied():
     assert not findings(*paid_again("77120", "77120"), days=30).warnings
     assert findings(*paid_again("77120", "77121", "77120"), days=30).warnings
 

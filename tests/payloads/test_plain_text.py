@@ -20,7 +20,7 @@ def test_changing_any_character_changes_the_preview_or_causes_a_warning(at, remo
     assert is_same_text or after.parts != before.parts or after.doubts
 
 
-def test_long_text_is_shown_whole_with_its_raw_content():
+def test_long_text_is_shown_in_full_and_its_raw_text_is_kept():
     text = "".join(f"line {number}\r\n" for number in range(5000))
     preview = build_preview(text.encode("utf-16"))
     assert preview.parts[0].text.split("\n") == text.splitlines()

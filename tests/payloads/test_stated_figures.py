@@ -35,7 +35,7 @@ def warns(reason):
         *("3 payments, 500.00 EUR in all", "Invoice 4711, 120.00 EUR", "2 Zahlungen"),
     ],
 )
-def test_contradicted_figure_raises_warning(reason):
+def test_amount_or_count_in_the_reason_causes_a_warning_if_the_payload_differs(reason):
     assert warns(reason)
 
 
@@ -53,7 +53,7 @@ def test_contradicted_figure_raises_warning(reason):
         *("Salaries 12/2026 18,841.50 EUR", "Batch 7 18841.50 EUR", "Run 12 EUR payments"),
     ],
 )
-def test_consistent_or_unrelated_figure_raises_no_warning(reason):
+def test_number_in_the_reason_causes_no_warning_if_it_matches_or_is_unrelated(reason):
     assert not warns(reason)
 
 

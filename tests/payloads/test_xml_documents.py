@@ -128,7 +128,7 @@ def test_changing_any_node_changes_the_preview_or_causes_a_warning(name, data):
 
 
 @pytest.mark.parametrize("name", DOCUMENTS)
-def test_marker_added_to_any_element_is_shown(name):
+def test_text_added_to_any_xml_element_appears_in_the_preview(name):
     count = len(list(etree.fromstring(DOCUMENTS[name]).iter(etree.Element)))
     for position in range(count):
         for add in ADDITIONS:

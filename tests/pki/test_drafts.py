@@ -99,11 +99,11 @@ def test_draft_is_checked_against_the_signing_key(data, expected):
     assert verdicts(data) == expected
 
 
-def test_root_stops_if_the_sheet_has_no_fingerprint():
+def test_root_certificate_draft_causes_a_stop_if_the_sheet_has_no_key_fingerprint():
     assert verdicts(certificate(CA), fingerprint=None) == "K1 good, K2 stop"
 
 
-def test_only_the_algorithm_that_the_draft_names_passes():
+def test_draft_causes_a_stop_unless_it_is_signed_with_the_algorithm_it_specifies():
     leaf, pss = builder(subject="Leaf"), padding.PSS(padding.MGF1(SHA256), 32)
     edwards = ed25519.Ed25519PrivateKey.from_private_bytes(bytes(32))
     signed = {

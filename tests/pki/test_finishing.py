@@ -28,7 +28,7 @@ def finisher():
     return Finisher(PUBLIC, ED25519, certificate_of(PUBLIC))
 
 
-def test_signature_over_other_data_is_never_finished(finisher):
+def test_certificate_and_cms_are_not_built_if_the_signature_is_for_other_data(finisher):
     signature = STRANGER.sign(hashlib.sha512(ROOT).digest())
     with pytest.raises(RefusedError):
         finisher.pem("root.der", ROOT, signature)

@@ -119,16 +119,16 @@ def test_openssl_accepts_certificate_until_it_is_revoked(tmp_path, key_type):
         ({"for": "a\0"}, "for: it contains a line break"),
     ],
 )
-def test_bad_order_is_refused_with_its_key(ca, change, expected):
+def test_error_for_an_invalid_order_names_the_invalid_field(ca, change, expected):
     assert refusal(ca, LEAF | change).startswith(expected)
 
 
-def test_missing_file_is_reported_with_its_key(ca):
+def test_error_for_a_missing_file_names_the_order_field_that_refers_to_it(ca):
     with pytest.raises(FileAccessError, match=r"for: .*missing\.csr"):
         ca.draft(LEAF | {"for": "missing.csr"})
 
 
-def test_syntax_error_names_key_and_line(ca):
+def test_toml_syntax_error_names_the_field_and_line(ca):
     (order := ca.folder / "order.toml").write_text('kind = "root"\ndays = ten\n')
     with pytest.raises(OrderError, match="days: invalid TOML, line 2"):
         prepare(order, NOW)
@@ -141,7 +141,7 @@ def test_csr_with_bad_signature_is_refused(ca):
 
 
 @pytest.mark.parametrize("string_type", ["PrintableString", "T61String", "BMPString"])
-def test_csr_supplies_subject_in_its_encoding_but_no_extensions(ca, string_type):
+def test_draft_copies_the_csr_subject_byte_for_byte_and_ignores_csr_extensions(ca, string_type):
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "Leaf", _ASN1Type[string_type])])
     wanted = [
         x509.BasicConstraints(True, None),
@@ -154,7 +154,7 @@ def test_csr_supplies_subject_in_its_encoding_but_no_extensions(ca, string_type)
     assert extension(draft.parsed, x509.SubjectAlternativeName) is None
 
 
-def test_subject_may_have_spaces_and_its_email_address_becomes_alternative_name(ca):
+def test_subject_is_parsed_despite_spaces_and_its_email_becomes_an_alternative_name(ca):
     parsed = ca.draft(LEAF | {"subject": r"emailAddress=a@b.example, CN = A\, B, C=DE"}).parsed
     assert [item.value for item in parsed.subject] == ["DE", "A, B", "a@b.example"]
     assert list(extension(parsed, x509.SubjectAlternativeName)) == [
@@ -162,7 +162,7 @@ def test_subject_may_have_spaces_and_its_email_address_becomes_alternative_name(
     ]
 
 
-def test_empty_subject_needs_dns_names_which_become_critical(ca):
+def test_empty_subject_requires_a_critical_subject_alternative_name_with_dns_names(ca):
     ca.save("leaf.csr", csr(""))
     assert refusal(ca, LEAF).startswith("subject: it is missing")
     extensions = ca.draft(LEAF | {"dns_names": ["a.example"]}).parsed.extensions
@@ -180,7 +180,7 @@ def test_cross_certificate_keeps_subject_and_key_identifier(ca):
     assert "keeps its subject" in refusal(ca, order | {"subject": "CN=New"})
 
 
-def test_limits_of_whole_chain_apply_in_either_order(tmp_path):
+def test_path_length_and_name_constraints_apply_however_the_issuer_chain_is_sorted(tmp_path):
     ca = SoftwareCa(tmp_path, path_length=1, permitted_dns=["example.com"])
     assert refusal(ca, SUB_CA).startswith("path_length: the issuer's path length requires")
     sub = ca.issue("sub.pem", SUB_CA | {"path_length": 0})
@@ -213,7 +213,7 @@ def test_issuer_must_be_an_unexpired_ca_that_may_sign_the_draft(ca):
         lambda text: f"# Sent by email\n\n{text}\n# Regards\n".encode(),
     ],
 )
-def test_files_are_read_however_they_were_saved(ca, save):
+def test_order_and_pem_files_are_read_with_a_bom_in_utf16_or_with_surrounding_text(ca, save):
     order = ca.order(LEAF)
     for path in ca.folder.iterdir():
         path.write_bytes(save(path.read_text("utf-8")))
@@ -243,7 +243,7 @@ def test_dates_without_offset_are_utc(ca, end):
     assert parsed.not_valid_after_utc == datetime(2031, 1, 1, tzinfo=UTC)
 
 
-def test_hash_follows_key_unless_order_names_one(tmp_path):
+def test_hash_algorithm_depends_on_the_key_type_unless_the_order_specifies_one(tmp_path):
     ca = SoftwareCa(tmp_path / "ec", "p384")
     assert ca.draft(LEAF).algorithm == ("ecdsa", "sha384")
     assert ca.draft(LEAF | {"hash": "sha512"}).algorithm == ("ecdsa", "sha512")
@@ -259,7 +259,7 @@ def test_dump_order_round_trips():
 # --- CRLs ---
 
 
-def test_first_is_required_for_first_crl_only(ca):
+def test_order_field_named_first_is_required_for_the_first_crl_and_refused_later(ca):
     assert refusal(ca, CRL).startswith("first: the record contains no CRL")
     first = ca.issue("1.crl", CRL | {"first": True})
     assert extension(first, x509.CRLNumber).crl_number == 1
@@ -267,7 +267,7 @@ def test_first_is_required_for_first_crl_only(ca):
     assert "older than 1.crl" in refusal(ca, CRL | {"not_before": date(2029, 12, 31)})
 
 
-def test_crl_carries_earlier_entries_over_unchanged(ca):
+def test_new_crl_keeps_the_entries_of_the_previous_crl_unchanged(ca):
     old, _new = ca.issue("old.pem", LEAF), ca.issue("new.pem", LEAF)
     entry = x509.RevokedCertificateBuilder(old.serial_number, NOW - timedelta(days=9))
     for value in (

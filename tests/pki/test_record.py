@@ -25,7 +25,7 @@ def record_of(ca):
     return read_record(ca.folder, ca.folder / "root.pem")
 
 
-def test_record_has_expiry_revocation_and_highest_crl(ca):
+def test_ca_record_lists_expiry_dates_revocations_and_the_highest_numbered_crl(ca):
     record = record_of(ca)
     leaf, root = record.certificates
     assert (leaf.subject, leaf.is_ca, leaf.expires_at) == (
@@ -57,14 +57,14 @@ def test_unrelated_files_and_copies_do_not_change_record(ca, subject):
 
 @pytest.mark.parametrize("encoding", [Encoding.PEM, Encoding.DER])
 @pytest.mark.parametrize("size", [0, 1, 20, 150])
-def test_truncated_file_is_refused_by_name(ca, encoding, size):
+def test_truncated_crl_is_refused_and_the_error_names_the_file(ca, encoding, size):
     path = ca.folder / "a.crl"
     path.write_bytes(x509.load_pem_x509_crl(path.read_bytes()).public_bytes(encoding)[:size])
     with pytest.raises(RefusedError, match=r"a\.crl: "):
         record_of(ca)
 
 
-def test_newest_crl_is_never_skipped_if_one_byte_is_damaged(ca):
+def test_newest_crl_with_a_damaged_byte_causes_an_error_instead_of_being_skipped(ca):
     path = ca.folder / "a.crl"
     der = x509.load_pem_x509_crl(path.read_bytes()).public_bytes(Encoding.DER)
     for at in range(len(der)):
@@ -73,7 +73,7 @@ def test_newest_crl_is_never_skipped_if_one_byte_is_damaged(ca):
             record_of(ca)
 
 
-def test_different_crls_with_highest_number_are_refused(ca):
+def test_ca_record_is_refused_if_two_different_crls_share_the_highest_number(ca):
     (ca.folder / "a.crl").rename(ca.folder / "a.txt")
     ca.issue("c.crl", CRL)
     (ca.folder / "a.txt").rename(ca.folder / "a.crl")
@@ -81,7 +81,7 @@ def test_different_crls_with_highest_number_are_refused(ca):
         record_of(ca)
 
 
-def test_delta_crl_is_refused_as_newest(ca):
+def test_ca_record_is_refused_if_the_newest_crl_is_a_delta_crl(ca):
     ca.foreign_crl("delta.crl", extensions=[x509.DeltaCRLIndicator(2)])
     with pytest.raises(RefusedError, match=r"delta\.crl: it is a delta CRL"):
         record_of(ca)

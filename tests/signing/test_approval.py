@@ -138,7 +138,7 @@ def test_approve_refuses_unless_warnings_are_acknowledged_and_stops_are_overrule
     assert approver.calls == []
 
 
-def test_approve_repeats_checks_regardless_of_given_findings():
+def test_approve_runs_the_checks_again_even_if_the_caller_passes_good_findings():
     approver, altered = Harness(), a_service_token(digest=bytes(32))
     for token, decision in ((altered, ACKNOWLEDGED), (TOKENS["login"], DECISION)):
         with pytest.raises(RefusedError):
@@ -191,7 +191,7 @@ def test_bad_signature_is_rejected_and_error_names_the_key(wrong):
 
 
 @pytest.mark.parametrize("kind", TOKENS)
-def test_signed_file_parses_to_signed_token(kind):
+def test_output_of_signed_file_can_be_parsed_back_into_the_same_token(kind):
     signed, _ = Harness().approve(TOKENS[kind])
     assert parse(signed_file(signed, DECISION, a_key().public)) == signed
 

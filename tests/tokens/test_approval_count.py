@@ -382,7 +382,7 @@ def test_invalid_approval_does_not_block_valid_ones_from_the_same_or_other_users
         assert seat(tally, "user2") == (ApprovalState.WAITING, None)
 
 
-def test_approval_counts_if_the_role_key_access_or_person_is_unknown():
+def test_approval_counts_even_if_the_approvers_role_or_key_access_or_name_is_unknown():
     for known in ({"role": None}, {"has_key": None}, {"has_key": True}):
         assert ids(a_tally(signed("user1"), voters=[a_voter("user1", **known)])) == ["M1"]
     file = signed("user1", "user2")

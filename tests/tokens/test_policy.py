@@ -49,7 +49,7 @@ def test_policy_token_round_trips_through_token_codec(before, after):
     assert policy.change_of(token) == change
 
 
-def test_policy_statement_has_current_policy_as_only_subject():
+def test_in_toto_subject_of_a_policy_change_is_the_digest_of_the_current_policy():
     fields = statement(a_policy_token(present=b"\x0f" * 32))
     assert fields["subject"] == [{"name": "policy", "digest": {"sha256": "0f" * 32}}]
     assert fields["predicateType"] == "urn:approver-gui:policy:1"

@@ -86,7 +86,7 @@ def test_editing_unverified_metadata_does_not_change_the_approval_question():
     assert meaning(edited) == meaning(token)
 
 
-def test_records_are_collected_from_all_entries():
+def test_hsm_records_are_decoded_from_every_entry_of_a_token():
     first, second = a_record(), a_record(requester="user1")
     decoded = records(disguised(first, b"unreadable", second))
     assert [record.requester for record in decoded] == ["admin", "user1"]

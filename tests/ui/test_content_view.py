@@ -89,7 +89,7 @@ def column(view: ContentView, title: str) -> list[str]:
 
 
 @FORMATS
-def test_flagged_rows_come_first_with_their_history(review, write):
+def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(review, write):
     now = staff(5)
     now[0] = (*now[0][:2], "60.00", "EUR", "")
     now[2] = (*now[2][:2], "15000.00", "EUR", "")
@@ -117,7 +117,7 @@ def test_changed_bank_is_flagged_on_its_row_with_advice(review):
     assert "not with the coordinator" in str(warning.words)
 
 
-def test_first_file_is_not_described_as_unchanged(review):
+def test_comparison_columns_are_hidden_if_there_are_no_earlier_payments(review):
     view, _warnings = review(payments(SUPPLIERS))
     assert not {"Change", "Last time"} & {item.title for item in view.table.rows.columns}
     assert "No earlier payments to compare with" in told(view)
@@ -126,7 +126,9 @@ def test_first_file_is_not_described_as_unchanged(review):
 
 
 @FORMATS
-def test_every_flagged_row_needs_a_tick_even_if_only_five_are_named(review, qtbot, write):
+def test_every_flagged_row_must_be_ticked_even_if_the_warnings_name_only_five_rows(
+    review, qtbot, write
+):
     count = MOST_NAMED + 3
     raised = [(*row[:2], "90000.00", "EUR", "") for row in staff(count)]
     view, warnings = review(write(staff(count + 1)), write([*raised, staff(count + 1)[-1]]))
@@ -144,28 +146,28 @@ def test_every_flagged_row_needs_a_tick_even_if_only_five_are_named(review, qtbo
     assert not view.is_accepted
 
 
-def test_warning_about_the_whole_file_is_not_accepted_by_ticks(review):
+def test_ticking_rows_does_not_accept_a_warning_about_the_whole_file(review):
     view, warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]], told="1.00"))
     assert column(view, "Finding") == ["Duplicate", "Duplicate", "", ""]
     (other,) = (item for item in warnings if item not in view.row_warnings)
     assert "Control sum mismatch" in str(other.words)
 
 
-def test_unreadable_amount_is_flagged_but_not_accepted_by_a_tick(review):
+def test_row_with_an_unreadable_amount_has_a_warning_that_ticking_cannot_accept(review):
     view, warnings = review(as_csv([*staff(4), ("Eve", OTHER_IBAN, "12x", "EUR", "")]))
     assert column(view, "Finding")[0] == "Amount unreadable"
     assert warnings
     assert (view.row_warnings, view.flagged_count) == ((), 0)
 
 
-def test_summary_that_includes_a_general_warning_is_not_tied_only_to_rows():
+def test_warning_summary_is_not_row_specific_if_it_includes_a_general_warning():
     tied = [about_rows(say("a"), say("b"), [number]) for number in range(MOST_NAMED + 1)]
     summary = doubt("S9", capped([*tied, *[say("c")] * (MOST_NAMED + 1)])[-1]).words
     assert isinstance(summary, RowFinding)
     assert ([mark.number for mark in summary.marks], summary.is_only_about_rows) == ([5], False)
 
 
-def test_ticks_do_not_carry_over_to_another_payload(review, flow):
+def test_ticked_rows_are_cleared_when_another_payload_is_shown(review, flow):
     view, _warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]]))
     view.table.rows.toggle(0)
     opened = open_next(flow, Request(payments([*SUPPLIERS, SUPPLIERS[1], *staff(1)])))
@@ -186,21 +188,21 @@ def test_list_can_be_sorted_searched_and_filtered(review):
     assert (view.flagged_rows.text(), column(view, "Payee")) == ("Flagged 1", ["Person 30"])
 
 
-def test_total_row_of_a_csv_file_stays_reachable(review):
+def test_csv_total_row_is_left_out_of_the_payment_list_but_available_in_the_details(review):
     view, _warnings = review(as_csv(staff(3)) + b"Total,,300.00,EUR\n")
     assert len(column(view, "Payee")) == 3
     view.details.click()
     assert "Table" in told(view.sections)
 
 
-def test_crl_is_a_list_and_a_certificate_is_not(review):
+def test_crl_is_shown_as_a_table_and_a_certificate_as_sections(review):
     assert column(review(a_revocation_list(7, 8))[0], "Serial number")
     view, _warnings = review(to_be_signed())
     assert view.table is None
     assert view.sections.isVisible()
 
 
-def test_overview_has_the_total_and_its_change(flow):
+def test_overview_shows_the_total_and_its_difference_from_the_previous_file(flow):
     flow.approve(open_next(flow, Request(payments(staff(2)), "may.xml")), ACKNOWLEDGED)
     summary = overview(open_next(flow, Request(payments(staff(3)), "june.xml")).enclosed)
     assert [str(text) for text in (summary.kicker, summary.headline, summary.detail)] == [
@@ -250,7 +252,7 @@ def test_main_list_and_other_sections_contain_every_value(payload):
     assert {*in_list, *values(entries.other_sections)} >= values(preview.parts)
 
 
-def test_narrow_table_shows_account_and_last_amount_on_a_second_line(review, qtbot):
+def test_narrow_table_shows_account_and_previous_amount_on_a_second_line(review, qtbot):
     changed = [(*row[:2], "9000.00", *row[3:]) for row in staff(3)]
     view, _warnings = review(payments(staff(3)), payments(changed))
     view.resize(560, 400)

@@ -62,7 +62,7 @@ def typed(choice: SearchableComboBox, text: str) -> None:
     QTest.keyClicks(choice.lineEdit(), text)
 
 
-def test_short_list_is_not_editable(choice):
+def test_combo_box_with_few_items_is_not_editable(choice):
     assert choice.thing() is None
     assert choice.lacks("there is none") == "there is none"
     choice.offer(FEW)

@@ -91,7 +91,7 @@ def both(qtbot, tmp_path) -> Iterator[Player]:
     player.practice.close()
 
 
-def test_approver_alone_confirms_the_first_sample_within_five_clicks(alone):
+def test_first_sample_takes_at_most_five_clicks_in_approver_only_practice(alone):
     alone.approve_first_sample()
     assert 1 + alone.clicks <= 5  # Start practice is the first click
     alone.reach(PracticeStage.FINISHED)
@@ -126,7 +126,7 @@ def test_sample_can_be_accepted_after_others_were_skipped(alone):
     assert alone.practice.session.user.journal.find(Act.REQUEST_ACCEPTED)
 
 
-def test_accepting_the_tampered_sample_also_explains_it(alone):
+def test_practice_explains_the_tampering_even_if_the_tampered_sample_is_accepted(alone):
     alone.click(alone.banner.skip)
     alone.wait_for_request("suppliers")
     user, opened = alone.practice.session.user, alone.page.state
@@ -138,7 +138,9 @@ def test_accepting_the_tampered_sample_also_explains_it(alone):
 
 
 @needs_coordinator
-def test_whole_cycle_ends_with_a_receipt_and_reaches_no_other_cluster(both, tmp_path):
+def test_practice_with_both_roles_ends_with_a_receipt_and_refuses_other_clusters(
+    both, tmp_path
+):
     assert [w.windowTitle().startswith("Practice") for w in both.practice.windows] == [True] * 2
     both.approve_first_sample()
     assert 1 + both.clicks <= 5  # Start practice is the first click
@@ -195,7 +197,7 @@ def accept_transaction(player: Player) -> None:
     player.click(player.page.confirmation.approve)
 
 
-def test_approver_alone_confirms_the_transaction(alone):
+def test_sample_transaction_can_be_confirmed_in_approver_only_practice(alone):
     accept_transaction(alone)
     alone.reach(PracticeStage.FINISHED)
     assert "confirm every character of a new address" in alone.banner.text.text()

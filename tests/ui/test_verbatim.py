@@ -30,7 +30,7 @@ def test_unsaved_signature_is_shown_and_copied_in_full(qtbot, size):
     assert not bar.full_text.isVisible()
 
 
-def test_long_command_is_given_in_full():
+def test_error_hint_shows_a_long_command_in_full():
     command = "ssh " + "-o Option=value " * 20 + "host"
     assert str(not_started(say("It ended."), command).hint).endswith(command)
 

@@ -138,7 +138,9 @@ def test_paused_background_search_does_not_block_worker_shutdown(worker, qtbot):
 
 
 @pytest.mark.parametrize("has_bug", [False, True])
-def test_preloader_runs_steps_on_main_thread_after_loading_and_when_allowed(qtbot, has_bug):
+def test_preloader_loads_in_the_background_then_runs_steps_on_main_thread_if_allowed(
+    qtbot, has_bug
+):
     events: list[tuple[str, bool]] = []
     permissions = iter((False, True, False, True, True))
 

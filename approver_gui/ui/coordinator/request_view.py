@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The screen of a request under review, and the dialogs that send it and request its token."""
+"""The screen that shows a request under review, and the dialogs to send it and get a token."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -49,7 +49,7 @@ def hosts(*names):
     return x509.SubjectAlternativeName([*map(x509.DNSName, names)])
 
 
-def test_root_for_another_key_stops_tokens_and_requests(approver):
+def test_root_certificate_for_another_key_is_a_stop_in_both_tokens_and_requests(approver):
     data = certificate(CA, key=STRANGER)
     request = approver.flow.open(send_request(approver, data, key=ROOT_KEY))
     for opened in (request, open_draft(approver, data)):
@@ -57,7 +57,9 @@ def test_root_for_another_key_stops_tokens_and_requests(approver):
         assert "own root" not in str(overview(opened.enclosed).detail)
 
 
-def test_own_root_passes_and_is_named_in_the_headline(approver):
+def test_root_certificate_for_the_signing_key_passes_and_is_identified_in_the_overview(
+    approver,
+):
     opened = open_draft(approver, certificate(CA))
     assert opened.verdict is Verdict.GOOD
     detail = str(overview(opened.enclosed).detail)
@@ -74,7 +76,9 @@ def test_draft_that_cannot_be_checked_is_a_warning(approver):
     [(FINGERPRINT, []), (bytes(32), ["K2 stop"]), (None, ["K2 note"])],
     ids=["own key", "another key", "key not read yet"],
 )
-def test_coordinator_preview_checks_the_key_if_it_is_known(fingerprint, expected):
+def test_coordinator_preview_checks_the_drafts_key_if_the_key_fingerprint_is_known(
+    fingerprint, expected
+):
     data = certificate(CA)
     sheet = a_sheet(key_token(), data, key=replace(ROOT_KEY, fingerprint=fingerprint))
     payload = of_data("root.tbs", data, Mechanism.ECDSA, Hash.SHA256)
@@ -134,7 +138,7 @@ def test_crl_of_another_key_is_not_compared(approver):
     assert [*concerns(open_draft(approver, crl(1, []), **other))] == ["K4 note"]
 
 
-def test_open_crl_is_compared_with_one_that_is_approved_meanwhile(approver):
+def test_refresh_compares_an_opened_crl_with_a_crl_approved_after_it_was_opened(approver):
     opened = open_draft(approver, crl(2, [11]))
     approve(approver, crl(2, [10]))
     assert [*concerns(approver.flow.refresh(opened))] == ["K4 doubt", "K5 doubt"]

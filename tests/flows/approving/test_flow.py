@@ -187,7 +187,9 @@ def test_already_signed_digest_is_detected_among_new_ones(approver):
 
 
 @pytest.mark.parametrize("shape", [a_login_token, a_registration_token])
-def test_rejected_request_causes_a_warning_if_reopened_and_a_stop_if_disguised(approver, shape):
+def test_rejected_request_is_a_warning_if_reopened_and_a_stop_if_hidden_in_another_token(
+    approver, shape
+):
     request, other = a_service_token(), shape(entries=2)
     approver.flow.reject(approver.open(request), "not asked for")
     again = approver.open(request)
@@ -606,7 +608,7 @@ def test_role_for_returns_role_that_approves_the_service(token, role):
         ),
     ],
 )
-def test_approver_is_queried_if_the_role_is_wrong_or_differs_from_the_last_one_used(
+def test_approver_is_asked_to_confirm_a_role_that_is_wrong_or_differs_from_the_last_one(
     wanted, username, role, words
 ):
     asked = question_of_role(wanted, username, role, LAST)

@@ -126,7 +126,7 @@ def test_sheet_over_the_size_limit_is_a_stop(approver):
 
 
 @pytest.mark.parametrize("limit", [MOST_READ, MOST_FILES])
-def test_folder_limit_is_reported(approver, limit):
+def test_note_is_shown_if_the_request_folder_has_too_many_files(approver, limit):
     path = lay(approver.stick)
     for number in range(limit):
         (approver.stick / f"{number}.txt").touch()
@@ -144,7 +144,7 @@ def test_folder_limit_is_reported(approver, limit):
         (32, {"sent_as": "digest"}, False),
     ],
 )
-def test_check_x14_warns_of_double_hashing_even_if_the_payload_is_missing(
+def test_double_hashing_is_a_warning_even_if_the_payload_is_missing(
     approver, size, changes, warns
 ):
     request = Request(
@@ -195,7 +195,7 @@ ANNA = ("Anna Gruber", "AT611904300234573201", "90000.00", "EUR", "")
 
 
 @pytest.mark.parametrize("is_upgraded", [False, True])
-def test_payload_is_compared_with_history_written_by_version_4d752b3(
+def test_payload_is_compared_with_history_written_by_an_older_version(
     approver, released_history, is_upgraded
 ):
     if is_upgraded:
@@ -215,7 +215,7 @@ def test_payload_is_compared_with_history_written_by_version_4d752b3(
         assert not texts(Request(payload, "payload").opened(approver), "S10", "doubt")
 
 
-def test_comparison_gives_a_note_if_version_4d752b3_did_not_record_the_facts(
+def test_payload_is_reported_as_not_compared_if_an_older_history_lacks_the_details(
     approver, released_history
 ):
     debit = payments([("Member 1", "BE68539007547034", "30.00", "EUR", "Fee")]).decode()
@@ -236,7 +236,7 @@ def test_comparison_gives_a_note_if_version_4d752b3_did_not_record_the_facts(
         assert "not compared" in texts(opened, "S10", "note")
 
 
-def test_payload_entries_keep_the_fields_that_older_versions_require(
+def test_history_entries_keep_the_fields_that_older_versions_require(
     approver, released_history
 ):
     (fields,) = {tuple(entry) for entry in json.loads(RELEASED.read_bytes())["payloads"]}

@@ -145,7 +145,7 @@ def test_journal_facts_exclude_unverified_metadata():
         assert asked_facts(token) == {}
 
 
-def test_journal_facts_list_every_value_if_records_differ():
+def test_journal_facts_list_every_value_if_the_records_in_a_token_differ():
     data = a_record(requester="alice") + a_record(requester="mallory", service_code=7)
     facts = asked_facts(a_service_token(data=data))
     assert facts["requester"] == ("alice", "mallory")

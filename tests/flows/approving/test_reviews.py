@@ -83,7 +83,7 @@ def warnings(opened):
 # --- Requests and replies ---
 
 
-def test_request_opens_with_its_payload_from_either_file(approver):
+def test_opening_either_the_request_or_its_payload_loads_both(approver):
     path = send_request(approver)
     for chosen in (path, path.with_name(NAME)):
         opened = approver.flow.open(chosen)
@@ -91,7 +91,7 @@ def test_request_opens_with_its_payload_from_either_file(approver):
         assert opened.enclosed.picture.raw == HONEST
 
 
-def test_reply_is_the_request_with_a_signature_and_signs_no_digest(approver):
+def test_reply_is_the_signed_request_and_contains_no_token_signature(approver):
     signed = accept(approver, note="Checked with accounting")
     path = approver.flow.propose_path(signed.opened, "user1")
     saved = approver.flow.save(signed, path)
@@ -115,7 +115,7 @@ def test_request_and_sheet_cannot_be_read_as_each_other():
         request_file.parse_request(operation_file.dump(operation_file.new(sheet)))
 
 
-def test_request_with_a_token_subject_is_refused():
+def test_request_file_that_names_a_token_as_its_subject_is_refused():
     body = operation_file.new(a_sheet(key_token())).body.replace(b":operation:1", b":request:1")
     with pytest.raises(TokenFileError, match="only subject of a request"):
         parse(operation_file.in_envelope(body, ()))
@@ -151,7 +151,7 @@ def test_note_that_contains_the_passphrase_is_refused(approver):
 # --- Confirmation ---
 
 
-def test_token_is_confirmed_a_day_later_without_payload_or_acknowledgement(approver):
+def test_token_is_confirmed_a_day_after_its_review_without_payload_or_acknowledgement(approver):
     accept(approver, WRONG_TOTAL, ACKNOWLEDGED, note="Total confirmed")
     reviewed_at = approver.clock()
     assert [review.payload_name for review in approver.flow.awaiting_token()] == [NAME]
@@ -196,7 +196,7 @@ CHANGES = {
 @pytest.mark.parametrize(
     ("field", "change"), [(field, change) for field in CHANGES for change in CHANGES[field]]
 )
-def test_changing_a_compared_field_leads_to_full_review_with_difference_first(
+def test_token_that_differs_from_its_review_needs_a_full_review_that_shows_the_change(
     approver, field, change
 ):
     accept(approver)
@@ -209,7 +209,7 @@ def test_changing_a_compared_field_leads_to_full_review_with_difference_first(
         approver.approve(opened)
 
 
-def test_changed_reason_and_added_hsm_still_lead_to_confirmation(approver):
+def test_reviewed_token_needs_only_confirmation_despite_a_new_reason_and_an_added_hsm(approver):
     accept(approver)
     cluster = SheetCluster("Payments", "cluster-abc234", ("3.0A0101", "3.0A0102"))
     opened = open_token(approver, reason="Urgent", cluster=cluster)
@@ -255,7 +255,7 @@ def test_stop_that_was_overruled_in_the_review_needs_a_reason_again(approver):
     assert (opened.verdict, opened.is_confirmation) == (Verdict.STOP, False)
 
 
-def test_warning_that_appears_during_confirmation_is_not_covered_by_the_tick(approver):
+def test_acknowledgement_does_not_cover_a_warning_that_appears_during_confirmation(approver):
     accept(approver)
     opened = open_token(approver)
     approver.clock.move(minutes=11)
@@ -271,7 +271,7 @@ def test_acknowledgement_in_the_window_does_not_cover_a_later_warning(approver):
         approver.flow.require(opened, ACKNOWLEDGED, UnseenConsent.WITHHELD)
 
 
-def test_payments_approved_since_the_review_lead_to_full_review(approver):
+def test_token_needs_a_full_review_if_its_payments_were_approved_since_the_review(approver):
     accept(approver)
     other = payments(SUPPLIERS[:1])
     token = key_token(hsms=2)
@@ -293,7 +293,9 @@ def test_review_does_not_count_for_another_key(approver):
         approver.approve(opened, replace(USER1, key_name="user2"))
 
 
-def test_second_token_needs_only_a_tick_and_its_payments_are_not_paid_before(approver):
+def test_second_token_for_a_review_needs_acknowledgement_but_is_not_a_duplicate_payment(
+    approver,
+):
     accept(approver)
     approver.approve(open_token(approver))
     approver.clock.move(minutes=20)
@@ -346,7 +348,9 @@ def test_latest_decision_on_a_request_applies(approver):
 # --- Batches ---
 
 
-def test_one_passphrase_accepts_several_requests_and_skips_a_refused_one(approver):
+def test_several_requests_are_accepted_with_one_passphrase_and_a_refused_one_is_skipped(
+    approver,
+):
     paths = [send_request(approver, data) for data in (HONEST, WRONG_TOTAL, b"notes\n")]
     items = [PendingSignature(approver.flow.open(path), USER1) for path in paths]
     results = list(approver.flow.approve_all(items, secret(), keep_unlocked=False))
@@ -362,7 +366,7 @@ def test_token_that_repeats_a_payment_is_not_confirmed_with_the_batch(approver):
     assert confirmable_together(tokens) == tuple(tokens[:2])
 
 
-def test_comparison_words_cover_the_request_then_the_sheet_or_else_the_token(approver):
+def test_comparison_digest_is_the_hash_of_the_request_the_sheet_or_a_sheetless_token(approver):
     request = accept(approver).opened
     token, bare = open_token(approver), approver.open()
     covered = request.token.body, token.enclosed.file.body, bare.token.approval_data

@@ -202,7 +202,7 @@ def test_bitcoin_output_without_value_does_not_make_a_payee_known(approver):
     assert problems(open_new(approver, Transaction())) == NEW_PAYEE
 
 
-def test_history_has_addresses_only_after_a_transaction(approver):
+def test_history_stores_address_hashes_only_after_a_transaction_is_approved(approver):
     token = key_token()
     ordinary = lay(approver.stick, token, a_sheet(token, key=TREASURY))
     approver.approve(approver.flow.open(ordinary), AT_ANY_RATE)
@@ -236,7 +236,7 @@ def test_history_has_addresses_only_after_a_transaction(approver):
         ),
     ],
 )
-def test_ordinary_signing_with_a_transaction_key_is_a_stop(
+def test_signing_an_ordinary_payload_with_a_key_used_for_transactions_is_a_stop(
     approver, changes, expected, is_set_aside
 ):
     approver.approve(open_new(approver, THREE), ACKNOWLEDGED)
@@ -249,7 +249,7 @@ def test_ordinary_signing_with_a_transaction_key_is_a_stop(
     assert problems(approver.restart().open(path)).get("X14") == expected
 
 
-def test_sheetless_token_for_a_transaction_key_is_still_a_stop_after_many_other_approvals(
+def test_transaction_key_still_requires_a_sheet_after_many_approvals_for_other_keys(
     approver,
 ):
     approver.approve(open_new(approver, THREE), ACKNOWLEDGED)

@@ -75,7 +75,7 @@ def test_one_approval_signs_and_saves_every_token_and_sheet(approver):
         assert public.verify_sheet(encoded, sheet.signatures[0].signature)
 
 
-def test_comparison_digest_covers_all_sheets_from_any_token(approver):
+def test_comparison_digest_covers_all_sheets_whichever_token_is_opened(approver):
     paths = THREE.write(approver.stick)
     bodies = (operation_file.new(THREE.sheet(part)).body for part in (1, 2, 3))
     expected = hashlib.sha256(b"".join(hashlib.sha256(body).digest() for body in bodies))
@@ -127,7 +127,7 @@ def write_alone(approver, token):
     return path
 
 
-def test_rejecting_one_of_100_tokens_rejects_all(approver):
+def test_rejecting_one_token_of_a_transaction_rejects_all_100_tokens(approver):
     paths = HUNDRED.write(approver.stick)
     approver.flow.reject(approver.flow.open(paths[49]), "\U0001f6d1 no " * 1000)
     (entry,) = approver.journal.find(Act.TOKEN_REJECTED)
@@ -175,7 +175,7 @@ def test_reissued_tokens_of_a_reviewed_transaction_get_the_repeat_warning(approv
         approver.approve(opened, USER1)
 
 
-def test_each_transaction_is_opened_once_for_a_joint_confirmation(approver):
+def test_each_transaction_is_opened_only_once_if_several_are_confirmed_together(approver):
     other = Transaction(bitcoin_payment(inputs=2), name="other.psbt", attempt=1)
     accept(approver)
     accept(approver, other)
@@ -191,7 +191,7 @@ def test_each_transaction_is_opened_once_for_a_joint_confirmation(approver):
 # --- The list of requests ---
 
 
-def test_100_tokens_with_signed_copies_are_one_row(approver):
+def test_transaction_with_100_tokens_and_their_signed_copies_is_listed_as_one_row(approver):
     paths = HUNDRED.write(approver.stick)
     for username in ("user2", "user3"):
         write_signed_copies(paths, username)

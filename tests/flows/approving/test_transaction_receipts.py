@@ -49,14 +49,14 @@ def match(approver, receipt, payload=None):
     return match_receipt(path, approver.journal, approver.store.cards(), payload)
 
 
-def test_each_receipt_verifies_with_the_unsigned_file_and_names_its_part(approver):
+def test_each_receipt_verifies_with_the_unsigned_file_and_states_its_signature_number(approver):
     for part, receipt in enumerate(receipts(approver), 1):
         result = verify(approver, receipt)
         assert result
         assert f"created signature {part} of 3" in result.summary
 
 
-def test_receipt_needs_the_approved_file(approver):
+def test_receipt_verifies_only_with_the_transaction_file_that_was_approved(approver):
     receipt = receipts(approver)[1]
     result = verify(approver, receipt, None)
     assert problems(result) == {"Q4": "doubt"}
@@ -68,7 +68,7 @@ def test_receipt_needs_the_approved_file(approver):
 
 
 @pytest.mark.parametrize("transaction", FORMS.values(), ids=FORMS)
-def test_signed_transaction_is_refused_and_the_error_names_the_unsigned_file(
+def test_receipt_check_refuses_the_signed_transaction_and_names_the_unsigned_file(
     approver, transaction
 ):
     (receipt,) = receipts(approver, transaction)
@@ -122,7 +122,7 @@ def test_incorrect_sheet_is_a_stop_even_if_it_was_approved(approver, sheet):
     assert problems(match(approver, receipt, approver.stick / THREE.name)) == {"Q4": "stop"}
 
 
-def test_approver_needs_no_file_after_the_digests_were_verified(approver):
+def test_approver_can_match_receipts_without_the_file_if_its_digests_were_verified(approver):
     for part, receipt in enumerate(receipts(approver), 1):
         matched = record_match(match(approver, receipt), approver.journal)
         assert matched.recorded_at

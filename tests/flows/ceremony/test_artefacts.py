@@ -30,7 +30,7 @@ def signing(harness, data, label="release-key", algorithm=None, **options):
 
 
 @pytest.mark.parametrize("step", ["request", "request_another", "ready", "create", "run"])
-def test_every_entry_point_refuses_a_root_for_another_key(harness, tmp_path, step):
+def test_every_entry_point_refuses_a_root_certificate_for_another_key(harness, tmp_path, step):
     harness.log_in()
     flow, state = harness.flow, harness.cluster.state
     own, free, other = (public_key_of(state, f"{n}-key") for n in ("release", "free", "seal"))
@@ -56,7 +56,7 @@ def test_every_entry_point_refuses_a_root_for_another_key(harness, tmp_path, ste
     assert not reviews.open_requests(None).requests
 
 
-def test_signature_is_kept_if_finishing_fails(harness):
+def test_signature_is_kept_if_the_signed_crl_cannot_be_assembled(harness):
     harness.log_in()
     own = public_key_of(harness.cluster.state, "release-key")
     operation = signing(harness, crl_draft(own), certificate=certificate_of(own))
@@ -79,13 +79,15 @@ def make_pair(harness, label, **kind):
 
 
 @pytest.mark.parametrize("kind", [{"rsa_bits": 2048}, {"curve": Curve.P256}])
-def test_halves_with_different_labels_are_matched_by_key_material(harness, kind):
+def test_public_and_private_keys_with_different_labels_are_matched_by_key_material(
+    harness, kind
+):
     own = make_pair(harness, "ca", **kind)
     harness.log_in()
     assert harness.flow.export_public_key(harness.key("ca")) == own
 
 
-def test_unmatched_half_is_found_from_the_draft_or_certificate(harness):
+def test_unmatched_public_key_is_found_from_the_draft_or_certificate(harness):
     harness.make_key("other", KeyKind.ML_DSA_44)
     other = public_key_of(harness.cluster.state, "other")
     make_pair(harness, "spare", mldsa="ML-DSA-44")

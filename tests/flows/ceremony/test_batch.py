@@ -223,7 +223,7 @@ def test_batch_tokens_are_exported_to_one_folder_that_inherits_its_permissions(
     assert [len(export.beside) for export in (*handed_out, *again)] == [2] * 4 + [1] * 4
 
 
-def test_folder_expands_to_its_files_without_hidden_or_output_files(tmp_path):
+def test_folder_expands_to_its_files_except_hidden_files_signatures_and_receipts(tmp_path):
     left_out = (".hidden", "b.json.sig.b64", "b.json-2.sig", "b.json.receipt.json", "c-3.sig")
     folder = write_files(tmp_path / "files", "b.json", "a.json", "c-3", "alone.sig", *left_out)
     (folder / "inner").mkdir()

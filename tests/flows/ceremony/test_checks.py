@@ -95,7 +95,7 @@ def test_required_approvals_depend_on_key_and_service(operation, who, how_many):
     assert needed(operation, a_cluster_state(user=2, quorum=3), who) == how_many
 
 
-def test_needed_returns_zero_for_a_quorum_of_one_and_raises_for_an_unknown_quorum():
+def test_no_approvals_are_needed_for_a_quorum_of_one_and_an_unknown_quorum_is_refused():
     assert needed(create("user4"), a_cluster_state(), ADMIN) == 0
     cluster_state = ClusterState(Clock()(), keys=())
     with pytest.raises(RefusedError, match="no quorum value for the quorum service"):

@@ -92,7 +92,7 @@ def test_cluster_state_records_which_listings_the_cluster_refused(coordinator):
         coordinator.flow.survey()
 
 
-def test_timeouts_are_not_queried_while_a_token_is_live(coordinator):
+def test_timeouts_are_not_queried_while_a_token_is_active(coordinator):
     coordinator.troubles[requests.ListTimeouts] = before(refusal("Unknown command"))
     coordinator.log_in()
     asked = coordinator.asked_for(requests.ListTimeouts)
@@ -250,7 +250,9 @@ def proven(coordinator_env):
     }
 
 
-def test_drill_signed_by_every_approver_marks_all_their_keys_as_proven(custodian):
+def test_drill_signed_by_every_approver_records_proof_of_possession_for_all_their_keys(
+    custodian,
+):
     ceremony = begin_drill(custodian)
     assert ceremony.tally.needed == 3
     assert isinstance(custodian.approve(ceremony, "user1", "user2").stage, Collecting)

@@ -249,7 +249,7 @@ def test_reviewed_admin_operation_is_recognised_and_executed(coordinator, name):
         (operations.RemoveMfaOperation, "user3"),
     ],
 )
-def test_new_password_is_set_but_never_written(coordinator, kind, username):
+def test_new_password_is_set_but_never_written_to_a_file(coordinator, kind, username):
     accounts = dict(coordinator.cluster.state.accounts)
     account = accounts["crypto-user/user3"]
     accounts["crypto-user/user3"] = replace(account, mfa_key=account.quorum_key)
@@ -386,7 +386,9 @@ def test_signature_on_a_request_never_counts_in_the_ceremony(custodian, stored, 
         custodian.execute(ceremony)
 
 
-def test_direct_ceremony_reports_a_reply_as_m31(custodian, stored):
+def test_ceremony_without_a_review_request_reports_a_reply_and_does_not_count_it(
+    custodian, stored
+):
     ceremony = custodian.request()
     state = custodian.flow.add(ceremony.id, [reply(stored.request, "user2")])
     tally = state.ceremony(ceremony.id).tally
@@ -484,7 +486,9 @@ def test_token_is_not_requested_if_the_stored_payload_changed(custodian, stored)
 # --- QR codes and previews ---
 
 
-def test_pack_contains_the_unsigned_request_and_optionally_the_payload(custodian, stored):
+def test_packed_parcel_contains_the_unsigned_request_and_optionally_the_payload(
+    custodian, stored
+):
     (current,) = custodian.add_replies(stored, reply(stored.request, "user2")).requests
     only_request = {file_name(stored): request_file.dump(stored.request)}
     packed = custodian.reviews.pack([current])
@@ -502,7 +506,9 @@ def test_previews_of_request_and_ceremony_show_the_payload(custodian, stored):
 
 
 @pytest.mark.parametrize("count", [0, 2, 3])
-def test_payload_is_omitted_only_if_everyone_accepted(custodian, stored, count):
+def test_payload_is_omitted_only_if_every_approver_accepted_the_request(
+    custodian, stored, count
+):
     custodian.add_replies(stored, *(reply(stored.request, name) for name in USERS[:count]))
     assert custodian.issue(stored).needs_payload is (count < len(USERS))
     assert not review_status(stored, Roster(())).everyone_has_payload

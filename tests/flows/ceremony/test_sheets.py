@@ -112,7 +112,7 @@ def test_proposed_token_file_name_is_portable(token, whose, start):
     assert re.fullmatch(r"[a-z0-9_-]+\.json", name)
 
 
-def test_take_back_deletes_exported_file_and_journals_it(approver):
+def test_remove_token_file_deletes_the_exported_file_and_journals_the_deletion(approver):
     out = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
     assert remove_token_file(out.path, out.file_digest, approver.journal)
     assert approver.on_stick() == set()
@@ -120,7 +120,7 @@ def test_take_back_deletes_exported_file_and_journals_it(approver):
     assert not remove_token_file(out.path, out.file_digest, approver.journal)
 
 
-def test_take_back_keeps_changed_file_symlink_or_folder(approver):
+def test_remove_token_file_does_not_delete_a_changed_file_a_symlink_or_a_folder(approver):
     out = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
     for put in (
         lambda: out.path.write_bytes(ORIGINAL + b" "),

@@ -98,7 +98,7 @@ def forms(custodian):
     return custodian.execute(custodian.ready()).receipt.forms
 
 
-def test_each_output_form_has_its_own_content_and_extension(forms):
+def test_each_signature_format_has_its_own_content_and_file_extension(forms):
     assert base64.b64decode(content(forms, OutputForm.BASE64)) == forms.raw
     assert content(forms, OutputForm.RAW) == forms.raw
     assert content(forms, OutputForm.DER) == forms.der

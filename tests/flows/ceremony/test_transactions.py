@@ -90,7 +90,9 @@ def test_execute_is_refused_if_a_token_was_never_requested(harness):
         harness.flow.execute(ceremony.id)
 
 
-def test_objection_to_another_token_must_be_acknowledged(harness):
+def test_execution_requires_acknowledging_the_warnings_of_every_token_in_the_transaction(
+    harness,
+):
     harness.ask()
     harness.approve("user2", "user3")  # without the sheets
     first, *_others = live = harness.summary.live
@@ -113,7 +115,7 @@ def test_expiry_of_the_first_token_voids_the_later_tokens(harness):
     assert harness.void_reasons() == [VoidReason.EXPIRED] * 3
 
 
-def test_requests_stop_if_the_first_token_expires_meanwhile(harness):
+def test_no_more_tokens_are_requested_once_the_first_token_has_expired(harness):
     def too_slowly(hsm, request):
         harness.coordinator.pass_time(601)
         return hsm.ask(request)
@@ -149,7 +151,9 @@ def test_first_token_is_voided_if_the_cluster_refuses_a_second(harness):
         (zeroed, RefusedError, 0),
     ],
 )
-def test_failure_of_the_second_signature_halts_and_saves_nothing(harness, fault, error, live):
+def test_transaction_halts_and_saves_nothing_if_the_second_signature_fails(
+    harness, fault, error, live
+):
     harness.coordinator.troubles[Sign] = on_request(2, fault)
     harness.ask()
     harness.approve("user2", "user3")
@@ -184,7 +188,7 @@ def test_embedded_cluster_returns_both_low_and_high_s(tmp_path):
     assert {int.from_bytes(raw[32:]) > ORDER // 2 for raw in signatures} == {False, True}
 
 
-def test_signature_without_a_leading_zero_is_padded(harness):
+def test_signature_is_padded_if_its_leading_zero_byte_was_dropped(harness):
     key = harness.coordinator.key("coin-key")
     sources = (of_bytes("a.txt", wallet.ethereum_payment(nonce=nonce)) for nonce in count())
     parts = (

@@ -507,7 +507,7 @@ def test_unsuccessful_execution_is_looked_up_in_audit_log(logged_coordinator, fa
     assert other_rows == ([row] if row else [])
 
 
-def test_unknown_outcome_can_match_failure_in_audit_log():
+def test_execution_with_an_unknown_outcome_matches_a_failure_event_in_the_audit_log():
     entries = journal(*_create("execution_unknown"))
     failed = about("CN_CREATE_USER", "user9", "RET_USER_EXISTS")
     assert shown(match_logs(log((3, failed)), entries)) == [

@@ -143,7 +143,9 @@ def test_quorum_stated_only_by_the_receipt_is_a_warning():
     ("hsm_skew", "minutes", "is_good"),
     [(0, -3, False), (0, -1, True), (0, 11, True), (0, 13, False), (9, 0, True), (-9, 9, True)],
 )
-def test_done_at_must_be_within_the_life_of_the_token(hsm_skew, minutes, is_good):
+def test_receipt_is_a_warning_if_its_execution_time_is_outside_the_tokens_lifetime(
+    hsm_skew, minutes, is_good
+):
     receipt = a_receipt(at=NOW + timedelta(minutes=hsm_skew))
     checked = check_receipt(
         replace(receipt, done_at=NOW + timedelta(minutes=minutes)), roster()
@@ -204,7 +206,7 @@ def variants(value, generator):
 
 
 @pytest.mark.parametrize("signs", [True, False])
-def test_changed_field_never_passes_unless_shown_as_unverified(signs):
+def test_changed_receipt_field_fails_the_check_unless_it_is_shown_as_unverified(signs):
     receipt = a_receipt() if signs else a_user_receipt()
     other = a_receipt(b"pay 900000", hsm="other hsm", at=NOW + timedelta(seconds=1))
     other = replace(
@@ -241,7 +243,9 @@ def test_changed_field_never_passes_unless_shown_as_unverified(signs):
 
 
 @pytest.mark.parametrize(("spread_s", "verdict"), [(3, Verdict.GOOD), (61, Verdict.STOP)])
-def test_receipt_check_tolerates_service_code_4_and_small_clock_differences(spread_s, verdict):
+def test_receipt_check_accepts_the_quorum_service_code_and_small_clock_differences(
+    spread_s, verdict
+):
     issued_at = NOW + timedelta(minutes=5)
     times = (issued_at + timedelta(seconds=spread_s), issued_at)
     records = (a_record(service_code=4, requester="user1", issued_at=time) for time in times)

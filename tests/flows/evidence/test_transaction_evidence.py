@@ -20,7 +20,7 @@ def terminal(tmp_path):
     return terminal
 
 
-def test_every_receipt_of_the_cluster_verifies_with_the_unsigned_file(terminal):
+def test_every_receipt_of_an_executed_transaction_verifies_with_the_unsigned_file(terminal):
     for part in (1, 2, 3):
         receipt = Path(f"{terminal.out}.{part}.receipt.json").read_bytes()
         result = verify_receipt(

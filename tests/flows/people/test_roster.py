@@ -40,7 +40,9 @@ def coordinator(tmp_path):
     return RosterEnv(tmp_path)
 
 
-def test_key_is_not_added_if_it_is_invalid_a_duplicate_or_not_yet_compared(coordinator):
+def test_key_is_not_added_if_it_is_invalid_a_duplicate_or_its_fingerprint_is_unconfirmed(
+    coordinator,
+):
     coordinator.keep(a_roster())
     review = coordinator.people.review_key(
         coordinator.member(USER3), coordinator.pem_of("user9")

@@ -46,7 +46,7 @@ def test_certificates_are_stored_in_private_folder_and_read_back(folder):
     assert folder.place(CertificateRole.CSR).name not in folder.missing(certificates)
 
 
-def test_put_ignores_identical_data_and_backs_up_replaced_file(folder):
+def test_storing_a_certificate_skips_identical_data_and_backs_up_a_replaced_file(folder):
     place = folder.issuer_place
     assert folder.put(place, issuer())
     assert not folder.put(place, issuer())

@@ -54,7 +54,7 @@ def refused(action) -> str:
     return detail
 
 
-def test_table_consumes_each_value_so_that_a_second_read_returns_the_default():
+def test_toml_table_returns_each_value_once_and_the_default_afterwards():
     whole = table(
         'text = "one"\nnumber = 3\nflag = true\nlist = ["a", "b"]\nword = "left"\nhex = "ff"\n'
         "[inside]\nn = 1\n[[many]]\nn = 1\n[[many]]\nn = 2\n"
@@ -273,7 +273,7 @@ def test_external_ca_plan_needs_issuing_and_signed_certificates():
         plan(changed(ours, 'certificate = "a"\nsigned = "b"\nyears = 10\n'))
 
 
-def test_roots_accepted_warnings_and_registration_folder_are_parsed_from_the_plan():
+def test_plan_can_specify_roots_accepted_warnings_and_a_registration_folder():
     parsed = plan(
         LEAST
         + f'[[roots]]\nroot = "manufacturer"\nfile = "own.crt"\nfingerprint = "{FINGERPRINT}"\n'

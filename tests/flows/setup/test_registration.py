@@ -179,7 +179,7 @@ def test_signature_and_key_files_are_identified_whatever_their_names_and_order()
         [("s", the_signature()), ("r", dump(a_service_token())), ("k", PEM)],
     ],
 )
-def test_sort_out_requires_exactly_one_signature_and_one_key(files):
+def test_registration_requires_exactly_one_signature_file_and_one_key_file(files):
     with pytest.raises(TokenFileError, match="Exactly two files are required"):
         pick_registration_files(files)
 
@@ -200,7 +200,7 @@ def test_error_for_a_wrong_key_names_the_supplied_key_and_the_actual_signer():
 # --- Matching files to a token by content ---
 
 
-def test_approvals_of_returns_only_modified_copies_of_same_token():
+def test_approval_files_are_recognised_as_modified_copies_of_the_original_token():
     original = a_file()
     signed = approved(original, "user1")
     files = (("token.json", original), ("one.json", signed), ("key.pem", b"no token"))
@@ -208,7 +208,7 @@ def test_approvals_of_returns_only_modified_copies_of_same_token():
     assert approvals_of(signed, (("one.json", original),)) == (("one.json", original),)
 
 
-def test_verified_pair_finds_matching_files_among_others():
+def test_matching_signature_and_key_files_are_found_among_other_files():
     key, other, signed = b"-----BEGIN a", b"-----BEGIN b", b"signed"
     files = [("b.pem", other), ("torn.json", b"{"), ("s.json", signed), ("a.pem", key)]
 
@@ -250,7 +250,9 @@ def a_refusal():
     return refusal("InvalidQuorumSignature")
 
 
-def test_registered_key_is_confirmed_and_stored_as_proven(env, begun, tmp_path):
+def test_registered_key_is_confirmed_and_its_proof_of_possession_is_stored(
+    env, begun, tmp_path
+):
     assert begun.digests == tuple(entry.digest for entry in parse(begun.token_file).entries)
     assert (begun.deadline.at - env.clock()).total_seconds() == 600
     assert begun.deadline.source is DeadlineSource.TOKEN_LIST
@@ -596,7 +598,9 @@ def test_first_signature_is_made_immediately_if_the_key_needs_no_approvals(
         begin_signature(coordinator, tmp_path, "free-key", KeyKind.P384)
 
 
-def test_first_signature_propagates_unknown_outcome(coordinator, tmp_path):
+def test_first_signature_raises_an_error_without_retrying_if_the_outcome_is_unknown(
+    coordinator, tmp_path
+):
     coordinator.troubles[requests.Sign] = after(unknown())
     begun = begin_signature(coordinator, tmp_path)
     begun.add([("both.json", approved(begun.ceremony.original, "user1", "user2"))])

@@ -55,12 +55,12 @@ EXTRACTABLE = replace(FINISHED, extractable=("release-key (0x220d)",))
         ),
     ],
 )
-def test_report_passes_only_if_setup_is_finished_and_proven(facts, verdict, fragments):
+def test_report_passes_only_if_setup_is_finished_and_verified(facts, verdict, fragments):
     assert report(facts).verdict is verdict
     assert [fragment for fragment in fragments if fragment not in text_of(facts)] == []
 
 
-def test_report_shows_fingerprints_as_hex_and_words_and_broken_hash_chain():
+def test_report_shows_a_broken_hash_chain_and_each_fingerprint_in_hex_and_words():
     html = text_of(FINISHED, replace(JOURNAL, breaks=(None,)))
     assert "NO: the hash chain is broken" in html
     assert "3131 3131" in html

@@ -362,7 +362,7 @@ def make_cluster_state(*users, **values):
     return cluster_state, frozenset((user.username, fingerprint_of()) for user in users)
 
 
-def test_only_admins_with_registered_and_proven_keys_count():
+def test_admin_is_usable_only_with_a_registered_key_and_proof_of_possession():
     cluster_state, sent = make_cluster_state(
         *map(an_admin, ("good", "unproved", "unknown", "keyless")),
         a_user("unregistered", role="admin"),
@@ -401,7 +401,7 @@ def test_quorum_cautions_recommend_two_spare_admins():
     assert "cluster service stays at 1" in open_
 
 
-def test_key_proven_on_another_cluster_does_not_count():
+def test_proof_of_key_possession_on_another_cluster_does_not_count():
     cluster_state, _ = make_cluster_state(an_admin("good"), an_admin("other"))
     roster = Roster((a_member("good"), a_member("other", key="officer1")))
     good, other = fingerprint_of(), fingerprint_of("officer1")

@@ -277,7 +277,7 @@ def test_log_formats_agree_and_contain_no_secrets(quorum_cluster, path):
 # --- Faults ---
 
 
-def test_command_fault_applies_only_once_but_a_state_fault_persists(place):
+def test_injected_command_fault_fires_once_but_injected_state_fault_persists(place):
     slow, hang = Fault(FaultKind.SLOW, 0.5, "user list"), Fault(FaultKind.HANG)
     for fault in (slow, slow, hang, Fault(FaultKind.CROWDED)):
         place.set_fault(fault)

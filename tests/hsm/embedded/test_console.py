@@ -124,7 +124,7 @@ def test_session_ends_on_end_of_input_quit_or_exit(env):
         assert env.converse(*lines).shown == ""
 
 
-def test_tokens_end_with_session_but_clock_skew_persists(env, tmp_path):
+def test_ending_a_session_deletes_its_tokens_but_keeps_the_clock_skew_fault(env, tmp_path):
     token = generate(tmp_path / "token.json")
     assert env.logged_in(token, "fault clock-skew -30").codes[2:] == [0, 0]
     assert env.cluster.status().tokens == ()
@@ -320,7 +320,7 @@ def test_piped_input_is_read_line_by_line_until_end():
         assert written() == "? ? ? Enter password:\n\\udcff\u00fc".encode()
 
 
-def test_oversized_line_is_truncated_to_a_length_still_detectable_as_too_long():
+def test_oversized_line_is_truncated_but_remains_longer_than_the_limit():
     with piped(b"x" * (5 * MAX_LINE_BYTES) + b"\nnext\n") as (terminal, _written):
         assert MAX_LINE_BYTES < len(terminal.ask("")) <= 3 * MAX_LINE_BYTES
         assert terminal.ask("") == b"next"

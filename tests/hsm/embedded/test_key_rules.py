@@ -301,7 +301,7 @@ def test_ecdsa_requires_hash_as_strong_as_curve_only_in_fips_mode(stage, mode):
 # --- A missing HSM ---
 
 
-def test_key_use_needs_two_hsms_but_export_needs_one(stage, hsm):
+def test_using_a_key_needs_two_hsms_but_exporting_its_public_key_needs_only_one(stage, hsm):
     signature = hsm.ask(a_sign()).signature
     stage.lose_hsm()
     for request in (

@@ -75,7 +75,7 @@ def test_user_token_matches_fields_of_published_sample(stage):
         assert generated[name] == published[name]
 
 
-def test_management_tokens_have_own_service_names(stage, hsm):
+def test_key_management_and_quorum_management_tokens_have_their_own_service_names(stage, hsm):
     files = hsm.ask(MANAGE), stage.admin.ask(r.GenerateToken(Service.QUORUM))
     services = [json.loads(file)["service"] for file in files]
     assert services == ["key-management", "quorum-management"]
@@ -141,7 +141,7 @@ def test_invalid_or_unauthorised_token_requests_are_refused(stage, hsm, who, req
 
 
 @pytest.mark.parametrize("service", [Service.USER, Service.QUORUM])
-def test_admin_has_one_live_token_per_service(stage, service):
+def test_admin_can_have_only_one_unexpired_token_per_service(stage, service):
     ask = r.GenerateToken(service)
     stage.admin.ask(ask)
     assert stage.admin.refusal(ask) == messages.ONE_TOKEN
@@ -176,7 +176,7 @@ def key_line(username, service="key-usage", key=0x220E, count=1):
     return LiveToken(username, service, None, None, None, "unknown", f"0x{key:016x}", count)
 
 
-def test_any_user_lists_all_tokens_with_key_tokens_grouped(stage, hsm):
+def test_any_user_can_list_all_tokens_and_similar_key_tokens_share_one_row(stage, hsm):
     stage.admin.ask(ASK_USER)
     hsm.ask(REGISTRATION)
     stage.pass_time(30)
@@ -224,7 +224,7 @@ def test_tokens_are_deleted_by_admin_or_at_logout(stage, hsm):
 # --- Quorum values ---
 
 
-def test_user_quorum_value_cannot_exceed_quorum_service_value(stage):
+def test_quorum_value_of_the_user_service_cannot_exceed_that_of_the_quorum_service(stage):
     assert stage.session().ask(r.ListQuorumValues()) == (("user", 1), ("quorum", 1))
     assert stage.session().ask(r.ListTimeouts()).approved_s == 600
     stage.raise_m(2)
@@ -314,7 +314,7 @@ def test_failed_signing_does_not_consume_token(hsm):
     assert hsm.ask(sign).signature
 
 
-def test_extra_approvals_are_accepted_only_from_registered_users(stage):
+def test_approval_beyond_the_quorum_is_refused_if_its_user_has_no_registered_key(stage):
     stage.admin.ask(create("user9"))
     hsm = stage.owner("user2", "user9", quorum=2)
     sign = a_sign(approved(hsm.ask(USAGE), "user1", "user2", "user9"))
@@ -367,7 +367,9 @@ def test_embedded_cluster_rejects_files_that_need_lenient_parsing():
         r.SetKeyAttribute(KEY, "label", "new"),
     ],
 )
-def test_key_management_needs_approvals_from_existing_key_users(stage, request_):
+def test_key_management_needs_approvals_from_users_who_already_own_or_share_the_key(
+    stage, request_
+):
     stage.admin.ask(create("user9"))
     hsm = stage.owner("user2", "user9", quorum=2)
     stage.log.clear()

@@ -511,7 +511,9 @@ def test_key_used_for_both_mfa_and_quorum_is_deregistered_for_both(
 @pytest.mark.parametrize(
     ("change_quorum", "approver"), [(False, None), (True, fake_key("phone"))]
 )
-def test_new_mfa_key_becomes_quorum_key_only_with_change_quorum(stage, change_quorum, approver):
+def test_new_mfa_key_replaces_the_quorum_key_only_with_the_change_quorum_option(
+    stage, change_quorum, approver
+):
     hsm = stage.user(*OFFICER)
     hsm.ask(finish(hsm.ask(r.StartMfa(*OFFICER)).file, "officer1"))
     hsm.ask(finish(hsm.ask(r.StartMfa(*OFFICER, change_quorum=change_quorum)).file))

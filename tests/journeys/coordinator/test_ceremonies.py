@@ -206,7 +206,9 @@ def assert_signed(table: Table) -> None:
     assert asked.payload == DOCUMENT
 
 
-def test_payload_swapped_on_drive_stops_next_approver(strict, approver):
+def test_next_approver_gets_a_stop_verdict_if_the_payload_is_swapped_on_the_drive(
+    strict, approver
+):
     strict.ask_to_sign()
     token = strict.hand_out()
     user2, user3 = approver("user2"), approver("user3")

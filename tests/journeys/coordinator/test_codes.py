@@ -85,7 +85,7 @@ def test_image_opened_as_token_file_is_scanned(
     assert photo not in [item.path for item in person.page.sitting.items]
 
 
-def test_opening_a_payload_that_is_an_image_opens_its_token_instead_of_scanning_it(
+def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes(
     table, approver, tmp_path
 ):
     (folder := tmp_path / "request").mkdir()

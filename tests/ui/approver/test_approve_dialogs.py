@@ -112,7 +112,7 @@ def test_unlocked_key_needs_no_passphrase_until_it_is_locked(open_dialog):
     assert not dialog.taken[1].keep_unlocked
 
 
-def test_dialog_shows_one_phrase_for_all_digests_and_keeps_passphrase_field_visible(
+def test_dialog_shows_combined_comparison_words_and_keeps_passphrase_field_visible(
     open_dialog, qtbot
 ):
     for entries in (2, 28):

@@ -69,7 +69,9 @@ def type_and_enter(view, text=PASSPHRASE):
 # --- Confirming ---
 
 
-def test_confirmation_repeats_the_review_and_needs_only_the_passphrase(harness, confirm):
+def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphrase(
+    harness, confirm
+):
     accept(harness, note="Checked with accounting")
     opened = open_token(harness, reason="Another reason")
     view = confirm(opened)
@@ -116,7 +118,9 @@ def test_wrong_passphrase_is_cleared_and_the_buttons_do_not_move(harness, confir
     assert view.approve.mapTo(view, QPoint()) == place
 
 
-def test_second_token_needs_a_tick_that_does_not_carry_over(harness, confirm):
+def test_approving_a_request_again_requires_ticking_a_check_box_for_each_new_token(
+    harness, confirm
+):
     accept(harness)
     harness.flow.approve(open_token(harness), USER1, secret(), keep_unlocked=False)
     view = confirm(open_token(harness))
@@ -132,7 +136,9 @@ def test_second_token_needs_a_tick_that_does_not_carry_over(harness, confirm):
     assert sign(harness, view.asked[0]) == [TokenSigned]
 
 
-def test_several_tokens_show_their_own_words_and_share_one_passphrase(harness, confirm):
+def test_tokens_confirmed_together_have_separate_comparison_words_and_one_passphrase(
+    harness, confirm
+):
     for data in (FIRST, SECOND):
         accept(harness, data)
     tokens = confirmable_together([open_token(harness, data) for data in (FIRST, SECOND)])
@@ -166,7 +172,9 @@ def accept_dialog(show, harness, opened, **options):
     return show(dialog)
 
 
-def test_ticks_replace_the_typed_reason_but_never_cover_a_later_warning(show, harness):
+def test_ticking_flagged_rows_replaces_typing_a_reason_unless_a_new_warning_appears(
+    show, harness
+):
     on_row, later = doubt("S10", say("New payee.")), doubt("T13", say("Signed before."))
     opened = replace(harness.flow.open(send_request(harness)), findings=(on_row,))
     dialog = accept_dialog(show, harness, opened, ticked=TickedWarnings((on_row,), "Row 3"))
@@ -202,7 +210,7 @@ def test_requests_are_accepted_without_a_passphrase_and_signed_together(show, ha
     assert open_token(harness, SECOND).review.note == "Checked"
 
 
-def test_rejecting_an_own_request_opens_no_other_window(show, harness):
+def test_reject_dialog_opens_no_extra_window_if_the_approver_is_the_requester(show, harness):
     opened = harness.flow.open(send_request(harness, HONEST))
     before = set(QApplication.topLevelWidgets())
     dialog = show(RejectDialog(opened, lambda _d, _reason: None, None, keys=keys_of(harness)))

@@ -62,7 +62,7 @@ def test_last_of_many_rows_can_be_read_in_full(approver):
     assert "Complete: every field" in told(panel)
 
 
-def test_surplus_columns_are_listed_with_the_other_fields(show):
+def test_columns_beyond_the_limit_are_combined_in_the_last_column(show):
     headings = [f"h{index}" for index in range(MAX_COLUMNS + 2)]
     section = show(ExpandingTable("Wide", headings, [[*headings[:-1], "a\nh0: b"]]))
     assert rows(section.table.rows)[0][-1] == "(2) h16: h16; h17: a\\u{a}h0: b"

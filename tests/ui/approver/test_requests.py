@@ -43,7 +43,7 @@ def test_accepted_request_is_listed_after_a_restart_until_it_expires(approver, s
     assert listed(restarted) == []
 
 
-def test_folder_opens_fresh_token_and_folds_the_other_files_away(approver):
+def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(approver):
     review(approver, "march")
     send_token(approver, "march", "a-old")
     approver.clock.move(minutes=11)
@@ -64,7 +64,7 @@ def test_folder_opens_fresh_token_and_folds_the_other_files_away(approver):
     assert "Everything here has expired or has been decided" in told(page)
 
 
-def test_unreviewed_request_is_replaced_by_its_token(approver):
+def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_given(approver):
     send_request(approver, "march")
     token = send_token(approver, "march")
     approver.take(*sorted(approver.stick.iterdir()))
@@ -83,7 +83,7 @@ def test_connected_drive_is_listed_without_writing_to_the_journal(approver):
     assert approver.page.state.path == path
 
 
-def test_batch_is_accepted_and_confirmed_with_one_passphrase_each(approver):
+def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver):
     page = approver.page
     approver.take(*(send_request(approver, name) for name in "abc"))
     accept_for_later(approver)
@@ -113,7 +113,7 @@ def test_batch_is_accepted_and_confirmed_with_one_passphrase_each(approver):
     assert (approver.acts().count("token_signed"), approver.context.unlocked) == (2, None)
 
 
-def test_closing_with_unsigned_acceptances_asks_first(approver):
+def test_closing_asks_for_confirmation_if_accepted_requests_are_not_signed_yet(approver):
     approver.take(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     approver.click(approver.page.queue.back)
@@ -151,7 +151,7 @@ def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
     assert approver.dialogs(SignAllDialog) == []
 
 
-def test_confirmation_switches_to_the_review_on_request_and_on_a_new_warning(approver):
+def test_full_review_replaces_the_confirmation_if_chosen_or_if_a_new_warning_appears(approver):
     review(approver, "march")
     token, page = send_token(approver, "march"), approver.page
     approver.take(token)
@@ -165,7 +165,7 @@ def test_confirmation_switches_to_the_review_on_request_and_on_a_new_warning(app
     assert (page.review.isVisible(), page.state.is_confirmation) == (True, False)
 
 
-def test_scanning_while_a_request_is_open_keeps_it_and_unsigned_acceptances(approver):
+def test_scanning_a_qr_code_keeps_the_open_request_and_unsigned_accepted_requests(approver):
     approver.take(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     assert approver.page.queue.read_code.isVisible()
@@ -175,7 +175,7 @@ def test_scanning_while_a_request_is_open_keeps_it_and_unsigned_acceptances(appr
     assert approver.outcomes() == ["accepted, not signed yet", "waiting", "waiting"]
 
 
-def test_used_token_stays_folded_away_after_it_is_opened_again(approver):
+def test_approved_token_is_still_listed_as_approved_after_it_is_opened_again(approver):
     token = send_token(approver, "march")
     approver.take(token)
     approver.approve("The payload follows by post")

@@ -170,7 +170,9 @@ def test_delegatecall_is_a_stop_on_the_first_screen(stage, qapp, size, scale):
     ],
     ids=["allowance", "delegatecall", "owner change", "unknown message"],
 )
-def test_call_that_is_not_a_payment_shows_its_fields_first(stage, payload, fields):
+def test_first_screen_shows_the_fields_of_an_ethereum_call_or_message_without_payments(
+    stage, payload, fields
+):
     content = open_transaction(stage, on_ethereum(payload)).content
     assert content.table is None
     assert fields in joined(first_screen(content)).lower()
@@ -187,7 +189,7 @@ def test_new_payees_are_accepted_by_ticking_their_rows(stage):
     assert isinstance(stage.approve(), TokenSaved)  # without a typed reason
 
 
-def test_look_alike_row_is_marked_as_a_stop_and_has_no_tick(stage):
+def test_row_with_a_look_alike_address_is_marked_as_a_stop_and_cannot_be_ticked(stage):
     open_transaction(stage, on_ethereum(ethereum_payment()))
     stage.approve("Confirmed by telephone")
     look_alike = f"{PAYEE[:6]}{'7' * 32}{PAYEE[-4:]}"
@@ -223,7 +225,7 @@ def test_folder_of_tokens_is_approved_with_one_decision_and_one_passphrase(appro
     assert [row.status.words.text() for row in page.blank.requests.rows] == ["Approved"]
 
 
-def test_drive_with_three_attempts_of_100_tokens_lists_each_attempt_once(approver):
+def test_drive_with_three_signing_attempts_of_100_tokens_each_lists_three_items(approver):
     payload = wallet.bitcoin_payment(inputs=100)
     for attempt in range(3):
         folder = approver.stick / f"key-usage-payment-{attempt:08x}"
@@ -243,7 +245,7 @@ def test_folder_with_too_many_separate_tokens_is_refused(approver, count):
     assert approver.outcomes() == []
 
 
-def test_result_summarises_many_files(approver):
+def test_result_page_abbreviates_a_long_list_of_signed_files(approver):
     approver.take(Transaction(wallet.bitcoin_payment(inputs=5)).write(approver.stick)[2])
     approver.approve("Confirmed by telephone")
     assert approver.page.done.files.text().replace("\u200b", "") == (
@@ -253,7 +255,7 @@ def test_result_summarises_many_files(approver):
     assert approver.page.done.where.accessibleName().count(".signed.json") == 5
 
 
-def test_countdown_and_checks_follow_the_earliest_token(approver):
+def test_countdown_and_expiry_check_use_the_token_that_was_issued_first(approver):
     paths = THREE_INPUTS.write(approver.stick)
     earlier = replace(THREE_INPUTS, issued_at=ISSUED_AT - timedelta(minutes=1))
     earlier.write_part(approver.stick, 3)
@@ -268,7 +270,7 @@ def test_countdown_and_checks_follow_the_earliest_token(approver):
     }
 
 
-def test_missing_token_is_a_stop_that_asks_for_the_tokens(approver):
+def test_missing_transaction_token_causes_a_stop_with_advice_to_ask_the_coordinator(approver):
     paths = THREE_INPUTS.write(approver.stick)
     paths[1].unlink()
     approver.take(paths[0])
@@ -276,7 +278,7 @@ def test_missing_token_is_a_stop_that_asks_for_the_tokens(approver):
     assert "Ask the coordinator for a new token" in told(approver.page.review.warning)
 
 
-def test_reviewed_transaction_is_confirmed_with_its_number_of_signatures(stage, qapp):
+def test_confirmation_of_a_reviewed_transaction_shows_the_number_of_signatures(stage, qapp):
     page = stage.open_window(SMALL).page
     stage.take(THREE_INPUTS.write_request(stage.stick))
     stage.approve("Confirmed by telephone")

@@ -29,7 +29,9 @@ def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):
     assert preview.preview.warnings
 
 
-def test_review_needs_no_password_but_token_does(coordinator_ui):
+def test_new_user_password_is_needed_to_request_a_token_but_not_to_request_a_review(
+    coordinator_ui,
+):
     coordinator_ui.backstage.raise_m()
     page = OperationPageDriver(coordinator_ui, "admin").page
     page.choose(page.create_user)
@@ -43,7 +45,7 @@ def test_review_needs_no_password_but_token_does(coordinator_ui):
     assert not page.review.isEnabled()  # the request would reveal the password
 
 
-def test_operation_without_approvals_offers_no_review(operation_ui):
+def test_review_button_is_hidden_if_the_operation_needs_no_approvals(operation_ui):
     page = operation_ui.page
     page.choose(page.new_key)
     page.new_key.label.setText("another-key")

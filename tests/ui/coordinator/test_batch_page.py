@@ -193,7 +193,7 @@ def test_signatures_can_be_saved_together_or_individually(batch_ui, coordinator_
     assert batch_ui.page.unsaved() == 0
 
 
-def test_directly_signed_batch_has_no_close_button(batch_ui, coordinator_ui):
+def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinator_ui):
     """A single operation that needs no approvals has no Close button either."""
     batch_ui.begin_all("free-key")
     assert len(coordinator_ui.state.runs) == 3

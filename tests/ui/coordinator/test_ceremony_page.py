@@ -92,7 +92,7 @@ def test_payload_can_be_viewed_during_the_ceremony(at):
     assert "payment-0042.json" in told(dialog)
 
 
-def test_pasted_reply_is_counted_and_a_problem_is_shown_outside_the_log(at):
+def test_pasted_approval_is_counted_and_invalid_text_is_shown_in_the_problem_list(at):
     ceremony, view = at.begin(), at.page.view
     for text in (at.stage.signed_by(ceremony, "user2").decode(), "{damaged"):
         QGuiApplication.clipboard().setText(text)

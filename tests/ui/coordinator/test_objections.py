@@ -54,7 +54,9 @@ def window(coordinator_ui):
     return CoordinatorEnv(coordinator_ui)
 
 
-def test_window_asks_before_executing_with_token_only_approvals(window, coordinator_ui):
+def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_sheet(
+    window, coordinator_ui
+):
     window.ready()
     assert "approved only the token: user2, user3" in told(window.page.view.objections)
     ask(window, window.page.view.act).cancel.click()
@@ -125,7 +127,7 @@ def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmat
 
 
 @pytest.mark.parametrize("options", [(), ("--json", "--override-reason", "Checked")])
-def test_execute_prints_the_rejection_and_continues(tmp_path, options):
+def test_execute_command_prints_a_rejection_and_still_runs_the_operation(tmp_path, options):
     command = Counter(tmp_path)
 
     def hand_in():

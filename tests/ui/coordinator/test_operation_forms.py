@@ -183,7 +183,9 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
     assert coordinator_ui.state.runs[-1].stage.name == "executed"
 
 
-def test_forms_explain_why_there_is_nothing_to_choose(operation_ui, coordinator_ui):
+def test_forms_explain_an_empty_list_of_keys_users_or_quorum_values(
+    operation_ui, coordinator_ui
+):
     page = operation_ui.page
     nothing = replace(coordinator_ui.state.survey, keys=(), users=(), quorum_values=())
     no_key = "The cluster reports no private keys for this user."

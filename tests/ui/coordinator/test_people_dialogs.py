@@ -31,7 +31,7 @@ def begin(stage, name: str, password: str = "") -> RegisterDialog:
     return dialog
 
 
-def test_new_key_replaces_old_one_after_comparison(stage):
+def test_new_key_replaces_the_old_key_only_after_the_key_comparison_is_confirmed(stage):
     dialog = begin(stage, "user2")
     token = dialog.token.asked.token_file
     dialog.token.bring([("signed.json", signed(token, "user3"))])

@@ -256,7 +256,7 @@ def test_roster_is_imported_after_each_key_is_compared(coordinator_ui, page):
     assert blocker.args == ["The file contains no changes to the roster"]
 
 
-def test_review_without_key_changes_needs_no_comparison(page):
+def test_roster_change_needs_no_key_comparison_if_no_key_changes(page):
     crowd = Roster(tuple(RosterUser(f"u{at}", "crypto-user") for at in range(205)))
     for before, after, expected in (
         (a_roster(), replace(a_roster(), policy=Policy(4)), "The policy changes"),

@@ -64,7 +64,7 @@ def rejected(stored, name, signer):
     return f"{signer}.rejected.json", rejection.dump(body, signed)
 
 
-def test_request_is_copied_reviewed_and_keeps_its_reviews_after_the_token_expires(window):
+def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(window):
     (stored,), stage, page = send(window), window.stage, window.page
     view = page.request_view
     assert (view.title.text(), view.counted.text()) == ("payment-0042.json", "0 of 2 ready")
@@ -102,7 +102,7 @@ def test_request_is_copied_reviewed_and_keeps_its_reviews_after_the_token_expire
     assert page.requests.groups == {}
 
 
-def test_rejections_and_unusable_files_are_shown_outside_the_log(window):
+def test_request_page_shows_rejections_and_unusable_files_in_their_own_panels(window):
     (stored,), view = send(window), window.page.request_view
     window.add(rejected(stored, "user2", signer="user3"), ("notes.json", b"{"))
     assert "Not signed with a registered key" in told(view.problems)
@@ -145,7 +145,7 @@ def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
     assert restarted.page.board.requests == ()
 
 
-def test_batch_is_ready_when_every_file_is_accepted(window):
+def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(window):
     signing = window.stage.a_signing()
     first, second = send(
         window, *(replace(signing, payload=ecdsa(n.encode(), n)) for n in "ab")

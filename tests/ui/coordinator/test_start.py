@@ -61,7 +61,9 @@ NOT_FOR_WELCOME = (
 
 @pytest.mark.linux_only("the coordinator requires Linux")
 @pytest.mark.parametrize("is_first_start", [True, False])
-def test_first_page_opens_without_the_modules_of_later_pages(tmp_path, is_first_start):
+def test_first_page_opens_without_importing_the_modules_of_later_pages(
+    tmp_path, is_first_start
+):
     if not is_first_start:
         settings = Settings().with_connection(f"embedded:{tmp_path / 'cluster'}")
         save(AppFolders.under(tmp_path).settings_file, settings)

@@ -147,7 +147,7 @@ def test_signing_form_offers_to_switch_to_the_transaction_form(window, data):
     assert page.missing.text() == "Choose the network."
 
 
-def test_key_without_quorum_signs_despite_a_stop_only_with_a_reason(seated):
+def test_stop_requires_a_reason_before_signing_even_if_the_key_needs_no_approvals(seated):
     window, unsigned = TransactionWindow(seated, quorum=0), ethereum_payment(NOBODY)
     window.prepare(unsigned, "eip155:1", "burn.txt")
     assert window.operation.approver_preview.status.mark == "stop"
@@ -232,7 +232,7 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     assert not window.view.problems.isVisible()
 
 
-def test_qr_code_has_one_set_of_words_and_one_answer_covers_all_tokens(window):
+def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_reply(window):
     stage, parts = window.stage, window.begin()
     window.press(window.view.show_code)
     dialog = stage.dialog(ShowCodeDialog)
@@ -296,7 +296,7 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     assert (len(stage.state.live()), window.page.deeds.list.count()) == (3, 2)
 
 
-def test_partly_signed_transaction_offers_nothing_to_save(window):
+def test_partly_signed_transaction_cannot_be_saved(window):
     stage, outcome = window.stage, window.outcome
     window.begin()
     window.approve("user2", "user3")
@@ -309,7 +309,7 @@ def test_partly_signed_transaction_offers_nothing_to_save(window):
     assert outcome.again.isVisible()
 
 
-def test_report_names_the_other_signatures_of_the_same_attempt(window):
+def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transaction(window):
     stage, cancelled = window.stage, window.begin()
     stage.answer(QMessageBox.StandardButton.Discard)
     window.press(window.view.give_up)
@@ -383,7 +383,7 @@ def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
     assert (window.outcome.login.isVisible(), window.outcome.save.isVisible()) == (True, False)
 
 
-def test_reviewed_psbt_has_one_request_and_three_tokens(window):
+def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_requested(window):
     page, request_view = window.page, window.page.request_view
     window.prepare()
     window.press(window.operation.review)
@@ -464,7 +464,7 @@ def test_cluster_page_shows_full_addresses_for_the_chosen_network(window):
     assert QApplication.clipboard().text() == expected[0]
 
 
-def test_secp256k1_is_labelled_for_new_keys_and_not_offered_for_certificates(window):
+def test_secp256k1_option_mentions_bitcoin_and_its_keys_are_not_offered_for_a_root_ca(window):
     form = window.operation.new_key
     window.operation.choose(form)
     form.label.setText("cold")
@@ -495,7 +495,7 @@ sys.exit(launcher.open_coordinator(None, places, ports, None, shown))
 
 
 @pytest.mark.linux_only("the coordinator requires Linux")
-def test_building_all_pages_loads_neither_coins_nor_pycryptodome(tmp_path):
+def test_building_all_pages_imports_neither_the_coins_package_nor_pycryptodome(tmp_path):
     command, root = [sys.executable, "-c", _BUILD_PAGES, tmp_path], Path(__file__).parents[3]
     result = subprocess.run(command, cwd=root, capture_output=True, timeout=60, check=True)
     assert result.stdout.strip() == b"[]"

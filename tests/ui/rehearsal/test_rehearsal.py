@@ -105,7 +105,7 @@ def test_screenshots_are_taken_in_each_colour_scheme(qapp, driver, window):
         WindowDriver(qapp, driver.out / "nowhere").picture("empty", window)
 
 
-def test_put_away_method_deletes_the_window(qapp):
+def test_dispose_deletes_the_window(qapp):
     window = QWidget()
     window.setObjectName("to be put away")
     window.show()
