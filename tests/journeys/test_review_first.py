@@ -381,7 +381,9 @@ def test_scanning_a_qr_code_keeps_the_current_review_open_with_its_rows_still_ti
         person.stage.dialog(ReadCodeDialog).open_pictures([image])
     else:
         drop_on(page, image)
-    person.stage.bot.waitUntil(lambda: "This review stays open" in told(page), timeout=20_000)
+    person.stage.bot.waitUntil(
+        lambda: "Your current review stays open" in told(page), timeout=20_000
+    )
     person.stage.bot.waitUntil(lambda: not person.stage.context.worker.is_busy)
     QCoreApplication.sendPostedEvents()
     assert (page.state.path, page.review.content.is_accepted) == (reviewed, True)

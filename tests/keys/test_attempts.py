@@ -110,7 +110,7 @@ def test_attempt_is_refused_while_another_program_holds_lock(tmp_path, clock):
     lock = tmp_path / ".lock"
     impatient = PassphraseAttempts(tmp_path / "user1.attempts.json", lock, clock, patience_s=0)
     with load_attempts(tmp_path, clock).exclusive():
-        refused("Another program is trying", lambda: impatient.require_no_wait("user1"))
+        refused("Another program is checking", lambda: impatient.require_no_wait("user1"))
     impatient.require_no_wait("user1")
 
 

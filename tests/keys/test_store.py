@@ -133,8 +133,8 @@ def test_unlocked_key_cannot_be_copied_or_used_after_it_is_closed(store):
 @pytest.mark.usefixtures("folder")
 def test_wrong_passphrase_error_states_how_long_to_wait(store, clock):
     for message in (
-        "do not need to wait yet",
-        "do not need to wait yet",
+        "no waiting time yet",
+        "no waiting time yet",
         "Wait 2 seconds",
         "passphrase was not tried",
     ):
@@ -207,7 +207,10 @@ def test_keyring_that_fails_to_delete_or_store_secret_is_reported(tmp_path):
     ("typed", "words"),
     [
         ("password", "Attackers try common words"),
-        *((typed, "too short|not text") for typed in ("seven77", b"\xff" * 10, "x" * 1025)),
+        *(
+            (typed, "too short|not valid UTF-8")
+            for typed in ("seven77", b"\xff" * 10, "x" * 1025)
+        ),
     ],
 )
 def test_unusable_passphrase_is_rejected_for_create_import_and_change(store, typed, words):

@@ -247,7 +247,7 @@ AMBIGUOUS = {
     "extra bytes": DER["CRL"] + b"\0",
     "Duplicate fields": DER["certificate"].replace(KEY_USAGE, CONSTRAINTS),
     "NUL character": DER["certificate"].replace(b"Gateway 7", b"Gateway\x007"),
-    "differs from the outer": DER["certificate"].replace(
+    "differs from the one stated outside": DER["certificate"].replace(
         RSA_SHA256, RSA_SHA256[:-1] + b"\x0c", 1
     ),
     "weak hash": DER["certificate"].replace(RSA_SHA256, RSA_SHA1),

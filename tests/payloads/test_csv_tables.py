@@ -88,14 +88,17 @@ def test_payment_list_is_read_without_warnings(text):
 @cases(
     ("text", "expected"),
     {
-        "false total": (f"{HEAD}{ROWS};;\nTotal;;234,50\n", "234,50 as the total of Amount"),
-        "false whole total": (f"{HEAD}Anna;{A};900\nTotal;;90\n", "the sum is 900.00"),
-        "total equals count": (f"{HEAD}{ROWS}Total;;2\n", "2 as the total"),
-        "false short total": (f"{HEAD}{ROWS}Total;234,50\n", "234,50 as the total"),
-        "false total in title": (f"Total: 234,50 EUR\n{HEAD}{ROWS}", "234,50 EUR as the total"),
-        "false total in note": (f"{HEAD}{ROWS}Total: 234,50\n", "234,50 as the total"),
-        "false subtotal": (f"{HEAD}{ROWS}Subtotal;;34,50\n", "34,50 as the total"),
-        "false count": (f"{HEAD}{ROWS}Count;;1\n", "1 as the number of entries"),
+        "false total": (f"{HEAD}{ROWS};;\nTotal;;234,50\n", "total of Amount is 234,50"),
+        "false whole total": (f"{HEAD}Anna;{A};900\nTotal;;90\n", "the computed sum is 900.00"),
+        "total equals count": (f"{HEAD}{ROWS}Total;;2\n", "total of Amount is 2,"),
+        "false short total": (f"{HEAD}{ROWS}Total;234,50\n", "total of Amount is 234,50"),
+        "false total in title": (
+            f"Total: 234,50 EUR\n{HEAD}{ROWS}",
+            "total of Amount is 234,50 EUR",
+        ),
+        "false total in note": (f"{HEAD}{ROWS}Total: 234,50\n", "total of Amount is 234,50"),
+        "false subtotal": (f"{HEAD}{ROWS}Subtotal;;34,50\n", "total of Amount is 34,50"),
+        "false count": (f"{HEAD}{ROWS}Count;;1\n", "number of entries is 1,"),
         "payment after total": (f"{HEAD}{ROWS}Total;;1234,50\nCem;{OWN};9,00\n", "1,243.50"),
         "odd cell": (f"{HEAD}{ROWS}Cem;{OWN};9OO\n", "row 4 is not a number (9OO)"),
         "empty amount": (f"{HEAD}{ROWS}Cem;{OWN};\n", "row 4 is not a number"),
@@ -125,7 +128,10 @@ def test_payment_list_is_read_without_warnings(text):
             "Name;Account number;Amount\nAnna;12345678;5,00\nCem,87654321,900.00\n",
             "Row 3 looks like a payment",
         ),
-        "unknown heading": (f"Name;IBAN;Maksu\nAnna;{A};900\nTotal;;90\n", "the sum is 900.00"),
+        "unknown heading": (
+            f"Name;IBAN;Maksu\nAnna;{A};900\nTotal;;90\n",
+            "the computed sum is 900.00",
+        ),
         "duplicate": (f"{HEAD}{ROWS}{ROWS}", "Payments 1 and 3 are the same"),
         "duplicate with new ID": (f"ID;{HEAD}a7;Anna;{A};5,00\nb9;Anna;{A};5,00\n", "the same"),
     },
@@ -290,7 +296,7 @@ def test_formula_in_a_payment_list_raises_warning():
         return warnings_of(f"Name;IBAN;Amount;Reference\nAnna;{A};12,00;{cell}\n")
 
     for formula in ("=HYPERLINK(B2)", "=IF(A1,1,2)", "+cmd|'/c calc'!A0"):
-        assert "Row 2 has a formula" in warnings_for(formula)
+        assert "Row 2 contains a formula" in warnings_for(formula)
     for text in ('="007"', "+49 30 1234", "-Discount(2%)", "@anna", "=> see invoice"):
         assert not warnings_for(text)
 

@@ -101,8 +101,8 @@ def test_amount_in_minor_units_is_converted_according_to_its_currency():
 @cases(
     ("document", "expected"),
     {
-        "false total": ({"total": 1200, "a": [ANNA], "b": [BELA]}, "the sum is 1,234.50"),
-        "false count": ({"count": 1, "payments": [ANNA, BELA]}, "1 as the number of entries"),
+        "false total": ({"total": 1200, "a": [ANNA], "b": [BELA]}, "computed sum is 1,234.50"),
+        "false count": ({"count": 1, "payments": [ANNA, BELA]}, "number of entries is 1,"),
         "NaN": ([ANNA, {**BELA, "amount": float("nan")}], "[2] is not a number (NaN)"),
         "missing amount": ([ANNA, {"name": "Bela", "iban": B}], "[2] is not a number"),
         "missing account": ([ANNA, {"name": "Bela", "amount": 9}], "no account in [2]"),

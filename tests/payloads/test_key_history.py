@@ -145,12 +145,15 @@ WARNINGS = {
         file(pay(), kind="csv"),
         file(pay(routing=(("UltmtCdtr/Nm", "Mule"),))),
     ),
-    "is 20,000.00 EUR. The highest recent one was 2,000.00": (file(pay()), file(pay("20000"))),
+    "is 20,000.00 EUR. The highest recent amount was 2,000.00": (
+        file(pay()),
+        file(pay("20000")),
+    ),
     "amount for A. Roth": (file(pay()), file(pay("20000", Payee("A. Roth", ANNA.account)))),
     "4 payments to Anna Gruber add up to 8,000.00": (file(pay()), file(*[pay()] * 4)),
     "different currency": (file(pay()), file(pay(currency="KWD"))),
     "paid from DE002": (file(pay()), file(pay(own_account="DE002"))),
-    "has direct debits": (file(pay()), file(pay(is_debit=True))),
+    "contains direct debits": (file(pay()), file(pay(is_debit=True))),
     "is the reverse of earlier payments": (
         file(pay(is_debit=True), pay(payee=BEN)),
         file(pay()),

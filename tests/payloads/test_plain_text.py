@@ -32,9 +32,12 @@ def test_long_text_is_shown_in_full_and_its_raw_text_is_kept():
     {
         "lone CR": ("#!/bin/sh\necho hello\r# ; echo hidden\n", "Line 2 contains a carriage"),
         "only CRs": ("echo hello\r# ; echo hidden", "Line 1 contains a carriage"),
-        "blanks": (f"echo hello{' ' * 300}&& reboot\n", "out of sight: && reboot"),
-        "tabs": ("echo hello" + "\t" * 30 + "&& reboot\n", "out of sight: && reboot"),
-        "empty lines": ("echo hello" + "\n \n" * 50 + "reboot\n", "out of sight: reboot"),
+        "blanks": (f"echo hello{' ' * 300}&& reboot\n", "spaces or empty lines: && reboot"),
+        "tabs": ("echo hello" + "\t" * 30 + "&& reboot\n", "spaces or empty lines: && reboot"),
+        "empty lines": (
+            "echo hello" + "\n \n" * 50 + "reboot\n",
+            "spaces or empty lines: reboot",
+        ),
         "payments as prose": (
             f"Please pay\nFirm {OWN_IBAN} 120.00\nand Other, Ltd {OTHER_IBAN} 900\n",
             "Payees and totals were not checked",

@@ -128,7 +128,7 @@ def preview_text(payload: bytes) -> list[str]:
         ),
         "crl that trusts again": (
             a_revocation_list(255, reason=x509.ReasonFlags.remove_from_crl),
-            "Certificates that are trusted again: ff.",
+            "Certificates that are no longer revoked: ff.",
         ),
         "what is signed of a csr": (
             x509.load_pem_x509_csr(a_request()).tbs_certrequest_bytes,
@@ -141,7 +141,7 @@ def preview_text(payload: bytes) -> list[str]:
         "a request among other lines": (
             b"Please sign.\n" + a_request() + b"rm -rf /\n",
             "text that contains a certificate request | rm -rf /"
-            " | surrounding text was not compared",
+            " | text around the PEM data was not checked",
         ),
         "hidden": ("pay 100\u202e000\n".encode(), "reorder the text: 1"),
     },

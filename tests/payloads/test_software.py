@@ -130,7 +130,7 @@ def test_fit_default_configuration_is_listed_first_and_must_exist():
     ]
     assert (preview.doubts, len(preview.notes)) == ((), 1)
     (doubt,) = build_preview(fit(CHOICES, "conf-9", **PARTS)).doubts
-    assert "conf-9 as its default configuration, but has no such" in str(doubt)
+    assert "conf-9 as its default configuration, but contains no such" in str(doubt)
 
 
 def test_fit_crc32_is_not_shown_as_a_digest():

@@ -212,18 +212,18 @@ def declared(encoding, text=SINGLE):
             declared("ISO-8859-1", SINGLE.replace("Firm", "M\u00fcller")),
             "declares the encoding ISO-8859-1 but was read as UTF-8",
         ),
-        "nested": (f"<Other><Data>{SINGLE}</Data></Other>", "inside another document"),
+        "nested": (f"<Other><Data>{SINGLE}</Data></Other>", "embedded in another document"),
         "envelope with more than a header": (
             f"<Env><AppHdr><Fr>A</Fr></AppHdr><Pay>9</Pay>{SINGLE}</Env>",
-            "inside another document",
+            "embedded in another document",
         ),
         "payment outside a block": (
             SINGLE.replace("</GrpHdr>", f"</GrpHdr>{payment('Hidden')}"),
-            "which the totals do not include: 1",
+            "are not included in the totals: 1",
         ),
         "payment inside a payment": (
             order(payer() + payment(more=payment("Hidden"))).decode(),
-            "which the totals do not include: 1",
+            "are not included in the totals: 1",
         ),
         "second account": (
             SINGLE.replace("</CdtrAcct>", "</CdtrAcct><CdtrAcct><Id/></CdtrAcct>"),
@@ -246,7 +246,7 @@ def declared(encoding, text=SINGLE):
         ),
         "name pushed out of sight": (
             SINGLE.replace(">Firm<", f">Firm{' ' * 60}c/o Hidden<"),
-            "out of sight: c/o Hidden",
+            "spaces or empty lines: c/o Hidden",
         ),
         "escaped control character": (SINGLE.replace("Firm", "F&#x202e;m"), "invisible"),
         "same payment twice": (

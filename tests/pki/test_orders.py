@@ -71,9 +71,9 @@ def test_openssl_accepts_certificate_until_it_is_revoked(tmp_path, key_type):
         ({"kind": "cert"}, "kind: cert is not one of these: root, request"),
         (
             {"dns_name": ["a.example"]},
-            "dns_name: this key is unknown here; did you mean dns_names?",
+            "dns_name: this field is not recognised; did you mean dns_names?",
         ),
-        ({"zzz": 1}, "zzz: this key is unknown here; the keys are kind, issuer"),
+        ({"zzz": 1}, "zzz: this field is not recognised; the allowed fields are kind, issuer"),
         ({"days": "90"}, "days: it must be a whole number"),
         ({"days": True}, "days: it must be a whole number"),
         ({"days": 0}, "days: it must be a whole number from 1"),
@@ -85,7 +85,7 @@ def test_openssl_accepts_certificate_until_it_is_revoked(tmp_path, key_type):
         ({"not_before": date(9999, 12, 31)}, "days: the validity would end after"),
         ({"days": 3651}, "days: the certificate would outlive its issuer"),
         ({"ca": "yes"}, "ca: it must be true or false"),
-        ({"path_length": 0}, "path_length: it needs ca = true"),
+        ({"path_length": 0}, "path_length: this field requires ca = true"),
         ({"ca": True, "path_length": -1}, "path_length: it must be"),
         ({"ca": True, "permitted_dns": []}, "permitted_dns: it is empty"),
         ({"ca": True, "permitted_dns": ["*.example.com"]}, "permitted_dns: *.example.com is"),
@@ -95,7 +95,10 @@ def test_openssl_accepts_certificate_until_it_is_revoked(tmp_path, key_type):
         ({"subject": "CN=a,C=de"}, 'subject: the subject cannot have "de" as its C'),
         ({"subject": "O=" + "x" * 65}, "subject: O in the subject is longer"),
         ({"subject": "CN=a\u202eb"}, "subject: the subject cannot have"),
-        ({"subject": "CN=ROOT,O=Example"}, "subject: the subject is the issuer's own name"),
+        (
+            {"subject": "CN=ROOT,O=Example"},
+            "subject: the subject is the same as the issuer's name",
+        ),
         ({"dns_names": "a.example"}, "dns_names: it must be a list"),
         *(
             ({"dns_names": [name]}, f"dns_names: {name} is not a DNS name")
@@ -108,7 +111,7 @@ def test_openssl_accepts_certificate_until_it_is_revoked(tmp_path, key_type):
         ({"key_usage": []}, "key_usage: it is empty"),
         ({"key_usage": ["sign"]}, "key_usage: sign is not one of"),
         ({"key_usage": ["key_encipherment"]}, "key_usage: a key of this type cannot"),
-        ({"key_usage": ["key_cert_sign"]}, "key_usage: it must contain key_cert_sign"),
+        ({"key_usage": ["key_cert_sign"]}, "key_usage: this field must contain key_cert_sign"),
         ({"key_usage": ["encipher_only"]}, "key_usage: encipher_only and"),
         ({"purposes": ["web"]}, "purposes: web is not one of"),
         ({"policies": ["1.2."]}, "policies: 1.2. is not an OID"),
@@ -164,7 +167,7 @@ def test_subject_is_parsed_despite_spaces_and_its_email_becomes_an_alternative_n
 
 def test_empty_subject_requires_a_critical_subject_alternative_name_with_dns_names(ca):
     ca.save("leaf.csr", csr(""))
-    assert refusal(ca, LEAF).startswith("subject: it is missing")
+    assert refusal(ca, LEAF).startswith("subject: this field is required")
     extensions = ca.draft(LEAF | {"dns_names": ["a.example"]}).parsed.extensions
     assert extensions.get_extension_for_class(x509.SubjectAlternativeName).critical
 
@@ -177,7 +180,7 @@ def test_cross_certificate_keeps_subject_and_key_identifier(ca):
     order = SUB_CA | {"for": "other.pem"}
     cross = ca.draft(order).parsed
     assert (cross.subject, extension(cross, x509.SubjectKeyIdentifier)) == (name, own)
-    assert "keeps its subject" in refusal(ca, order | {"subject": "CN=New"})
+    assert "subject cannot be changed" in refusal(ca, order | {"subject": "CN=New"})
 
 
 def test_path_length_and_name_constraints_apply_however_the_issuer_chain_is_sorted(tmp_path):
@@ -200,7 +203,7 @@ def test_issuer_must_be_an_unexpired_ca_that_may_sign_the_draft(ca):
     ca.issue("leaf.pem", LEAF)
     assert "not a CA certificate" in refusal(ca, LEAF | {"issuer": "leaf.pem"})
     ca.issue("sub.pem", SUB_CA | {"key_usage": ["key_cert_sign"]})
-    assert "does not allow CRLs" in refusal(ca, CRL | {"issuer": "sub.pem"})
+    assert "does not allow signing CRLs" in refusal(ca, CRL | {"issuer": "sub.pem"})
     ca.now += timedelta(days=4000)
     assert refusal(ca, LEAF).startswith("issuer: the certificate expired")
 
@@ -260,7 +263,7 @@ def test_dump_order_round_trips():
 
 
 def test_order_field_named_first_is_required_for_the_first_crl_and_refused_later(ca):
-    assert refusal(ca, CRL).startswith("first: the record contains no CRL")
+    assert refusal(ca, CRL).startswith("first: the CA's record contains no CRL")
     first = ca.issue("1.crl", CRL | {"first": True})
     assert extension(first, x509.CRLNumber).crl_number == 1
     assert "already contains a CRL, 1.crl" in refusal(ca, CRL | {"first": True})

@@ -99,7 +99,7 @@ JUST_AFTER_ISSUE = datetime(2023, 2, 11, 2, 5, tzinfo=UTC)
     [
         ("user-service.unsigned", JUST_AFTER_ISSUE, "matches the signed data"),
         ("user-service.user-management", JUST_AFTER_ISSUE, "the same"),
-        ("user-service.no-service", JUST_AFTER_ISSUE, "no service"),
+        ("user-service.no-service", JUST_AFTER_ISSUE, "does not state a service"),
         ("key-usage", datetime(2024, 11, 19, 21, 20, tzinfo=UTC), "matches the signed data"),
     ],
 )
@@ -749,7 +749,7 @@ def test_login_token_always_causes_a_warning():
     ((verdict, message),) = results_with_own_key(a_login_token(), "T12")
     assert verdict is Verdict.DOUBT
     assert "its content cannot be decoded" in message
-    assert "Anyone who has the signed file can use it as the signer's MFA" in message
+    assert "Anyone who has the signed file can use it to pass the signer's MFA check" in message
     assert (
         results_with_own_key(a_service_token(), "T12")
         == results_with_own_key(a_registration_token(), "T12")

@@ -98,7 +98,10 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
     (asked,) = (request for request in stage.backstage.asked if isinstance(request, Sign))
     assert asked.payload == DOCUMENT
     shown = [page.deeds.list.item(at).text() for at in range(page.deeds.list.count())]
-    assert shown == ["payment-0043.json\n1 of 2, 10:00 left", "payment-0042.json\ndone"]
+    assert shown == [
+        "payment-0043.json\n1 of 2 approved, 10:00 left",
+        "payment-0042.json\ndone",
+    ]
     page.outcome.new.click()
     assert table.wishes.isVisible()
 
