@@ -65,7 +65,7 @@ def made() -> dict[str, tuple[str, str, dict[str, dict[str, Any]], Verdict]]:
             "same key as a hardware",
             {"hsm": {"key": key("hardware")}},
         ),
-        "roots of one key": ("C3", "presented as two", one_key),
+        "roots of one key": ("C3", "not independent proofs", one_key),
         "RSA-1024 HSM": ("C10", "weak or unknown key: RSA-1024", {"hsm": weak, "csr": weak}),
         "RSA-1024 hardware": ("C10", "hardware certificate has a weak", weak_hardware),
         "SHA-1": ("C11", "algorithm: SHA-1", {"hsm": {"digest": "SHA-1"}}),
@@ -98,7 +98,11 @@ def swapped(good: ClusterCertificates) -> dict[str, tuple[ClusterCertificates, s
     """Return sets with misplaced certificates, with the expected check and message."""
     aws, maker = good.aws_hardware, good.manufacturer_hardware
     changes: dict[str, tuple[dict[str, bytes | None], str, str]] = {
-        "AWS's hardware twice": ({"manufacturer_hardware": aws}, "C3", "presented as two"),
+        "AWS's hardware twice": (
+            {"manufacturer_hardware": aws},
+            "C3",
+            "not independent proofs",
+        ),
         "hardware certificates exchanged": (
             {"manufacturer_hardware": aws, "aws_hardware": maker},
             "C2",
@@ -179,5 +183,5 @@ def spoil(good: ClusterCertificates) -> dict[str, tuple[bytes, str]]:
         "nothing inside": (BEGIN + b"\n" + END, "empty"),
         "public key": (pem(b"key", "PUBLIC KEY"), "of type 'PUBLIC KEY'"),
         "trusted certificate": (trusted, "of type 'TRUSTED CERTIFICATE'"),
-        "a page": (b"<html>", "a web page"),
+        "a page": (b"<html>", "a saved web page"),
     }

@@ -289,9 +289,8 @@ def test_missing_file_message_suggests_similar_file_name(tmp_path, given, place,
         for finding in check_certificates(read_folder(tmp_path), trust_in(good), NOW)
     ]
 
-    assert any(
-        f"is missing: {missing}. If {given} is the right file" in message for message in stops
-    )
+    expected = f"is missing. The expected file name is {missing}. If {given} is the right file"
+    assert any(expected in message for message in stops)
 
 
 def test_customer_certificate_is_not_mistaken_for_hsm_certificate(tmp_path):

@@ -87,7 +87,7 @@ def test_unknown_root_causes_a_stop_that_asks_for_an_independent_fingerprint_che
     assert not_good(findings) == {"C4": Verdict.STOP}
     message = words(findings, "C4")
     assert f"file'sSHA-256fingerprintis{digits}.Compareit" in message.replace(" ", "")
-    assert "a different channel from the file" in message
+    assert "Do not get that fingerprint through the same channel as the file" in message
 
 
 def test_trusted_fingerprint_applies_only_to_its_own_root():

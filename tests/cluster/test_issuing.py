@@ -231,7 +231,7 @@ def two_roots():
 
 ONE_FAULT = {
     "the root first": (reordered(2, 1, 0), "C30", "in the wrong order"),
-    "two exchanged above": (reordered(0, 2, 1), "C30", "correct order is 1, 3, 2"),
+    "two exchanged above": (reordered(0, 2, 1), "C30", "current positions: 1, 3, 2"),
     "one between is missing": (reordered(0, 2), "C30", "between them is missing"),
     "the root is missing": (reordered(0, 1), "C30", "has no root"),
     "all above is missing": (reordered(0), "C25", "up to the root is missing"),

@@ -323,7 +323,7 @@ def test_psbt_without_an_input_of_the_key_is_refused(inputs):
     ],
 )
 def test_script_that_does_not_match_the_spent_output_is_refused(source):
-    assert refused([source]).startswith("X2 The script given for input 1 is not the one")
+    assert refused([source]).startswith("X2 The script given for input 1 does not match")
 
 
 @pytest.mark.parametrize("version", [0, 2])
@@ -390,7 +390,7 @@ def test_data_output_is_a_warning_and_is_shown_in_full():
 def test_paying_even_one_satoshi_to_a_script_without_an_address_is_a_stop(script):
     result = review([OURS], [*PAYMENT, (1, script)])
     assert (alarms(result), result.change) == (["X8 stop"], 0)
-    assert headline(result) == "Send 0.00000001 BTC to no address"
+    assert headline(result) == "Send 0.00000001 BTC to outputs without an address"
 
 
 def test_repeated_findings_are_summarised_after_the_first_few():

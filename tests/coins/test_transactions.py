@@ -332,5 +332,7 @@ def test_wrong_signature_is_refused():
 @pytest.mark.parametrize("number", [0, 1, 3])
 def test_wrong_number_of_signatures_is_refused(number):
     signature = KEY.sign(read(PSBT, BITCOIN).digests[0])
-    with pytest.raises(TransactionError, match=f"needs 2 signatures, but there are {number}"):
+    with pytest.raises(
+        TransactionError, match=f"needs 2 signatures, but the number provided is {number}"
+    ):
         finish(PSBT, BITCOIN, [signature] * number)

@@ -86,8 +86,8 @@ def test_coordinator_preview_checks_the_drafts_key_if_the_key_fingerprint_is_kno
 
 
 HEADLINES = {
-    "Sub can issue certificates for any name, and further CAs": (CA,),
-    "Sub can issue certificates under a.test, and further CAs": (CA, under("a.test")),
+    "Sub can issue certificates for any name, including CA certificates": (CA,),
+    "Sub can issue certificates under a.test, including CA certificates": (CA, under("a.test")),
     "Sub can issue only end-entity certificates, for any name": (LAST_CA, under("a.test", "")),
     "Sub can issue only end-entity certificates under a.test": (LAST_CA, under("a.test")),
     "TLS server for a, b, c, and 1 more": (LEAF, SERVER, hosts(*"abcd")),

@@ -117,7 +117,7 @@ def test_request_and_sheet_cannot_be_read_as_each_other():
 
 def test_request_file_that_names_a_token_as_its_subject_is_refused():
     body = operation_file.new(a_sheet(key_token())).body.replace(b":operation:1", b":request:1")
-    with pytest.raises(TokenFileError, match="only subject of a request"):
+    with pytest.raises(TokenFileError, match="no subject other than its payload"):
         parse(operation_file.in_envelope(body, ()))
 
 

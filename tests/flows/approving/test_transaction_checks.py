@@ -94,7 +94,8 @@ def test_one_incorrect_sheet_is_a_stop_for_the_whole_transaction(
 def test_sheets_that_all_understate_the_number_of_parts_are_a_stop(approver):
     (approver.stick / THREE.name).write_bytes(THREE.payload)
     paths = [THREE.write_part(approver.stick, n, THREE.sheet(n, parts="2")) for n in (1, 2)]
-    assert "is 2 in the sheet, but 3 in the transaction" in stops(approver.flow.open(paths[0]))
+    expected = "The sheet gives the number of signatures as 2, but the transaction needs 3."
+    assert expected in stops(approver.flow.open(paths[0]))
 
 
 @pytest.mark.parametrize(

@@ -31,6 +31,7 @@ from tests.flows.cluster_harness import (
 from tests.hsm.approvers import approved
 
 NAMES = ("a.json", "b.json", "c.json", "d.json")
+TOKEN_ONLY = "approved the token but not the sheet: user2, user3"
 
 
 def make(source):
@@ -110,7 +111,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     )
     harness.approve("user2", "user3")
     assert harness.execute() is None
-    assert harness.statuses() == ["signed; token only: user2, user3"] * 4
+    assert harness.statuses() == [f"signed; {TOKEN_ONLY}"] * 4
     signed = [
         request.payload for request in harness.coordinator.asked if isinstance(request, Sign)
     ]
@@ -126,9 +127,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
         harness.batch, executions, output_folder, OutputForm.BASE64, **options
     )
     names = ["signed, saved as a.json.sig.b64", "signed, saved as b.json-2.sig.b64"]
-    assert [row.removesuffix("; token only: user2, user3") for row in harness.statuses()][
-        :2
-    ] == names
+    assert [row.removesuffix(f"; {TOKEN_ONLY}") for row in harness.statuses()][:2] == names
     assert not harness.summary.unsaved
     assert (output_folder / "b.json.sig.b64").read_bytes() == b""
     assert len(list(output_folder.glob("*.receipt.json"))) == len(NAMES)
@@ -165,9 +164,7 @@ def test_cluster_refusal_does_not_stop_batch(harness):
     assert harness.statuses() == ["There is no room."] * 4
     del harness.coordinator.troubles[Sign]
     assert harness.execute() is None
-    assert harness.statuses() == ["signed; token only: user2, user3"] * 3 + [
-        "There is no room."
-    ]
+    assert harness.statuses() == [f"signed; {TOKEN_ONLY}"] * 3 + ["There is no room."]
 
 
 def test_lost_session_halts_batch_and_nothing_is_signed_twice(harness):

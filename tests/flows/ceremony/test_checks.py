@@ -148,13 +148,13 @@ REFUSED = [
         SetQuorum(Service.USER, 3),
         ADMIN,
         a_cluster_state(user=2, quorum=2),
-        "user service would need 3",
+        "user service would require 3",
     ),
     (
         SetQuorum(Service.QUORUM, 2),
         ADMIN,
         a_cluster_state(user=3, quorum=3),
-        "quorum service only 2",
+        "quorum service would require only 2",
     ),
     (SetQuorum(Service.CLUSTER, 2), ADMIN, a_cluster_state(), "no service named cluster"),
     (delete("admin1"), ADMIN, TWO, "only 1 users could approve"),
@@ -162,7 +162,7 @@ REFUSED = [
         UnshareKeyFrom(KEY, "user3"),
         CUSTODIAN,
         a_cluster_state(),
-        "lock the key.* only 2 users could approve",
+        "block use or management of the key.* only 2 users could approve",
     ),
     # with one key for MFA and approvals, a password change can remove the registration
     (
@@ -227,10 +227,15 @@ def test_harmless_operation_is_allowed(operation, who, cluster_state):
         (
             SetQuorum(Service.QUORUM, 2),
             THREE,
-            "3 can approve and 2 are required. Fewer than 4 approvers is a risk",
+            "3 can approve, and 2 approvals are required. Having fewer than 4 approvers"
+            " is risky",
         ),
-        (delete("admin1"), THREE, "2 can approve and 2 are required"),
-        (UnshareKeyFrom(KEY, "user3"), a_cluster_state(), "2 can approve and 3 are required"),
+        (delete("admin1"), THREE, "2 can approve, and 2 approvals are required"),
+        (
+            UnshareKeyFrom(KEY, "user3"),
+            a_cluster_state(),
+            "2 can approve, and 3 approvals are required",
+        ),
         (delete("user3", CRYPTO_USER), THREE, "lose an approver"),
         (SetQuorum(Service.QUORUM, 4), a_cluster_state(6, user=2, quorum=2), ""),
         (delete("admin1"), a_cluster_state(6, user=2, quorum=2), ""),
@@ -282,7 +287,12 @@ def roster_for(cluster_state: ClusterState):
     [
         (2, Verdict.DOUBT, "Losing two more approvers would lock you out permanently"),
         (3, Verdict.DOUBT, "Losing one more approver would lock you out permanently"),
-        (4, Verdict.STOP, "Locked: 4 approvals are required, but only 3 users can approve."),
+        (
+            4,
+            Verdict.STOP,
+            "Key use or management is blocked: 4 approvals are required, but only 3 users"
+            " can approve.",
+        ),
     ],
 )
 def test_quorum_health_reports_lockout_risk_of_key(how_many, verdict, words):

@@ -282,7 +282,7 @@ def test_drill_lists_approvers_without_signature_or_roster_key_as_absent(coordin
     result = coordinator.flow.finish_drill(ceremony.id)
     assert result.proven == ("crypto-user/user2",)
     assert result.absent == ("crypto-user/user1", "crypto-user/user3")
-    assert "No signature from" in str(result.words())
+    assert "No signature was received from" in str(result.words())
     assert set(proven(coordinator)) == {"crypto-user/user2"}
     entry = next(item for item in coordinator.entries() if item.act == "drill_ended")
     assert entry.facts["absent"] == result.absent

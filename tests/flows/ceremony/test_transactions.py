@@ -75,7 +75,7 @@ def test_execute_is_refused_until_every_token_has_its_quorum(harness):
         harness.coordinator.approve(ceremony, "user2", "user3")
     harness.coordinator.approve(third, "user2")
     assert harness.summary.ready == ()
-    with pytest.raises(RefusedError, match="do not have their quorum: 1"):
+    with pytest.raises(RefusedError, match="do not have enough approvals yet: 1"):
         harness.flow.execute(first.id)
     assert harness.coordinator.asked_for(Sign) == 0
     harness.coordinator.approve(third, "user3")
@@ -86,7 +86,7 @@ def test_execute_is_refused_until_every_token_has_its_quorum(harness):
 
 def test_execute_is_refused_if_a_token_was_never_requested(harness):
     ceremony = harness.coordinator.ready(harness.batch.items[0].wish)
-    with pytest.raises(RefusedError, match="do not have their quorum: 2"):
+    with pytest.raises(RefusedError, match="do not have enough approvals yet: 2"):
         harness.flow.execute(ceremony.id)
 
 
@@ -121,7 +121,7 @@ def test_no_more_tokens_are_requested_once_the_first_token_has_expired(harness):
         return hsm.ask(request)
 
     harness.coordinator.troubles[GenerateToken] = on_request(2, too_slowly)
-    assert "ended before all were requested" in str(harness.ask())
+    assert "became invalid before all of them had been requested" in str(harness.ask())
     assert (harness.summary.live, harness.coordinator.asked_for(GenerateToken)) == ((), 2)
 
 

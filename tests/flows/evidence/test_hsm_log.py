@@ -254,7 +254,7 @@ def test_timeline_reports_log_gaps_and_limitations():
     assert line.summary.streams[0].events == 2
     for timeline in (match_logs([], []), line):
         assert timeline.notes()[0] == SIGNATURES_ARE_NOT_LOGGED
-        assert any("differ by up to 5.0 s" in str(note) for note in timeline.notes())
+        assert any("in the journal by up to 5.0 s" in str(note) for note in timeline.notes())
     assert set(KIND_WORDS) == set(MatchKind)
 
 

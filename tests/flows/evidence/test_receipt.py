@@ -155,7 +155,7 @@ def test_receipt_with_registration_token_gives_one_clear_error():
     with pytest.raises(TokenFileError) as refused:
         parse(json.dumps({**json.loads(FILE), "token": other}).encode())
     assert str(refused.value.detail) == (
-        "The file cannot be read as a receipt: its token is not a token for approvals."
+        "The file cannot be read as a receipt: its token is not an approval token."
     )
 
 
