@@ -147,7 +147,7 @@ def test_new_file_has_requested_mode_and_never_overwrites(path, write, mode):
 def test_write_detects_drive_that_corrupts_data(path, monkeypatch, changed):
     real = os.write
     monkeypatch.setattr(os, "write", lambda to, data: real(to, changed) and len(data))
-    with refused(r"differs from what was written.*Do not pass on this drive"):
+    with refused(r"differs from what was written.*Do not give this drive to anyone"):
         write_file(path, b"content")
 
 

@@ -110,7 +110,7 @@ def test_save_raises_if_journal_cannot_be_written(coordinator, event):
     [
         (b"", "roster"),
         (b"{} {}", "roster"),
-        (b'{"format": "other"}', "plain list of keys"),
+        (b'{"format": "other"}', "only a list of keys"),
         (b" " * (MAX_FILE_BYTES + 1), "the limit for this kind of file"),
     ],
     ids=range(4),

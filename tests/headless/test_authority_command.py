@@ -299,7 +299,7 @@ def test_certify_refuses_csr_swapped_in_transit(offline, console, stick, tmp_pat
     (stick / "other.csr").replace(stick / "issuing.csr")
     ended = certify(offline, stick, "--key-words", key)
     assert (ended.code, offline.asked) == (REFUSED, [])
-    assert "It differs at word 1" in ended.err
+    assert "The first difference is at word 1" in ended.err
     assert not (stick / "issuing.crt").exists()
 
 

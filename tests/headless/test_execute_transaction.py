@@ -188,7 +188,7 @@ def test_key_that_requires_no_approvals_signs_immediately(tmp_path):
 def test_stop_verdict_needs_an_override_reason_if_the_key_requires_no_approvals(tmp_path):
     terminal = TransactionTerminal(tmp_path, quorum=0)
     terminal.use_ethereum(UNLIMITED)
-    with pytest.raises(RefusedError, match="reports a stop"):
+    with pytest.raises(RefusedError, match="The transaction failed a check"):
         terminal.sign("--override-reason", " ")
     assert terminal.desk.asked_for(Sign) == 0
     assert terminal.sign("--override-reason", "our own router").code == DONE

@@ -173,8 +173,8 @@ def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certifica
     console = Console(terminal.folder / "home")
     der = x509.load_pem_x509_certificate(out.read_bytes()).public_bytes(Encoding.DER)
     for data, code, words in (
-        (der, DONE, "its signature is the one"),
-        (der[:-1] + bytes([der[-1] ^ 1]), REFUSED, "its signature is not the one"),
+        (der, DONE, "the file's signature is the one"),
+        (der[:-1] + bytes([der[-1] ^ 1]), REFUSED, "the file's signature is not the one"),
         (certificate_of(terminal.public()), REFUSED, "not the one that was approved"),
     ):
         options = ("--roster", terminal.roster, "--payload", saved(terminal, "given", data))

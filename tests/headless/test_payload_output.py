@@ -175,5 +175,8 @@ def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name
 ):
     data = certificate(CA, subject="Sub", key=STRANGER)
     output = console.run("inspect", lay_payload(tmp_path / "draft", "sub.tbs", data)).out
-    expected = "Sub can issue certificates for any name, and further CAs (validity: 2026-01-01"
+    expected = (
+        "Sub can issue certificates for any name, including CA certificates "
+        "(validity: 2026-01-01"
+    )
     assert expected in " ".join(output.split())

@@ -187,7 +187,7 @@ def test_merge_and_tally_never_count_a_signature_on_a_request(tmp_path, command)
     assert (ids, "user3 rejected the request for this operation" in output) == (["M28"], True)
     other = create(terminal, "--unshare", "user3", "--key", "release-key")
     ids, output = count(*save_replies(other, "user3", make=rejection_of))
-    assert (ids, "request for review that cannot be matched" in output) == (["M29"], True)
+    assert (ids, "review request that cannot be matched" in output) == (["M29"], True)
 
 
 @pytest.mark.parametrize("option", ["--create-user", "--register-trust-anchor"])

@@ -232,12 +232,12 @@ def test_wrong_or_incomplete_comparison_words_are_refused_before_the_passphrase_
 ):
     for typed, expected in {
         "": "At least 12 words",
-        "yes": "differs at word 1",
+        "yes": "first difference is at word 1",
         " ".join(WORDS[:11]): "At least 12 words",
-        " ".join((*WORDS[:11], "yes")): "differs at word 12",
-        " ".join((*WORDS, "aardvark")): "differs at word 33",
+        " ".join((*WORDS[:11], "yes")): "first difference is at word 12",
+        " ".join((*WORDS, "aardvark")): "first difference is at word 33",
         KEY.hex()[:23]: "24 hex digits",
-        KEY.hex() + "00": "differs at digit 65",
+        KEY.hex() + "00": "first difference is at digit 65",
         OTHER: "has a different key",
     }.items():
         for more, answers in (((), (typed,)), (("--key-words", typed), ())):

@@ -59,7 +59,7 @@ def value_of(text: str) -> object:
         (value_of, '{"a": 1}\n{"b": 2}', "line 2: a second JSON object"),
         (value_of, 'Hello,\n{"a": 1}', "other text before the opening brace"),
         (value_of, '{"a": 1 // no\n}', "comments are not allowed"),
-        (value_of, "<!DOCTYPE html><p>", "a web page"),
+        (value_of, "<!DOCTYPE html><p>", "a saved web page"),
         (value_of, "user\trole\na\tb", "a table"),
         (value_of, "-----BEGIN CERTIFICATE-----", "a PEM key or certificate"),
         (value_of, '{"a" 1}', r"not valid JSON \(line 1, column 6\)"),

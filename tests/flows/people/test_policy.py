@@ -51,9 +51,7 @@ def test_policy_change_needs_as_many_approvals_as_the_policy_or_cluster_requires
     coordinator.change(STRICT, cluster_needs=3)
     token = coordinator.changing.draft(WantedPolicy(Policy(excludes_requester=True), "user1"))
     assert change_of(token).after.to_change == 3  # carried over if the cluster is not queried
-    with pytest.raises(
-        RefusedError, match="2 approvals of this change count, but 3 are required"
-    ):
+    with pytest.raises(RefusedError, match="2 of the 3 required approvals for this change"):
         coordinator.change(STRICTER, "user1", "user2")
     coordinator.change(STRICTER, "user1", "user2", "user3")
     # the cluster's quorum value is unknown here
@@ -79,7 +77,7 @@ def test_policy_change_for_older_policy_or_other_cluster_is_refused(coordinator)
     coordinator.changing.put_into_force(loose)
     coordinator.change(STRICT)
     with pytest.raises(
-        RefusedError, match=r"number 2, and the current policy is number 3\. \(P6\)"
+        RefusedError, match=r"number 2, but the current policy is number 3\. \(P6\)"
     ):
         coordinator.changing.put_into_force(loose)
     assert coordinator.keeper.load().policy == STRICT
@@ -98,13 +96,11 @@ def test_unchanged_legacy_policy_gets_a_version_number_without_approvals(coordin
     coordinator.path.write_bytes(dump(replace(a_roster(), policy=STRICTER)))
     (warning,) = policy_warnings(coordinator.keeper.load(), has_cluster=True)
     assert "can weaken this policy without approvals" in str(warning)
-    with pytest.raises(
-        RefusedError, match="0 approvals of this change count, but 3 are required"
-    ):
+    with pytest.raises(RefusedError, match="0 of the 3 required approvals for this change"):
         coordinator.change(Policy())
     coordinator.change(STRICTER)
     assert coordinator.keeper.load().policy_number == 1
-    with pytest.raises(RefusedError, match="3 are required"):
+    with pytest.raises(RefusedError, match="of the 3 required approvals"):
         coordinator.change(Policy())
 
 

@@ -49,7 +49,7 @@ def test_key_is_not_added_if_it_is_invalid_a_duplicate_or_its_fingerprint_is_unc
     )
     (change,) = review.proposed.items
     assert change.kind is ChangeKind.KEY_CHANGED
-    with pytest.raises(RefusedError, match="not been compared"):
+    with pytest.raises(RefusedError, match="not been confirmed"):
         coordinator.people.accept(review, (), coordinator.flow)
     assert coordinator.keeper.load() == a_roster()
     with pytest.raises(RefusedError, match="already in the roster"):

@@ -79,12 +79,12 @@ def test_advice_recommends_two_spare_approvers():
     short = replace(FULL, key=replace(KEY, share_with=("user2",)))
     advice = " ".join(map(str, short.advice()))
     assert (
-        "User management: 3 can approve and 2 are required. Fewer than 4 approvers is a risk"
-        in advice
+        "User management: 3 can approve, and 2 approvals are required. "
+        "Having fewer than 4 approvers is risky" in advice
     )
     assert (
-        "Key release-key: 2 can approve and 2 are required. Fewer than 4 approvers is a risk"
-        in advice
+        "Key release-key: 2 can approve, and 2 approvals are required. "
+        "Having fewer than 4 approvers is risky" in advice
     )
     free = replace(FULL, key=replace(KEY, manage=0, use=0))
     assert "can sign without anyone else" in " ".join(map(str, free.advice()))

@@ -121,8 +121,8 @@ def test_error_for_a_secret_in_the_plan_suggests_the_secrets_fd_option(key):
     ("text", "message"),
     [
         ("a = 1\nkey = what-was-typed\n", "key: invalid TOML, line 2, column 7."),
-        ("[a]\n[a]\n", "a: it is defined twice, line 2, column 3."),
-        ("key = 1\nkey = 2\n", "key: it is defined twice"),
+        ("[a]\n[a]\n", "a: a key or table is defined twice, line 2, column 3."),
+        ("key = 1\nkey = 2\n", "key: a key or table is defined twice"),
         ('key = "what-was-typed', "key: invalid TOML"),
         ("[" * 5000, ""),
         ("#" * (MAX_BYTES + 1), "the file is larger than 64 KiB."),

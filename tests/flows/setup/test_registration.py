@@ -519,7 +519,7 @@ def test_user_quorum_change_ends_when_it_expires_or_is_cancelled(quorum_env, cha
 
 
 def test_user_quorum_change_fails_if_the_value_is_too_high_or_the_session_is_lost(quorum_env):
-    for value, message in ((4, "lock out all admins"), (3, "cannot exceed")):
+    for value, message in ((4, "lock out all admins"), (3, "user service is too high")):
         with pytest.raises(RefusedError, match=message):
             quorum_env.founding.begin_user_value(login("admin"), value)
     quorum_env.troubles[requests.GenerateToken] = before(lost())

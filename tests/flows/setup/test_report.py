@@ -45,7 +45,7 @@ EXTRACTABLE = replace(FINISHED, extractable=("release-key (0x220d)",))
             Verdict.DOUBT,
             [
                 "done earlier, not proven here",
-                "Not proven: the cluster was initialised without a check",
+                "Not proven: the cluster was initialised without the certificate files",
             ],
         ),
         (

@@ -149,7 +149,7 @@ def test_only_the_first_change_of_the_quorum_value_needs_no_approvals(env):
     assert (done.was_there, again.was_there) == (False, True)
     for result in (done, again):
         assert "Next, set the value for the user service" in str(result.next_words)
-        assert "Fewer than 4 approvers is a risk" in str(result.cautions[0])
+        assert "fewer than 4 approvers is risky" in str(result.cautions[0])
     with pytest.raises(RefusedError, match="now requires approvals"):
         env.founding.set_quorum_values(ADMIN, 3)
     assert env.asked_for(requests.SetQuorumValue) == 1
@@ -236,8 +236,8 @@ def test_key_is_generated_once_by_its_owner_and_found_afterwards(env):
         ({"kind": KeyKind.RSA_2048}, "Kind: ec instead of rsa."),
         ({"kind": KeyKind.P384}, "Curve: secp256r1 instead of secp384r1."),
         ({"share_with": ("user2",)}, "Shared with: user2, user3 instead of user2."),
-        ({"manage": 3}, "Approvals to manage: 2 instead of 3."),
-        ({"use": 3}, "Approvals to use: 2 instead of 3."),
+        ({"manage": 3}, "Approvals required to manage the key: 2 instead of 3."),
+        ({"use": 3}, "Approvals required to use the key: 2 instead of 3."),
     ):
         with pytest.raises(RefusedError, match="Another key has this label") as caught:
             env.founding.make_key(login("user1"), replace(WISH, **change))
@@ -289,7 +289,7 @@ def test_new_key_is_refused_for_unknown_users_and_gets_a_caution_for_unregistere
     assert "can sign without anyone else" in str(caution)
     mute, scarce = map(str, tool.key_cautions(WISH, (PEOPLE[0], a_user("user2"), PEOPLE[2])))
     assert "user2" in mute
-    assert "Fewer than 4 approvers is a risk" in scarce
+    assert "fewer than 4 approvers is risky" in scarce
     many = replace(WISH, share_with=("user2", "user3", "user4"))
     assert tool.key_cautions(many, (*PEOPLE, a_user("user4", "token-sign"))) == ()
 
@@ -397,7 +397,7 @@ def test_quorum_cautions_recommend_two_spare_admins():
     ]
     cluster_state, sent = make_cluster_state(*map(an_admin, names), cluster=1)
     scarce, open_, _ = map(str, quorum_cautions(cluster_state, roster, sent, 3))
-    assert "Fewer than 5 approvers is a risk" in scarce
+    assert "fewer than 5 approvers is risky" in scarce
     assert "cluster service stays at 1" in open_
 
 
