@@ -139,7 +139,7 @@ def test_loosened_rules_are_listed_first_in_the_approval_question():
 
 def test_every_policy_rule_is_described_even_if_a_role_or_person_name_is_empty():
     descriptions = [str(rule) for rule in policy.rules(RULES)]
-    assert descriptions[0] == "At least 3 approvals."
+    assert descriptions[0] == "At least 3 approvals are required."
     assert descriptions[4:] == [
         "Each of these people must approve: Ann.",
         "A user in each of these roles must approve: admin.",

@@ -103,7 +103,7 @@ def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(re
     assert column(view, "Account")[1] == "NL91 ABNA 0417 1643 00"
     assert list(view.row_warnings) == warnings
     view.table.selectRow(1)
-    assert "not with the coordinator" in view.row_detail.view.toPlainText()
+    assert "Do not rely on the coordinator" in view.row_detail.view.toPlainText()
 
 
 def test_changed_bank_is_flagged_on_its_row_with_advice(review):
@@ -114,13 +114,13 @@ def test_changed_bank_is_flagged_on_its_row_with_advice(review):
     view, (warning,) = review(listed("COBADEFFXXX"), listed("DEUTDEFFXXX"))
     assert column(view, "Change") == ["Bank or routing changed", "Same amount"]
     assert view.row_warnings == (warning,)
-    assert "not with the coordinator" in str(warning.words)
+    assert "Do not rely on the coordinator" in str(warning.words)
 
 
 def test_comparison_columns_are_hidden_if_there_are_no_earlier_payments(review):
     view, _warnings = review(payments(SUPPLIERS))
     assert not {"Change", "Last time"} & {item.title for item in view.table.rows.columns}
-    assert "No earlier payments to compare with" in told(view)
+    assert "no earlier payments to compare these with" in told(view)
     assert view.is_accepted
     assert not view.acknowledgement()
 

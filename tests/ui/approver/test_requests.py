@@ -61,7 +61,7 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
         "Approved",
         "Expired",
     ]
-    assert "Everything here has expired or has been decided" in told(page)
+    assert "All of these requests have expired or have already been decided" in told(page)
 
 
 def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_given(approver):

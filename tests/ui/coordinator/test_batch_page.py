@@ -111,7 +111,7 @@ def test_token_requests_can_be_stopped_and_resumed(batch_ui, coordinator_ui):
         "not requested yet",
     ]
     coordinator_ui.context.state_changed.disconnect(stop_at_once)
-    assert bar.again.text() == "Continue with the other 2"
+    assert bar.again.text() == "Continue with 2 other files"
     batch_ui.press(bar.again)
     assert batch_ui.statuses == ["waiting for approvals"] * 3
     assert coordinator_ui.backstage.asked_for(GenerateToken) == 3

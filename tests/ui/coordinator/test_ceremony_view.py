@@ -76,7 +76,7 @@ def test_approver_card_shows_why_an_approval_was_refused(seats, coordinator_ui, 
 
 def test_rows_show_who_reviewed_the_request(seats, ceremony):
     seats.show_lines(approver_lines(ceremony, LOG, {"user2": ceremony.requested_at}))
-    assert "only has to confirm" in told(seats.cards[1])
+    assert "still needs to confirm" in told(seats.cards[1])
     assert "Has not reviewed yet" in told(seats.cards[2])
 
 

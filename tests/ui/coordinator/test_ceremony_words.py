@@ -97,7 +97,7 @@ def test_each_stage_has_its_own_verdict_and_status_text(
     assert (status.verdict, str(status.short), str(status.words)) == (verdict, short, words)
     staged, now = replace(ceremony, stage=stage), ceremony.requested_at + timedelta(seconds=30)
     assert str(headline(staged)) == largest.format(act="sign payment-0042.json")
-    left = {"collecting": "0 of 2, 9:30 left", "ready": "ready, 9:30 left"}
+    left = {"collecting": "0 of 2 approved, 9:30 left", "ready": "ready, 9:30 left"}
     assert str(status_text(staged, now)) == left.get(short, short)
     if not staged.is_live:  # a direct operation is described like a ceremony
         run = DirectOperation("an id", SIGNING, a_who(), NOW, stage)

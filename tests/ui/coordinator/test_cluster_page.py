@@ -67,7 +67,7 @@ def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
     first = rows(page.keys.model)[0]
     assert first[0] == "release-key"
     assert first[1].startswith("0x22")
-    assert first[3] == "2 of 3 to use, 2 to manage"
+    assert first[3] == "2 of 3 for key use, 2 for management"
     free = [row[3] for row in rows(page.keys.model) if row[0] == "free-key"]
     assert free == ["none needed"] * 2
     shown = told(page)
@@ -148,7 +148,7 @@ def test_missing_details_of_key_usage_tokens_are_taken_from_the_key_list(coordin
     coordinator_ui.log_in()
     for _ in range(2):
         coordinator_ui.request()
-    assert "requested since then and still valid: 2" in told(page)
+    assert "Valid tokens requested since that refresh: 2" in told(page)
     assert not page.drill.isEnabled()
     coordinator_ui.press(page.refresh)
     key = next(row[1] for row in rows(page.keys.model) if row[0] == "release-key")

@@ -65,7 +65,7 @@ def test_evidence_page_stays_hidden_until_its_tab_is_selected(opened):
     assert not evidence.isVisible()
     opened.turn_to(EVIDENCE)
     assert evidence.isVisible()
-    for count, label in ((2, "Evidence (2 open)"), (0, "Evidence")):
+    for count, label in ((2, "Evidence (2 unresolved)"), (0, "Evidence")):
         evidence.questions_found.emit(count)
         assert opened.window.tabs.tabText(EVIDENCE) == label
     opened.controller.people.said.emit("Written to /media/\u202e<b>x</b>")

@@ -91,7 +91,7 @@ def test_matching_audit_log_and_journal_events_share_a_row(filled):
     assert filled.table.isColumnHidden(3)  # a single log needs no name column
     first = told(filled.notes).splitlines()[0]
     assert first.startswith("CloudHSM does not log signing operations, so a missing entry")
-    assert "may differ by up to 5.0 s" in told(filled.notes)
+    assert "may differ from its time in the journal by up to 5.0 s" in told(filled.notes)
     assert "only in the HSM's audit log: 2." in told(filled.findings)
 
 
@@ -155,7 +155,7 @@ def test_log_gaps_and_broken_journal_are_reported(coordinator_ui, page):
     open_log(coordinator_ui, page, *(an_event() for _ in range(8)), name="many")
     assert "And 4 more notes." in told(page.notes)
     open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"), name="ours")
-    assert "were performed on this computer" in told(page.notes)
+    assert "was an action performed from this computer" in told(page.notes)
 
 
 def test_reading_shows_progress_and_can_be_stopped(coordinator_ui, page):

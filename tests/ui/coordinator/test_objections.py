@@ -58,7 +58,9 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
     window, coordinator_ui
 ):
     window.ready()
-    assert "approved only the token: user2, user3" in told(window.page.view.objections)
+    assert "approved the token but not the sheet: user2, user3" in told(
+        window.page.view.objections
+    )
     ask(window, window.page.view.act).cancel.click()
     window.settle()
     assert coordinator_ui.backstage.asked_for(Sign) == 0
@@ -88,7 +90,11 @@ def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordin
     context = ReportContext("", True, a_roster(), entries, "", NOW)
     for source in (ceremony, *ceremonies_in_journal(entries)):
         html = report_html(report_of(source, context))
-        for expected in (REASON, "Checked with the bank", "only the token: user2, user3"):
+        for expected in (
+            REASON,
+            "Checked with the bank",
+            "the token but not the sheet: user2, user3",
+        ):
             assert expected in html
 
 
@@ -123,7 +129,10 @@ def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmat
     override(batch, dialog)
     assert coordinator_ui.backstage.asked_for(Sign) == 2
     override(batch, ask(batch, batch.bar.act))
-    assert batch.statuses[1] == "signed; token only: user2, user3; rejected by user1"
+    assert (
+        batch.statuses[1]
+        == "signed; approved the token but not the sheet: user2, user3; rejected by user1"
+    )
 
 
 @pytest.mark.parametrize("options", [(), ("--json", "--override-reason", "Checked")])

@@ -47,7 +47,7 @@ def test_share_and_unshare_forms_list_only_the_applicable_users(operation_ui, co
     assert page.unshare.missing() == "This key is not shared with any user."
     page.unshare.show_state(coordinator_ui.state)
     page.unshare.user.setCurrentText("user3")
-    assert "2 can approve and 2 are required." in operation_ui.panel
+    assert "2 can approve, and 2 approvals are required." in operation_ui.panel
     operation_ui.ask()
     assert operation_ui.asked_for == UnshareKeyFrom(operation_ui.asked_for.key, "user3")
 
@@ -84,7 +84,7 @@ def test_key_is_generated_immediately_and_offered_for_signing(operation_ui, coor
     assert "Another key has this label" in operation_ui.panel
     form.label.setText("archive-key")
     form.kind.setCurrentText("ec-secp256r1")
-    assert "Fewer than 4 approvers is a risk" in operation_ui.panel
+    assert "Having fewer than 4 approvers is risky" in operation_ui.panel
     operation_ui.ask()
     assert isinstance(operation_ui.asked_for, MakeKey)
     assert "archive-key" in {key.label for key in coordinator_ui.state.survey.keys}
@@ -161,7 +161,7 @@ def test_quorum_value_that_locks_out_admins_cannot_be_requested(admin_ui):
     assert "This would lock out all admins" in admin_ui.panel
     assert not page.ask.isEnabled()
     page.quorum.value.setCurrentText("3")
-    assert "3 can approve and 3 are required." in admin_ui.panel
+    assert "3 can approve, and 3 approvals are required." in admin_ui.panel
     admin_ui.ask()
     assert admin_ui.asked_for == SetQuorum(Service.QUORUM, 3)
     page.choose(page.password)  # any user's password

@@ -84,7 +84,7 @@ def test_people_page_shows_when_each_key_was_last_used(coordinator_ui):
     page = coordinator_ui.show(PeoplePage(coordinator_ui.context))
     assert [rows(page.rows)[-1][at] for at in (0, 4)] == ["key in roster", "2026-03-14"]
     choose(page, USER3)
-    assert "last worked on 2026-03-14 12:00:00 UTC" in told(page.panel)
+    assert "last used successfully on 2026-03-14 12:00:00 UTC" in told(page.panel)
     keep(
         coordinator_ui, Roster((RosterUser("user1", "crypto-user", f"{HOSTILE_NAME}<b>x</b>"),))
     )
@@ -230,8 +230,9 @@ def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):
     wanted = Policy(3, frozenset(), frozenset({"Person user3"}), True, True)
     assert kept(coordinator_ui).policy == wanted
     assert told(page.policy_panel).splitlines()[1] == (
-        "At least 3 approvals. The requester cannot approve. A person with several HSM users"
-        " counts once. Each of these people must approve: Person user3."
+        "At least 3 approvals are required. The requester cannot approve. A person with several"
+        " HSM user accounts counts as one approver. Each of these people must approve:"
+        " Person user3."
     )
 
 
@@ -297,5 +298,5 @@ def test_removing_person_shows_consequences_and_requires_admin(coordinator_ui, w
         assert form.isVisible()
         assert form.user.currentText() == "user2 (crypto-user)"
         return
-    assert "Key release-key: 2 can approve and 2 are required" in told(dialog.losses)
+    assert "Key release-key: 2 can approve, and 2 approvals are required" in told(dialog.losses)
     dialog.cancel.click()

@@ -88,7 +88,7 @@ def test_form_offers_only_secp256k1_keys_and_needs_a_network(window):
     assert (page.ask.isEnabled(), page.review.isEnabled()) == (False, False)
     form.network.list.choose("bitcoin")
     window.settle()
-    assert "decides once for all 3 signatures" in told(page.panel)
+    assert "makes one decision that covers all 3 signatures" in told(page.panel)
     assert "1.5 BTC" in told(page.approver_preview)
     assert page.approver_preview.preview.warnings == ()
     assert not page.approver_preview.file.isVisible()
@@ -392,7 +392,7 @@ def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_req
     window.add(reply(stored, "user2"), reply(stored, "user3"))
     assert request_view.act.text() == "Request tokens"
     window.press(request_view.act)
-    assert "only has to confirm" in told(window.view.seats)
+    assert "still needs to confirm" in told(window.view.seats)
     window.stage.pass_time(660)
     page.tick()
     window.settle()

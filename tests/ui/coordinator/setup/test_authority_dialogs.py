@@ -57,7 +57,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
 
     certify(elsewhere, root, request, "aardvark " * 12)
     dialog = elsewhere.dialog(SignCaRequestDialog)
-    assert "differs at word 1" in told(dialog.trouble)  # a wrong key fingerprint
+    assert "first difference is at word 1" in told(dialog.trouble)  # a wrong key fingerprint
     dialog.key.setText(key)
     for typed in ("another one", PASSPHRASE):
         assert not dialog.primary.isEnabled()  # the passphrase must be retyped
@@ -67,7 +67,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
         elsewhere.confirm(dialog)
     complete(stage, below)
 
-    assert "issuing can now sign for clusters" in told(below.said)
+    assert "issuing can now sign cluster certificates" in told(below.said)
     (line,) = below.list.model.rows
     assert line.card.above[0].subject == "CN=Example root CA"
     assert below.export.isVisible()

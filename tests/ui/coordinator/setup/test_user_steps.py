@@ -207,7 +207,7 @@ def test_registration_step_asks_for_key_config_if_there_is_none(unregistered):
     unregistered.page.show_step(SetupStep.KEY)
     form = unregistered.panel(SetupStep.KEY).key
     form.use.setCurrentText("4")
-    assert "Fewer than 6 approvers is a risk" in told(form.advice)
+    assert "Having fewer than 6 approvers is risky" in told(form.advice)
 
 
 # --- Quorum ---
@@ -253,7 +253,7 @@ def test_quorum_step_lets_admin_raise_values(begun):
     assert panel.primary.isEnabled()
     panel.value.setCurrentText("3")
     assert panel.primary.text() == "Save decision"
-    assert "is a risk" in told(panel.advice)
+    assert "is risky" in told(panel.advice)
     begun.page.show_step(SetupStep.REHEARSE)
     begun.look_at(REGISTERED)
     assert not begun.panel(SetupStep.REHEARSE).primary.isVisible()  # there is no key yet
