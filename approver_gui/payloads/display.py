@@ -39,7 +39,7 @@ def unescaped_text(
 
 
 def grouped_account(account: str) -> str:
-    """Return an IBAN or a coin address in groups, and any other account unchanged."""
+    """Insert spaces into an IBAN or a cryptocurrency address. Other accounts are unchanged."""
     is_known = _IBAN.fullmatch(account) or _COIN_ADDRESS.fullmatch(account)
     return grouped_address(account) if is_known else account
 

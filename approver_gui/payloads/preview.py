@@ -121,7 +121,7 @@ class PreviewSection:
 def listed(
     title: Sentence, columns: tuple[Value, ...], lines: Sequence[tuple[Value, ...]]
 ) -> tuple[PreviewSection, ...]:
-    """Return a tuple with one section for a table.
+    """Wrap a table in a section, and return it as a tuple of one element.
 
     The tuple is empty if the table has no rows.
     """

@@ -413,7 +413,7 @@ def _check_names(
 def _claimed_names(
     order: OrderTable, name: x509.Name, name_key: str
 ) -> Iterator[tuple[str, x509.GeneralName]]:
-    """Yield the names to which Name Constraints apply, each with its TOML key in the order."""
+    """Yield each name that is subject to Name Constraints, with its key in the order file."""
     if name:
         yield name_key, x509.DirectoryName(name)
     for other in _alternative_names(order, name):

@@ -265,7 +265,7 @@ def test_ambiguous_or_weak_x509_data_is_shown_with_a_warning(message, payload):
     assert "CN=Gateway" in shown(payload)
 
 
-def test_repeated_cms_digest_raises_warning_and_both_are_shown():
+def test_duplicate_cms_digest_attribute_gives_a_warning_and_shows_both_values():
     attributes = next(whole_elements(real_life.ATTRIBUTES))[1]
     digest = [whole for _tag, _content, whole in whole_elements(attributes)][2]
     payload = element(0x31, attributes + digest[:-4] + b"\xca\xfe\xf0\x0d")

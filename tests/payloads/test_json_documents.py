@@ -237,7 +237,7 @@ PAYMENTS = st.fixed_dictionaries(
 @pytest.mark.parametrize("encode", [as_json, as_token])
 @settings(max_examples=50, derandomize=True, deadline=None)
 @given(lists=st.lists(st.lists(PAYMENTS, min_size=1, max_size=3), min_size=1, max_size=3))
-def test_payments_agree_with_the_json_module(encode, lists):
+def test_parsed_payments_have_the_same_values_as_json_loads(encode, lists):
     text = json.dumps({f"run{at}": payments for at, payments in enumerate(lists)})
     expected = [p for run in json.loads(text, parse_float=Decimal).values() for p in run]
     actual = build_preview(encode(text)).traits.payments

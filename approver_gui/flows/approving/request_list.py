@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """List an approver's requests and tokens with their names, status and expiry.
 
-The list only decides what is offered first. It runs no checks and writes nothing to the
+The list affects only the order of the files. It runs no checks and writes nothing to the
 journal, and a file in the collapsed section for expired and used requests can still be opened.
 """
 
