@@ -141,7 +141,7 @@ def keys_of(page: "ClusterPage") -> TitledTable[Key]:
         able = page.seen.able.get(key.reference)
         if able is None:
             return tr("none needed")
-        template = tr("{use} of {able} for key use, {manage} for management")
+        template = tr("{use} of {able} to use, {manage} to manage")
         return template.format(use=key.use_quorum, able=able, manage=key.manage_quorum)
 
     def risk(key: Key) -> QIcon:

@@ -67,7 +67,7 @@ def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
     first = rows(page.keys.model)[0]
     assert first[0] == "release-key"
     assert first[1].startswith("0x22")
-    assert first[3] == "2 of 3 for key use, 2 for management"
+    assert first[3] == "2 of 3 to use, 2 to manage"
     free = [row[3] for row in rows(page.keys.model) if row[0] == "free-key"]
     assert free == ["none needed"] * 2
     shown = told(page)
