@@ -3,6 +3,7 @@
 
 import json
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -211,6 +212,14 @@ EXPLICIT = "explicitly choose the protection 'passphrase only'"
 def test_real_keyring_works_and_gives_errors_if_it_is_locked_killed_or_frozen(tmp_path):
     (run := tmp_path / "run").mkdir(mode=0o700)
     places = {"HOME": str(tmp_path), "XDG_RUNTIME_DIR": str(run)}
+    # D-Bus needs a service file to restart the daemon. The system has none if it is unpacked.
+    places["XDG_DATA_HOME"] = str(tmp_path / "data")
+    (services := tmp_path / "data/dbus-1/services").mkdir(parents=True)
+    daemon = shlex.quote(shutil.which("gnome-keyring-daemon"))
+    (services / "org.freedesktop.secrets.service").write_text(
+        "[D-BUS Service]\nName=org.freedesktop.secrets\n"
+        f"Exec={daemon} --start --foreground --components=secrets\n"
+    )
     line = ["dbus-run-session", "--", "bash", "-c", _START, sys.executable]
     done = subprocess.run(
         [*line, str(tmp_path / "keys")],
