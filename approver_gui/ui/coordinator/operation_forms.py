@@ -122,13 +122,19 @@ class KeyChoice(SearchableComboBox):
         if keys is self._seen:  # usually unchanged, and there can be thousands of keys
             return
         self._seen = keys
-        private = [
-            (key.manage_quorum if manage else key.use_quorum, KeyName(key.reference, key.label))
+        offered_keys = [
+            key
             for key in keys
             if key.key_class == KeyClass.PRIVATE and number_of(key) is not None
             if self._is_offered(key)
         ]
-        private.sort(key=lambda entry: (not entry[0], entry[1].label))
+        # A transaction key must not be the default for signing ordinary files.
+        offered_keys.sort(key=lambda key: (is_secp256k1(key), key.label))
+        private = [
+            (key.manage_quorum if manage else key.use_quorum, KeyName(key.reference, key.label))
+            for key in offered_keys
+        ]
+        private.sort(key=lambda entry: not entry[0])
         approved, free = tr("{label} ({key}), {count} approvals"), tr("{label} ({key})")
         offered = []
         for needed, name in private:

@@ -30,6 +30,7 @@ from approver_gui.ui.coordinator.ceremony_dialogs import (
 )
 from approver_gui.ui.coordinator.certificate_dialogs import CreateRootDialog
 from approver_gui.ui.coordinator.controller import CLUSTER
+from approver_gui.ui.coordinator.operation_forms import KeyChoice
 from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.coordinator.transaction_form import ConfirmStopDialog
 from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialog
@@ -499,3 +500,13 @@ def test_building_all_pages_imports_neither_the_coins_package_nor_pycryptodome(t
     command, root = [sys.executable, "-c", _BUILD_PAGES, tmp_path], Path(__file__).parents[3]
     result = subprocess.run(command, cwd=root, capture_output=True, timeout=60, check=True)
     assert result.stdout.strip() == b"[]"
+
+
+def test_transaction_key_is_not_the_default_for_ordinary_files(seated):
+    window = TransactionWindow(seated, label="a-wallet")
+    choice = KeyChoice()
+    seated.bot.addWidget(choice)
+    choice.offer_keys(seated.state.survey.keys, manage=False)
+    assert choice.name() not in (None, window.key)
+    choice.choose(window.key)
+    assert choice.name() == window.key

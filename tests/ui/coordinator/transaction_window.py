@@ -10,11 +10,9 @@ from tests.hsm.approvers import approved_sheet
 class TransactionWindow:
     """Drives an open window in which ``user1`` has the secp256k1 key ``treasury``."""
 
-    def __init__(self, stage, quorum=2) -> None:
+    def __init__(self, stage, quorum=2, label="treasury") -> None:
         self.stage = stage
-        config = NewKeyConfig(
-            "user1", "treasury", KeyKind.K256, ("user2", "user3"), quorum, quorum
-        )
+        config = NewKeyConfig("user1", label, KeyKind.K256, ("user2", "user3"), quorum, quorum)
         stage.do(lambda flow: flow.run(MakeKey(config)))
         listed, exported = stage.state.survey.keys[-1], []
         self.key = KeyName(listed.reference, listed.label)
