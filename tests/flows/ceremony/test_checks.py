@@ -162,7 +162,7 @@ REFUSED = [
         UnshareKeyFrom(KEY, "user3"),
         CUSTODIAN,
         a_cluster_state(),
-        "block use or management of the key.* only 2 users could approve",
+        "block key use or management.* only 2 users could approve",
     ),
     # with one key for MFA and approvals, a password change can remove the registration
     (
