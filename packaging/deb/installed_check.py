@@ -23,8 +23,8 @@ SAMPLE = TREE / "_resources/samples/user-service.unsigned.json"
 APPROVER = "/usr/libexec/approver-gui/approver"
 PAGE_CHECK, SAMPLE_TRANSACTION = "/opt/page_check.py", "/opt/sample_transaction.py"
 SENDERS = {
-    "bitcoin": "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
-    "ethereum": "0x7E5F4552091A69125d5DfCb7b8C2659029395Bdf",
+    "bitcoin": "bc1qe5k8nyv4a3l4evgufa4tza2y04mfgrhdmpqlaq",
+    "ethereum": "0xc5e58a7ce7FaE112685bf1D1989579e0d4a5b74F",
 }
 """The addresses of the sample transactions' key, which need RIPEMD-160 and Keccak."""
 PASSPHRASE = secrets.token_urlsafe(16)

@@ -53,20 +53,21 @@ _QUESTIONS: Mapping[str, str] = {
         "known = {words[0]: int(words[1]) >> 10 for words in lines}\n"
         "print(known['MemTotal:'] - known['MemAvailable:'], 'of', known['MemTotal:'], 'MiB')"
     ),
-    "transaction": (  # the example in EIP-155, and the key of the example in BIP 173
+    "transaction": (  # needs Keccak and RIPEMD-160
         "import sys; sys.path.insert(0, '/usr/lib/approver-gui')\n"
         "from approver_gui.coins.transactions import key_addresses, read_transaction\n"
-        "x = '79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798'\n"
+        "x = '81742f005555954e17e5e8990d2cfd8c57f6f7c75a38e183de8789342405545d'\n"
         "key = bytes.fromhex('02' + x)\n"
-        "file = b'ec098504a817c80082520894' + b'35' * 20 + b'880de0b6b3a764000080018080'\n"
+        "file = b'02f00103843b9aca008504a817c80082520894' + b'42' * 20\n"
+        "file += b'8803782dace9d9000080c0'\n"
         "print(read_transaction(file, key, 'eip155:1').digests[0].hex())\n"
         "print(key_addresses(key, 'bitcoin')['p2wpkh'])"
     ),
 }
 """The Python snippets to run on the console, keyed by what they report."""
 _TRANSACTION = [
-    "daf5a779ae972f972197303d7b574746c7ef83eadac0f2791ad23db92e4c8e53",
-    "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
+    "2a4464a6be20b9d0a7e9714e68b4b380c63c96ec61aae791686c91bc6c216f22",
+    "bc1qe5k8nyv4a3l4evgufa4tza2y04mfgrhdmpqlaq",
 ]
 
 

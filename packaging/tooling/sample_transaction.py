@@ -22,10 +22,11 @@ from approver_gui.coins.transactions import read_transaction
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.sheet import OperationRequest, SheetCluster, SheetKey, SheetPayload
 
-# The key and its script are the example in BIP 173. The payment is the example in EIP-155.
-_KEY = ec.derive_private_key(1, ec.SECP256K1()).public_key()
-_OWN_SCRIPT = bytes.fromhex("0014751e76e8199196d454941c45d1b3a323f1433bd6")
-_ETHEREUM_PAYMENT = b"ec098504a817c80082520894" + b"35" * 20 + b"880de0b6b3a764000080018080"
+_KEY = ec.derive_private_key(4711, ec.SECP256K1()).public_key()
+_OWN_SCRIPT = bytes.fromhex("0014cd2c799195ec7f5cb11c4f6ab175447d76940eed")
+_ETHEREUM_PAYMENT = (  # 0.25 ETH in a transaction of type 2
+    b"02f00103843b9aca008504a817c80082520894" + b"42" * 20 + b"8803782dace9d9000080c0"
+)
 _COIN, _FEE = 10**8, 10_000
 
 

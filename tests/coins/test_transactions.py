@@ -45,7 +45,7 @@ from tests.coins.wallet import (
 )
 
 PSBT = bitcoin_payment(inputs=2)
-GENERATOR = ec.derive_private_key(1, ec.SECP256K1()).public_key().public_numbers()
+
 
 # --- Encodings ---
 
@@ -147,15 +147,15 @@ def test_preview_shows_the_fee_and_the_same_digests_as_the_review():
     assert digests == [digest.hex() for digest in read(PSBT, BITCOIN).digests]
 
 
-def test_private_key_with_value_1_yields_its_well_known_addresses():
-    point = b"\2" + GENERATOR.x.to_bytes(32)
+def test_addresses_equal_those_computed_with_embit_and_eth_account():
+    point = bytes.fromhex("0281742f005555954e17e5e8990d2cfd8c57f6f7c75a38e183de8789342405545d")
     assert key_addresses(point, BITCOIN) == {
-        "p2wpkh": "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
-        "p2sh-p2wpkh": "3JvL6Ymt8MVWiCNHC7oWU6nLeHNJKLZGLN",
-        "p2pkh": "1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH",
+        "p2wpkh": "bc1qe5k8nyv4a3l4evgufa4tza2y04mfgrhdmpqlaq",
+        "p2sh-p2wpkh": "3EkbJvqnDi3mimAvwzg1ubUCnxptiMNKiy",
+        "p2pkh": "1KhroVeXUs8QjVUVpi4JGKbCvXwSBARmVX",
     }
-    assert key_addresses(point, "bitcoin-test")["p2pkh"] == "mrCDrCybB6J1vRfbwM5hemdJz73FwDBC8r"
-    account = "0x7E5F4552091A69125d5DfCb7b8C2659029395Bdf"
+    assert key_addresses(point, "bitcoin-test")["p2pkh"] == "mzDp6YjWHtZfWbx7YH2g6EoXnXY96jCUvv"
+    account = "0xc5e58a7ce7FaE112685bf1D1989579e0d4a5b74F"
     assert key_addresses(point, ETHEREUM) == {"account": account}
 
 
@@ -168,7 +168,7 @@ def test_public_key_matches_only_its_own_fingerprint():
 
 
 def test_key_on_another_curve_is_refused():
-    key = ec.derive_private_key(1, ec.SECP256R1()).public_key()
+    key = ec.derive_private_key(4711, ec.SECP256R1()).public_key()
     pem = key.public_bytes(
         serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo
     )

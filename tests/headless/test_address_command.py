@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for ``address``, with the well-known addresses of the private key 1."""
+"""Tests for ``address``. The expected values were computed with embit and eth-account."""
 
 import pytest
 from cryptography.hazmat.primitives import serialization
@@ -7,11 +7,11 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from tests.headless.codes import DONE, FILE, REFUSED
 
-POINT = "0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798"
+POINT = "0281742f005555954e17e5e8990d2cfd8c57f6f7c75a38e183de8789342405545d"
 
 
 def public_pem(curve):
-    public = ec.derive_private_key(1, curve).public_key()
+    public = ec.derive_private_key(4711, curve).public_key()
     form = serialization.PublicFormat.SubjectPublicKeyInfo
     return public.public_bytes(serialization.Encoding.PEM, form)
 
@@ -26,9 +26,9 @@ def test_json_has_the_bitcoin_addresses_and_the_compressed_key(console, key_file
     output = console.run("address", key_file, "--network", "bitcoin", "--json").json
     assert (output["format"], output["public_key"]) == ("approver-gui/address/1", POINT)
     assert output["addresses"] == {
-        "p2wpkh": "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
-        "p2sh-p2wpkh": "3JvL6Ymt8MVWiCNHC7oWU6nLeHNJKLZGLN",
-        "p2pkh": "1BgGZ9tcN4rm9KBzDn7KprQz87SZ26SAMH",
+        "p2wpkh": "bc1qe5k8nyv4a3l4evgufa4tza2y04mfgrhdmpqlaq",
+        "p2sh-p2wpkh": "3EkbJvqnDi3mimAvwzg1ubUCnxptiMNKiy",
+        "p2pkh": "1KhroVeXUs8QjVUVpi4JGKbCvXwSBARmVX",
     }
 
 
@@ -36,7 +36,7 @@ def test_ethereum_address_is_shown_on_windows_too(console, key_file):
     console.is_windows = True
     ended = console.run("address", key_file, "--network", "eip155:1")
     assert ended.code == DONE
-    assert {"0x7E5F4552091A69125d5DfCb7b8C2659029395Bdf", POINT} <= set(ended.out.split())
+    assert {"0xc5e58a7ce7FaE112685bf1D1989579e0d4a5b74F", POINT} <= set(ended.out.split())
 
 
 @pytest.mark.parametrize(
