@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Annotated
 
-from approver_gui.incoming.records import Between, Form, Most, Text
+from approver_gui.incoming.records import Between, Form, Most, Omitted, Text
 from approver_gui.signing.checks import ADMIN_SERVICES, KEY_SERVICES, known_service
 from approver_gui.signing.token_file import MAX_USERS
 from approver_gui.text import Sentence
@@ -75,6 +75,9 @@ class Policy:
     one_vote_a_person: bool = False  # a person with several HSM users counts once
     # an approval counts only if its user also approved the operation sheet
     requires_sheet: bool = False
+    # After a verified rejection, the operation is executed only with an override reason, even
+    # by a script. Written only if set, so that earlier policies keep their bytes and digests.
+    rejection_blocks: Annotated[bool, Omitted(False)] = False
 
     def __post_init__(self) -> None:
         if self.needed is not None and not 1 <= self.needed <= MAX_USERS:
