@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Keep summaries of a journal up to date by reading only the entries that are new."""
+
+import hashlib
+import os
+import re
+from collections.abc import Collection
+from contextlib import suppress
+from pathlib import Path
+from typing import BinaryIO, ClassVar, Generic, Protocol, TypeVar
+
+from approver_gui.journal.entry import MAX_LINE_BYTES, Entry, read_line
+from approver_gui.journal.verifier import blocks_of, reading
+
+_BLOCK_BYTES = 1024 * 1024
+_BACKDATE_NS = 1_000
+
+
+class EntrySummary(Protocol):
+    """A value that is built from journal entries. Its class takes no arguments."""
+
+    ACTS: ClassVar[Collection[str]]
+
+    def add(self, entry: Entry) -> None:
+        """Add the next entry whose event name is in ``ACTS``."""
+
+
+S = TypeVar("S", bound=EntrySummary)
+
+
+class ForeignChanges:
+    """A counter that advances whenever something else may have changed the journal file.
+
+    File times are coarse, so two writes in quick succession can leave the same times. After
+    each append, the modification time is therefore set slightly before the status change time.
+    Any other write resets it. If a system does not support this, the counter always advances.
+    """
+
+    def __init__(self) -> None:
+        self._expected: tuple[int, ...] | None = None
+        self._count = 0
+
+    def count(self, file: Path | int) -> int:
+        """Look at the file, given by path or descriptor, and return the counter."""
+        state = _state(file)
+        if state is None or state != self._expected:
+            self._count += 1
+        self._expected = state
+        return self._count
+
+    def note_own_append(self, descriptor: int) -> None:
+        """Accept the file's current state. Call :meth:`count` before appending."""
+        if os.utime in os.supports_fd:
+            with suppress(OSError):
+                status = os.fstat(descriptor)
+                os.utime(descriptor, ns=(status.st_atime_ns, status.st_mtime_ns - _BACKDATE_NS))
+        self._expected = _state(descriptor)
+
+
+def _state(file: Path | int) -> tuple[int, ...] | None:
+    """Return values that any later write changes, or None if there are no such values."""
+    with suppress(OSError):
+        status = os.stat(file)  # noqa: PTH116 - it may be a descriptor
+        if status.st_mtime_ns < status.st_ctime_ns:
+            times = status.st_mtime_ns, status.st_ctime_ns
+            return status.st_dev, status.st_ino, status.st_size, *times
+    return None
+
+
+class SummaryReader(Generic[S]):
+    """A summary, with the length and hash of the part of the journal that it covers."""
+
+    def __init__(self, kind: type[S]) -> None:
+        self._kind = kind
+        self._event = re.compile(b'{"act":"(?:%b)"' % "|".join(kind.ACTS).encode())
+        self._changes = 0
+        self._restart()
+
+    def _restart(self) -> None:
+        self._summary, self._length, self._digest = self._kind(), 0, hashlib.sha256()
+
+    def read(self, path: Path, changes: int) -> S:
+        """Add the new entries, or start again if the part already read has changed.
+
+        ``changes`` is the value of :meth:`ForeignChanges.count`.
+        """
+        with reading(path) as file:
+            if changes != self._changes and not self._is_unchanged(file):
+                self._restart()
+            self._changes = changes
+            file.seek(self._length)
+            for block in blocks_of(file):
+                if not self._add(block):
+                    break
+        return self._summary
+
+    def _is_unchanged(self, file: BinaryIO) -> bool:
+        digest, remaining = hashlib.sha256(), self._length
+        while block := file.read(min(remaining, _BLOCK_BYTES)):
+            digest.update(block)
+            remaining -= len(block)
+        return digest.digest() == self._digest.digest()
+
+    def _add(self, block: bytes) -> bool:
+        """Add the entries in a block, and return whether the whole block was used."""
+        unfinished = block.rpartition(b"\n")[2]
+        if len(unfinished) >= MAX_LINE_BYTES or read_line(unfinished):
+            unfinished = b""  # it can never become an entry, or already is one
+        block = block.removesuffix(unfinished)  # another process may still be writing it
+        if self._event.search(block):
+            lines = filter(self._event.match, block.split(b"\n"))
+            for entry, seal in filter(None, map(read_line, lines)):
+                if entry.seal == seal:
+                    self._summary.add(entry)
+        self._length += len(block)
+        self._digest.update(block)
+        return not unfinished
