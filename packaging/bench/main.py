@@ -7,7 +7,6 @@ than either time.
 """
 
 import argparse
-import base64
 import subprocess
 import sys
 import tempfile
@@ -18,6 +17,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
+from bench.approvals import measure_approvals
 from bench.cluster import BenchCluster, measure, measure_log
 from bench.coins import measure_coins
 from bench.crl import measure_crl
@@ -31,19 +31,16 @@ from cryptography.hazmat.primitives.asymmetric.utils import Prehashed
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
-from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.cluster_connection import Local, to_text
-from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders, Settings, save
-from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import worst_verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.statements import check
 
 ROOT = Path(__file__).resolve().parents[2]
-STARTS, JOURNEYS, SIGNATURES, FILES, TOKENS = 15, 5, 1500, 10_000, 40
+STARTS, JOURNEYS, SIGNATURES, FILES = 15, 5, 1500, 10_000
 RETURNING_ENTRIES = 2_000
 """The journal of an approver who has decided on two requests a day for a year."""
 SAMPLE = ROOT / "resources" / "samples" / "user-service.unsigned.json"
@@ -109,7 +106,7 @@ def write_returning_home(home: Path) -> None:
 
 def _signing(home: Path) -> None:
     _signatures(home)
-    _pipeline(home)
+    measure_approvals(home, _pem())
     _files()
 
 
@@ -151,48 +148,6 @@ def _signatures(home: Path) -> None:
     ours_s, raw_s = best_times(actions, SIGNATURES // 5, 5)
     say("signatures/s / raw cryptography", f"{raw_s / ours_s:.2f}", ">= 0.9")
     say("  raw cryptography", f"{1 / raw_s:.0f} /s")
-
-
-def _pipeline(home: Path) -> None:
-    """Compare the duration of a complete approval with that of an ``openssl`` signature.
-
-    An approval includes reading, checking, signing, journalling, writing and reading back.
-    """
-    work = home / "pipeline"
-    work.mkdir()
-    clock_now = ISSUED + timedelta(seconds=60)
-    places = AppFolders.under(work)
-    store = _store(work / "keys")
-    store.create("bench", PASSPHRASE, Protection.PASSPHRASE_ONLY)
-    flow = ApproveFlow(
-        store, Journal(places.journal_file, lambda: clock_now), lambda: clock_now
-    )
-    flow.unlock("bench", PASSPHRASE)
-    key = work / "key.pem"
-    key.write_bytes(_pem())
-    begun = time.perf_counter()
-    for number in range(TOKENS):
-        decision = Decision("bench", "officer", "admin", acknowledgement="bench")
-        signed = flow.sign(flow.open(SAMPLE), decision)
-        flow.save(signed, work / f"{number}.json")
-    ours = time.perf_counter() - begun
-    begun = time.perf_counter()
-    for _ in range(TOKENS):
-        _by_openssl(key, work)
-    openssl = time.perf_counter() - begun
-    say("tokens/s from opening to saving / manual openssl and base64", f"{openssl / ours:.2f}")
-    say("  openssl and base64, without checks or journal", f"{TOKENS / openssl:.0f} /s")
-
-
-def _by_openssl(key: Path, work: Path) -> None:
-    digest, signature = work / "digest.bin", work / "signature.bin"
-    token = parse(SAMPLE.read_bytes())
-    encoded = base64.b64encode(getattr(token, "digest", b""))
-    decode = subprocess.run(["base64", "-d"], input=encoded, capture_output=True, check=True)
-    digest.write_bytes(decode.stdout)
-    sign = ["openssl", "pkeyutl", "-sign", "-inkey", str(key), "-pkeyopt", "digest:sha256"]
-    subprocess.run([*sign, "-in", str(digest), "-out", str(signature)], check=True)
-    subprocess.run(["base64", "-w0", str(signature)], capture_output=True, check=True)
 
 
 def _files() -> None:

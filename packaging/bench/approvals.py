@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Benchmarks complete approvals of different tokens, with a new and with a long journal.
+
+An approval includes reading, checking, signing, journalling, writing and reading back.
+"""
+
+import hashlib
+import json
+import subprocess
+import time
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from itertools import count, islice
+from pathlib import Path
+from statistics import median
+
+from bench.figures import say
+from tooling.sample_transaction import write_token
+
+from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.journal import Journal
+from approver_gui.keys.store import KeyStore, Protection, no_keyring
+from approver_gui.settings import AppFolders
+from approver_gui.signing.approval import Decision
+from approver_gui.signing.messages import Secret
+from approver_gui.tokens.operation_file import dump, new
+from approver_gui.tokens.sheet import OperationRequest, SheetCluster, SheetKey, SheetPayload
+
+TOKENS, EARLIER, SAMPLES = 200, 2_000, 11
+_NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
+_PASSPHRASE = Secret("bench: four unrelated words")
+_DECISION = Decision("bench", "user2", "crypto-user", acknowledgement="bench")
+
+
+def measure_approvals(
+    home: Path, pem: bytes, tokens: int = TOKENS, earlier: int = EARLIER
+) -> None:
+    """Compare approvals with manual ``openssl`` signatures, and late approvals with the first.
+
+    Both are measured for tokens on their own, which is all that ``openssl`` signs, and for
+    tokens with a sheet and a payment file.
+    """
+    store = KeyStore(home / "keys", no_keyring, lambda: _NOW)
+    store.import_pem("bench", pem, None, _PASSPHRASE, Protection.PASSPHRASE_ONLY)
+    key = home / "key.pem"
+    key.write_bytes(pem)
+    for has_sheet in (False, True):
+        work = home / ("sheets" if has_sheet else "tokens")
+        paths = _write_tokens(work / "in", has_sheet=has_sheet)
+        _approve(_new_flow(store, work / "warm-up"), next(paths))  # imports the readers
+        flow = _new_flow(store, work / "approver")
+        pairs = [(_approve(flow, p), _by_openssl(p, key)) for p in islice(paths, tokens)]
+        ours_s, openssl_s = map(sum, zip(*pairs, strict=True))
+        what = "tokens with sheets" if has_sheet else "tokens"
+        goal = "" if has_sheet else ">= 1.5"
+        say(f"{what}/s / manual openssl and base64", f"{openssl_s / ours_s:.2f}", goal)
+        say("  openssl and base64, without checks or journal", f"{tokens / openssl_s:.0f} /s")
+        for path in islice(paths, max(earlier - tokens, 0)):
+            _approve(flow, path)
+        fresh = (_new_flow(store, work / f"first{number}") for number in range(SAMPLES))
+        pairs = [(_approve(other, next(paths)), _approve(flow, next(paths))) for other in fresh]
+        first_s, late_s = map(median, zip(*pairs, strict=True))
+        say(f"  approval after {earlier:,} others / first", f"{late_s / first_s:.2f}", "<= 3")
+        say("  first approval", f"{first_s * 1000:.1f} ms")
+
+
+def _new_flow(store: KeyStore, home: Path) -> ApproveFlow:
+    journal = Journal(AppFolders.under(home).journal_file, lambda: _NOW)
+    flow = ApproveFlow(store, journal, lambda: _NOW)
+    flow.unlock("bench", _PASSPHRASE)
+    return flow
+
+
+def _approve(flow: ApproveFlow, path: Path) -> float:
+    """Open, sign and save a token, and return the elapsed seconds."""
+    begun = time.perf_counter()
+    flow.save(flow.sign(flow.open(path), _DECISION), path.with_name("signed.json"))
+    return time.perf_counter() - begun
+
+
+def _by_openssl(path: Path, key: Path) -> float:
+    """Sign a token as the AWS CloudHSM User Guide does, and return the elapsed seconds."""
+    digest, signature = path.with_name("digest.bin"), path.with_name("signature.bin")
+    begun = time.perf_counter()
+    encoded = json.loads(path.read_bytes())["token"].encode()
+    decode = subprocess.run(["base64", "-d"], input=encoded, capture_output=True, check=True)
+    digest.write_bytes(decode.stdout)
+    sign = ["openssl", "pkeyutl", "-sign", "-inkey", str(key), "-pkeyopt", "digest:sha256"]
+    subprocess.run([*sign, "-in", str(digest), "-out", str(signature)], check=True)
+    subprocess.run(["base64", "-w0", str(signature)], capture_output=True, check=True)
+    return time.perf_counter() - begun
+
+
+def _write_tokens(folder: Path, *, has_sheet: bool) -> Iterator[Path]:
+    """Yield the paths of different tokens, each written to its own folder."""
+    for number in count():
+        path = folder / str(number) / "token.json"
+        path.parent.mkdir(parents=True)
+        digest = write_token(path, number.to_bytes(16, "big"), _NOW)
+        if has_sheet:
+            _write_sheet(path.parent, digest, number)
+        yield path
+
+
+def _write_sheet(folder: Path, token_digest: bytes, number: int) -> None:
+    row = f"Example GmbH;DE02120300000000202051;{1000 + number % 100}.00;Invoice {number}"
+    payload = f"name;iban;amount;reference\n{row}\n".encode()
+    arguments = {"mechanism": "rsa-pkcs", "hash": "sha256", "sent_as": "data", "salt_bytes": ""}
+    sheet = OperationRequest(
+        work=f"{number:032x}",
+        cluster=SheetCluster("Bench"),
+        service="key-usage",
+        operation="sign",
+        arguments=tuple(arguments.items()),
+        key=SheetKey("0x1", "payments"),
+        payload=SheetPayload("payments.csv", len(payload), hashlib.sha256(payload).digest()),
+        token=token_digest,
+        requester="user1",
+        requester_role="crypto-user",
+        reason="Supplier payment",
+        needed=2,
+        made_at=_NOW,
+        valid_until=_NOW + timedelta(minutes=10),
+    )
+    (folder / "token.sheet.json").write_bytes(dump(new(sheet)))
+    (folder / "payments.csv").write_bytes(payload)
