@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that ``reject`` saves a signed rejection, or fails with an explanation."""
+
+import base64
+import json
+
+import pytest
+
+from approver_gui.journal import Act, examine
+from approver_gui.settings import AppFolders
+from approver_gui.tokens.rejection import parse_rejection
+from tests.builders import a_file, a_registration_token
+from tests.headless.codes import DONE, FILE, LOCKED, REFUSED, USAGE
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
+
+REASON = "The account is forged"
+
+
+@pytest.fixture
+def reject(keyed, laid):
+    def rejecting(*options, user="user1", reason=REASON, typed=PASSPHRASE):
+        whom = ("--key", "mine", "--as", user)
+        return keyed.run("reject", laid, "--reason", reason, *whom, *options, typed=[typed])
+
+    return rejecting
+
+
+def recorded(console) -> list[str]:
+    entries = examine(AppFolders.under(console.home).journal_file).entries
+    return [entry.facts["reason"] for entry in entries if entry.act == Act.TOKEN_REJECTED]
+
+
+def test_rejection_is_saved_next_to_the_token_and_recorded(reject, keyed, laid):
+    ended = reject()
+    (path,) = laid.parent.glob("*.user1.rejected.json")
+    rejection = parse_rejection(path.read_bytes()).rejection
+    assert ended.code == DONE
+    assert path.name in ended.out
+    assert rejection.token == base64.b64decode(json.loads(laid.read_bytes())["token"])
+    assert (rejection.username, rejection.reason) == ("user1", REASON)
+    assert recorded(keyed) == [REASON]
+
+
+def test_rejection_is_saved_only_as_out_if_it_is_given(reject, laid, tmp_path):
+    out = tmp_path / "no.json"
+    ended = reject("--out", out, "--role", "crypto-user", "--json")
+    assert (ended.code, json.loads(ended.out)["out"]) == (DONE, str(out))
+    assert parse_rejection(out.read_bytes()).rejection.reason == REASON
+    assert not list(laid.parent.glob("*.rejected*"))
+
+
+@pytest.mark.parametrize(
+    ("changes", "code"),
+    [
+        ({"user": "not a name"}, USAGE),
+        ({"reason": "x"}, REFUSED),
+        ({"reason": PASSPHRASE}, REFUSED),
+        ({"typed": OTHER_PASSPHRASE}, LOCKED),
+    ],
+)
+def test_invalid_input_records_and_saves_no_rejection(reject, keyed, laid, changes, code):
+    assert reject(**changes).code == code
+    assert (recorded(keyed), list(laid.parent.glob("*.rejected*"))) == ([], [])
+
+
+def test_unusable_out_is_refused_before_anything_is_recorded(reject, keyed, laid, tmp_path):
+    assert [reject("--out", out).code for out in (laid, tmp_path / "no" / "x")] == [FILE] * 2
+    assert recorded(keyed) == []
+
+
+def test_registration_token_has_no_signed_rejection(reject, laid):
+    laid.write_bytes(a_file(a_registration_token()))
+    ended = reject()
+    assert ended.code == REFUSED
+    assert "no signed rejection" in ended.err
