@@ -212,7 +212,16 @@ class KeyManager:
         keys = (key for key in self._store.cards() if key.protection is not Protection.CARD)
         return tuple(key.name for key in keys if key.name not in backups)
 
+    def new_key_refusal(self) -> RefusedError | None:
+        """Return the error that every action that adds a key raises, or None if it may."""
+        return None
+
+    def _require_new_keys_allowed(self) -> None:
+        if refusal := self.new_key_refusal():
+            raise refusal
+
     def create(self, name: str, passphrase: Secret, protection: Protection) -> KeyInfo:
+        self._require_new_keys_allowed()
         refuse_secret_in(passphrase, (KEY_NAME, name))
         with journalled_task(self._journal, Task.KEY_CREATION, key=name):
             key_info = self._store.create(name, passphrase, protection)
@@ -227,6 +236,7 @@ class KeyManager:
         protection: Protection,
     ) -> KeyInfo:
         """Import a PEM private key in OpenSSL format. The source file is not changed."""
+        self._require_new_keys_allowed()
         for secret in (file_passphrase, passphrase):
             refuse_secret_in(secret, (KEY_NAME, name))
         untrusted = files.read_file(path, MAX_KEY_FILE_BYTES)
@@ -242,11 +252,13 @@ class KeyManager:
 
     def make_on_card(self, card: Card, label: str, pin: Secret) -> None:
         """Generate an RSA-2048 key on a smart card. The key never leaves the card."""
+        self._require_new_keys_allowed()
         with journalled_task(self._journal, Task.KEY_CREATION, key=label, card=card.serial):
             self._store.on_cards.make(card, label, pin)
 
     def use_card(self, kept: SmartCardKey) -> KeyInfo:
         """Add a smart card key to the key store under an unused name."""
+        self._require_new_keys_allowed()
         if any(existing.name == kept.name for existing in self._store.cards()):
             raise name_taken_error(kept.name)
         self._store.on_cards.put_in(kept)
@@ -313,6 +325,7 @@ class KeyManager:
         protection: Protection,
     ) -> KeyInfo:
         """Restore a key from a backup, under its original name unless another is given."""
+        self._require_new_keys_allowed()
         for secret in (passphrase, recovery_code):
             refuse_secret_in(secret, (KEY_NAME, name or ""))
         untrusted = files.read_file(path, MAX_KEY_FILE_BYTES)

@@ -18,6 +18,7 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import Airgap
 from approver_gui.flows.files import is_live
+from approver_gui.flows.practice.isolation import PracticeApproveFlow, PracticeKeyManager
 from approver_gui.flows.practice.session import PracticeSession
 from approver_gui.settings import Settings
 from approver_gui.ui.app import catch_bugs
@@ -78,6 +79,14 @@ class PracticeWindows(QObject):
             journal=user.journal,
             clock=session.clock,
             look=self._network_state,
+            approving=PracticeApproveFlow(
+                user.store,
+                user.journal,
+                session.clock,
+                lambda: self._network_state().noted,
+                is_own=session.is_own,
+            ),
+            key_manager=PracticeKeyManager(user.store, user.journal),
         )
         ApproverController(window, context, user.journal, self._network_state)
         self.windows = [window]

@@ -19,10 +19,15 @@ from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.practice.session import PracticeStage
 from approver_gui.journal import Act
+from approver_gui.keys.store import Protection
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.practice_app import PracticeWindows
+from tests.builders import a_file, a_registration_token
+from tests.flows.approving.operation import lay
+from tests.flows.harness import pem_of
+from tests.keys.stand_ins import a_key, secret
 
 TIMEOUT_MS = 60_000
 needs_coordinator = pytest.mark.linux_only("the coordinator requires Linux")
@@ -178,6 +183,47 @@ def test_certificate_sample_is_signed_after_a_payment_sample(both):
     both.reach(PracticeStage.APPROVED)
     both.click(both.guide.banners[1].step)
     both.reach(PracticeStage.FINISHED)
+
+
+def test_practice_adds_no_key_by_any_route(alone, tmp_path):
+    controller, path = alone.guide.approver.controller, tmp_path / "real.key"
+    manager, protection = controller.context.care, Protection.PASSPHRASE_ONLY
+    path.write_bytes(pem_of(a_key()))
+    for add in (
+        lambda: manager.create("real", secret(), protection),
+        lambda: manager.import_key("real", path, None, secret(), protection),
+        lambda: manager.restore(path, secret(), secret(), None, protection),
+        lambda: manager.make_on_card(None, "real", secret()),
+        lambda: manager.use_card(None),
+        lambda: controller.context.approving.open(path),
+    ):
+        with pytest.raises(RefusedError, match="Cannot add keys in practice"):
+            add()
+    keys = controller.at_keys()
+    assert "deleted on exit" in keys.notice.words.text()
+    assert not any(b.isEnabled() for b in (keys.new, keys.load, keys.restore, keys.card))
+    for action in (keys.make_key, keys.import_key, keys.restore_key, keys.use_card):
+        action()
+        assert keys.trouble.isVisible()
+        assert QApplication.activeModalWidget() is None
+    assert [key.name for key in manager.inventory().cards] == ["alex"]
+
+
+@pytest.mark.parametrize("mode", ["alone", pytest.param("both", marks=needs_coordinator)])
+def test_practice_refuses_real_files_even_in_its_own_folder(request, mode):
+    player = request.getfixturevalue(mode)
+    folder, flow = (
+        player.practice.session.exchange,
+        player.guide.approver.controller.context.approving,
+    )
+    registration = folder / "registration.json"
+    registration.write_bytes(a_file(a_registration_token()))
+    for path in (lay(folder), folder / "request.sheet.json", registration):
+        with pytest.raises(RefusedError, match="not part of the practice"):
+            flow.open(path)
+    player.page.open_files([registration])
+    player.wait(player.page.trouble.isVisible)
+    assert not isinstance(player.page.state, TokenOpened)
 
 
 def accept_transaction(player: Player) -> None:

@@ -52,14 +52,18 @@ from approver_gui.hsm.embedded.state import RefusedAnswer, Session
 from approver_gui.hsm.port import HsmSession, Request
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.types import KeyClass, Role
-from approver_gui.journal import Journal
+from approver_gui.journal import Act, Journal
 from approver_gui.keys.algorithms import Hash, KeyKind, Mechanism
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.settings import AppFolders
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
+from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say
+from approver_gui.tokens.codec import Token, digests
+from approver_gui.tokens.policy import change_of, is_same_cluster
+from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.sheet import OperationRequest
 from approver_gui.tokens.voters import CRYPTO_USER
 
@@ -129,6 +133,15 @@ class ClusterPracticeSession(PracticeSession):
 
     def attach(self, flow: CoordinateFlow) -> None:
         self._flow = flow
+
+    def is_own(self, token: Token) -> bool:
+        """Also accept the registrations and policy changes of the coordinator's window."""
+        if isinstance(token, RegistrationToken):
+            journal = Journal(self._journal.path, self.clock)  # for the calling thread
+            return bool(journal.find(Act.REGISTRATION_ASKED, token=digests(token)[0].hex()))
+        if isinstance(token, PolicyToken) and self._sheet:
+            return is_same_cluster(change_of(token).cluster, self._sheet.cluster)
+        return super().is_own(token)
 
     def close(self) -> None:
         if "_cluster" in vars(self):
@@ -318,7 +331,7 @@ class ClusterPracticeSession(PracticeSession):
         (path,) = self._reviews.write([stored], folder)
         for colleague in self._colleagues:
             self._reply(colleague, path)
-        self._delivered.append(path)
+        self._deliver(path)
 
     def _send_token(self, ceremony: Ceremony) -> None:
         folder = self._sent[ceremony.id] = self.exchange / f"token-{ceremony.id[:8]}"
@@ -328,7 +341,7 @@ class ClusterPracticeSession(PracticeSession):
             ceremony.original, folder, self._journal, ceremony.id, together=attached
         )
         self._reply(self._colleagues[0], token.path)
-        self._delivered.append(token.path)
+        self._deliver(token.path)
 
     def _reply(self, colleague: PracticeApprover, path: Path) -> None:
         """Sign a file as a simulated colleague, unless a check finds a problem.

@@ -20,7 +20,7 @@ from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.reviews import content_facts
 from approver_gui.flows.approving.sheet import sheet_path_for
-from approver_gui.flows.files import write_file
+from approver_gui.flows.files import read_file, write_file
 from approver_gui.flows.practice.samples import (
     MONTH,
     PracticeSample,
@@ -33,8 +33,10 @@ from approver_gui.settings import LONGEST_IDLE_LOCK_S, AppFolders, Settings
 from approver_gui.signing.checks import SERVICE_CODES, TOKEN_LIFE
 from approver_gui.signing.key_file import Argon2Parameters
 from approver_gui.signing.messages import Secret
+from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, request_file
+from approver_gui.tokens.codec import Token, digests, parse
 from approver_gui.tokens.sheet import (
     AS_DATA,
     SIGN_TRANSACTION,
@@ -118,6 +120,7 @@ class PracticeSession:
         self._has_token = False
         self._colleagues: Sequence[PracticeApprover] = ()
         self._delivered: list[Path] = []
+        self._own_digests: set[bytes] = set()
 
     def prepare(self) -> Iterator[Sentence]:
         """Create the keys and last month's sample approvals, yielding progress messages."""
@@ -132,6 +135,15 @@ class PracticeSession:
         """Return the approver's settings, with the user name filled in."""
         settings = display.changed(idle_lock_s=LONGEST_IDLE_LOCK_S)
         return settings.with_user(self.user.key_info.fingerprint.hex(), USER, CRYPTO_USER)
+
+    def is_own(self, token: Token) -> bool:
+        """Return whether this session sent the token or request. Any thread may call this."""
+        return all(digest in self._own_digests for digest in digests(token))
+
+    def _deliver(self, path: Path) -> None:
+        """Pass a token or request to the approver's window, and allow it to be opened."""
+        self._own_digests.update(digests(parse(read_file(path, MAX_FILE_BYTES))))
+        self._delivered.append(path)
 
     def offer(self, index: int) -> None:
         """Send a sample to the approver."""
@@ -155,7 +167,7 @@ class PracticeSession:
         write_file(sheet_path_for(path), operation_file.dump(operation_file.new(sheet)))
         write_file(path, _token_file(data, digest, handle))
         self._has_token = True
-        self._delivered.append(path)
+        self._deliver(path)
 
     def poll(self) -> PracticeProgress:
         """Return the current state, and the files that have been sent since the last call."""
@@ -208,7 +220,7 @@ class PracticeSession:
 
     def _send(self, file: SampleFile, reason: str) -> OperationRequest:
         sheet = self._draft(file, reason, self.clock())
-        self._delivered.append(_write_request(sheet, file, self._folder_for(sheet.work)))
+        self._deliver(_write_request(sheet, file, self._folder_for(sheet.work)))
         return sheet
 
     def _folder_for(self, work: str) -> Path:

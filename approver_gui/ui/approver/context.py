@@ -35,11 +35,15 @@ class ApproverContext(WindowContext):
         look: Callable[[], Airgap] | None = None,
         drives: Callable[[], Sequence[Path]] = tuple,
         keys_in_memory: bool = False,
+        approving: ApproveFlow | None = None,
+        key_manager: KeyManager | None = None,
     ) -> None:
         super().__init__(places, settings, clock)
-        self.approving = ApproveFlow(store, journal, clock, look and (lambda: look().noted))
+        self.approving = approving or ApproveFlow(
+            store, journal, clock, look and (lambda: look().noted)
+        )
         self.journal = journal
-        self.care = KeyManager(store, journal)
+        self.care = key_manager or KeyManager(store, journal)
         self.keyring = KeyringStatus(
             self.worker, self.care.keyring_name, may_exist=store.may_use_keyring
         )

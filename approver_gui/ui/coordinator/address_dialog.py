@@ -13,6 +13,7 @@ from approver_gui.flows.cluster_state import KeyName
 from approver_gui.ui.coordinator.transaction_form import NetworkChoice
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.layouts import clear, hbox, vbox
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import fixed_font, tr, translate
 from approver_gui.ui.widgets import Label, button, copy_text, text_view
 
@@ -37,11 +38,19 @@ class CopyableValue(QWidget):
 class AddressDialog(TaskDialog):
     """A dialog that shows a public key and its addresses on the chosen network."""
 
-    def __init__(self, key: KeyName, public_key: bytes, parent: QWidget) -> None:
+    def __init__(
+        self, key: KeyName, public_key: bytes, parent: QWidget, *, is_embedded: bool = False
+    ) -> None:
         title = tr("Addresses of {key}").format(key=translate(key.words()))
         super().__init__(title, tr("Close"), parent)
         self._public_key = public_key
         self.cancel.hide()
+        if is_embedded:
+            warning = tr(
+                "Never send real funds to these addresses. The key is in an embedded cluster,"
+                " which is not an HSM. A practice cluster is deleted on exit."
+            )
+            self.put_above(MessagePanel("doubt", words=warning))
         self.note(
             tr(
                 "The key cannot be exported from AWS, and its owner can delete it. Use it as"

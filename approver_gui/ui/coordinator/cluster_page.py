@@ -18,6 +18,7 @@ from approver_gui.flows.ceremony.checks import (
     is_extractable_quorum_key,
     overview,
 )
+from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.cluster_identity import (
     MAX_NAME_CHARACTERS,
     USUAL_COLOUR,
@@ -481,10 +482,13 @@ class ClusterPage(Page):
             self.keys.view.setFocus()
             return
         name = KeyName(key.reference, key.label)
+        is_embedded = isinstance(self.context.connection, Embedded)
         self.trouble.show_trouble(None)
         self.context.do(
             lambda flow: public_key_of(flow.export_public_key(name)),
-            lambda public_key: AddressDialog(name, public_key, self).open(),
+            lambda public_key: AddressDialog(
+                name, public_key, self, is_embedded=is_embedded
+            ).open(),
             self.trouble.fail,
         )
 
