@@ -56,6 +56,7 @@ from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.approval_count import ApprovalCount, count
+from approver_gui.tokens.content import content_digest
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.rejection import RejectionFile, parse_rejection
 from approver_gui.tokens.request_file import ReviewRequest, is_request, parse_request
@@ -66,6 +67,7 @@ from approver_gui.tokens.sheet import (
     PayloadFacts,
     SignedOperationRequest,
     check_sheet,
+    impossible_signing,
     token_issued_at,
 )
 
@@ -132,6 +134,17 @@ class RejectedFile:
         statement = self.statement
         return (
             statement.digest if isinstance(statement, ReviewRequest) else statement.sheet.token
+        )
+
+    @property
+    def is_intact(self) -> bool:
+        """Whether the token, if there is one, is the one that the sheet describes."""
+        if self.token is None:
+            return True
+        sheet = self.statement.sheet
+        findings = check_sheet(sheet, self.token, sheet.made_at, PayloadFacts.NONE)
+        return all(
+            item.verdict is not _STOP for item in findings if item.check_id in ("S1", "S2")
         )
 
     def unsigned(self) -> "RejectedFile":
@@ -250,6 +263,10 @@ _GOOD, _DOUBT, _STOP = Verdict.GOOD, Verdict.DOUBT, Verdict.STOP
 _NOT_VERIFIED = say("The cluster's signature does not verify with the key in the receipt.")
 _OTHER_KEY = say("The signature was created with a different key from the approved one.")
 _OTHER_FILE = say("The approved key signed something other than the approved file.")
+_NO_OVERRIDE = say(
+    "Your roster's policy requires a reason for executing despite a rejection, but the receipt"
+    " contains none."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -258,9 +275,10 @@ class SeenPayload:
 
     size: int
     sha256: bytes
-    digest: bytes  # the digest that a signature covers; empty if the receipt's key uses none
-    # set for a transaction, and if the signature covers the data itself instead of a digest
-    data: bytes = field(default=b"", repr=False)
+    digest: bytes | None  # the digest that a signature covers; None if it cannot be computed
+    # The complete file, for a transaction or if the signature covers the data itself instead of
+    # a digest. None for other operations, and if the file is too large for the operation.
+    data: bytes | None = field(default=None, repr=False)
     # Set if the file is a finished certificate, CSR or CRL: whether it has the receipt's
     # signature. The other fields then describe its signed part.
     has_signature: bool | None = field(default=None, kw_only=True)
@@ -287,7 +305,7 @@ class CheckedReceipt:
     findings: tuple[Finding, ...]
     is_signed: bool = True
     meets_rules: bool = True  # whether the approvers include the required people and roles
-    # user name and reason of each verified rejection
+    # user name and reason of each verified rejection of this operation's content
     rejections: tuple[tuple[str, str], ...] = ()
     position: tuple[int, int] = (0, 0)  # the part and parts of a transaction's signature
 
@@ -411,7 +429,7 @@ def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
     seen = _hash(keeping(), receipt)
     if wanted and receipt.sheet.sheet.is_transaction:
         if seen.sha256 == wanted.sha256:
-            return replace(seen, data=bytes(kept))
+            return replace(seen, data=bytes(kept) if len(kept) == seen.size else None)
         _refuse_signed_transaction(bytes(kept), receipt.signature, wanted.name)
     how = _algorithm(receipt)
     if not wanted or not how or seen.sha256 == wanted.sha256 or seen.size > limit:
@@ -451,15 +469,17 @@ def _hash(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
     how, covered = _algorithm(receipt), None
     with suppress(KeyStoreError):  # reported by the signature check
         covered = digester(receipt.public_pem, *how) if how else None
-    sha256, size, data = hashlib.sha256(), 0, b""
+    most_kept = how[0].most_bytes if how and how[0].ready is None else -1
+    sha256, size, kept = hashlib.sha256(), 0, bytearray()
     for piece in pieces:
         size += len(piece)
         sha256.update(piece)
         if covered:
             covered.update(piece)
-        if how and how[0].ready is None and size <= how[0].most_bytes:
-            data += piece
-    return SeenPayload(size, sha256.digest(), covered.digest() if covered else b"", data)
+        if size <= most_kept:
+            kept += piece
+    data = bytes(kept) if size <= most_kept else None
+    return SeenPayload(size, sha256.digest(), covered.digest() if covered else None, data)
 
 
 def check_receipt(
@@ -489,7 +509,7 @@ def check_receipt(
     approvals = (item for item in token.approvals if item.username.lower() in sheet_signers)
     on_token = count_approvals(token)
     on_both = count_approvals(replace(token, approvals=tuple(approvals)))
-    rejections = [_rejection(data, sheet, users) for data in receipt.rejections]
+    rejections = [_rejection(data, receipt, users) for data in receipt.rejections]
     findings = (
         _quorum(on_both, is_known=bool(required), requires_sheet=roster.policy.requires_sheet),
         _token(receipt, on_token),
@@ -498,7 +518,11 @@ def check_receipt(
         *_pinned_key(sheet, hsm_key),
         *_claimed_time(receipt),
         *dict.fromkeys(finding for finding, _ in rejections),
+        *_missing_rejections(receipt),
     )
+    standing = tuple(dict.fromkeys(verified for _, verified in rejections if verified))
+    if standing and roster.policy.rejection_blocks and not receipt.override_reason.strip():
+        findings += (doubt("Q7", _NO_OVERRIDE),)
     return CheckedReceipt(
         _usernames(on_both),
         _usernames(on_token),
@@ -506,7 +530,7 @@ def check_receipt(
         findings,
         is_signed=sheet.payload is not None,
         meets_rules=on_both.is_complete,
-        rejections=tuple(dict.fromkeys(verified for _, verified in rejections if verified)),
+        rejections=standing,
         position=(sheet.part, sheet.parts),
     )
 
@@ -641,24 +665,73 @@ def _claimed_time(receipt: ReceiptFile) -> Iterator[Finding]:
 
 
 def _rejection(
-    untrusted: bytes, sheet: OperationRequest, users: Sequence[RosterUser]
+    untrusted: bytes, receipt: ReceiptFile, users: Sequence[RosterUser]
 ) -> tuple[Finding, tuple[str, str] | None]:
-    """Return the finding for a rejection file and, if it verifies, its user and reason."""
+    """Return the finding for a rejection file, and its user and reason.
+
+    The second item is None unless the rejection verifies and is for this operation's content.
+    """
     try:
         file = parse_rejection(untrusted)
     except TokenFileError:
         return doubt("Q7", say("The receipt contains a rejection that cannot be read.")), None
     name, reason = file.rejection.username.lower(), file.rejection.reason
-    if file.rejection.token != sheet.token:
-        return doubt("Q7", say("The receipt contains a rejection for a different token.")), None
     key = next((user.key for user in users if user.username == name), None)
     if key is None or not key.verify_sheet(file.encoding, file.signature):
         message = say(
             "The rejection that claims to be from {name} does not verify with your roster."
         )
         return doubt("Q7", message, name=name), None
-    message = say("{name} rejected the operation, and it was executed anyway. Reason: {reason}")
-    return doubt("Q7", message, name=name, reason=reason), (name, reason)
+    message, is_linked = _link(file.rejection.token, receipt)
+    return doubt("Q7", message, name=name, reason=reason), (name, reason) if is_linked else None
+
+
+def _link(digest: bytes, receipt: ReceiptFile) -> tuple[Sentence, bool]:
+    """Describe a rejection of ``digest``, and return whether it is for the same content."""
+    sheet = receipt.sheet.sheet
+    if digest == sheet.token:
+        return say(
+            "{name} rejected the operation, and it was executed anyway. Reason: {reason}"
+        ), True
+    files = [
+        file for file in receipt.rejected_files if file.digest == digest and file.is_intact
+    ]
+    content = content_digest(sheet)
+    same = next(
+        (file for file in files if content_digest(file.statement.sheet) == content), None
+    )
+    if same and isinstance(same.statement, ReviewRequest):
+        message = say(
+            "{name} rejected a request for this operation, and it was executed anyway. Reason:"
+            " {reason}"
+        )
+    elif same:
+        message = say(
+            "{name} rejected another token for this operation, and it was executed anyway."
+            " Reason: {reason}"
+        )
+    elif files:
+        message = say(
+            "The receipt contains a rejection by {name}, but the rejected file describes a"
+            " different operation. Reason: {reason}"
+        )
+    else:
+        message = say(
+            "The receipt contains a rejection by {name} that cannot be linked to this"
+            " operation, because the rejected request or token is missing or was changed."
+            " Reason: {reason}"
+        )
+    return message, same is not None
+
+
+def _missing_rejections(receipt: ReceiptFile) -> Iterator[Finding]:
+    """Yield a warning if the receipt refers to rejections that it does not contain."""
+    if receipt.omitted_rejections:
+        message = say("Further rejections that did not fit in the receipt: {count}.")
+        yield doubt("Q7", message, count=receipt.omitted_rejections)
+    if receipt.rejected_files and not receipt.rejections:
+        message = say("The receipt contains a rejected request or token, but no rejection.")
+        yield doubt("Q7", message)
 
 
 def _payload(receipt: ReceiptFile, seen: SeenPayload | None) -> Iterator[Finding]:
@@ -691,13 +764,15 @@ def _payload(receipt: ReceiptFile, seen: SeenPayload | None) -> Iterator[Finding
 def _signature(
     receipt: ReceiptFile, seen: SeenPayload | None, *, is_digest_verified: bool = False
 ) -> Finding:
-    if receipt.sheet.sheet.is_transaction:
-        sheet = receipt.sheet.sheet
+    sheet = receipt.sheet.sheet
+    if sheet.is_transaction:
         verdict, message = _wrong_signer(receipt) or _covered_transaction(
             sheet, seen, is_digest_verified=is_digest_verified
         )
         return Finding("Q4", verdict, message)
-    if wanted := receipt.sheet.sheet.payload:
+    if problem := impossible_signing(sheet):
+        return Finding("Q4", _STOP, problem)
+    if wanted := sheet.payload:
         return Finding("Q4", *_signed(receipt, wanted.sha256, seen))
     if receipt.signature or receipt.public_pem or receipt.digest:
         message = say("The receipt contains signature data, but the operation signs nothing.")
@@ -713,8 +788,10 @@ def _signed(
     receipt: ReceiptFile, wanted: bytes, seen: SeenPayload | None
 ) -> tuple[Verdict, Sentence]:
     """Check whether the approved key signed the file that has the given SHA-256."""
-    sheet, is_right = receipt.sheet.sheet, _verifies(receipt, seen)
-    fingerprint = None
+    sheet = receipt.sheet.sheet
+    if seen and seen.sha256 != wanted:
+        seen = None  # check Q3 reports it
+    is_right, fingerprint = _verifies(receipt, seen), None
     with suppress(KeyStoreError):
         fingerprint = key_fingerprint(receipt.public_pem)
     if is_right is False or fingerprint is None:
@@ -730,7 +807,7 @@ def _signed(
         is_approved = hashlib.sha256(receipt.digest).digest() == wanted
     elif sheet.argument("hash") == Hash.SHA256:
         is_approved = receipt.digest == wanted
-    elif seen and seen.sha256 == wanted:
+    elif seen:
         is_approved = receipt.digest == seen.digest
     else:
         return _DOUBT, say(
@@ -768,7 +845,7 @@ def _covered_transaction(
     from approver_gui.coins.transactions import read_transaction
 
     position = {"part": sheet.argument("part"), "parts": sheet.argument("parts")}
-    if seen and sheet.payload and seen.sha256 == sheet.payload.sha256:
+    if seen and seen.data is not None and sheet.payload and seen.sha256 == sheet.payload.sha256:
         public_key = bytes.fromhex(sheet.argument("public_key"))
         try:
             digests = read_transaction(seen.data, public_key, sheet.argument("network")).digests
@@ -804,22 +881,19 @@ def _algorithm(receipt: ReceiptFile) -> tuple[Mechanism, Hash] | None:
 def _verifies(receipt: ReceiptFile, seen: SeenPayload | None) -> bool | None:
     """Return whether the signature verifies, or None if that requires the payload."""
     how, salt = _algorithm(receipt), receipt.sheet.sheet.argument("salt_bytes")
-    if how is None or (salt and not (salt.isascii() and salt.isdigit())):
+    if how is None:
         return False
-    mechanism, hash_function = how
-    covered = receipt.digest
-    if mechanism.ready is None:
-        if seen is None:
-            return None
-        covered = seen.data
+    covered = receipt.digest if how[0].ready else (seen.data if seen else None)
+    if covered is None:
+        return None
     try:
         return verifies(
             receipt.public_pem,
             *how,
-            sent_digest(mechanism, hash_function, covered),
+            sent_digest(*how, covered),
             receipt.signature,
             is_digest=True,
-            salt_bytes=int(salt[:9]) if salt else None,
+            salt_bytes=int(salt) if salt else None,
         )
     except (KeyStoreError, ValueError):
         return False

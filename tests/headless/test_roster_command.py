@@ -12,9 +12,10 @@ from approver_gui.flows.cluster_identity import ClusterIdentity, ClusterRecognit
 from approver_gui.headless.roster_command import GivenRoster, read_roster
 from approver_gui.hsm.requests import Activate
 from approver_gui.keys.operation_approvals import signature_of, signature_over
-from approver_gui.keys.roster import Roster, parse
+from approver_gui.keys.roster import Roster, parse, present_terms
 from approver_gui.keys.roster import dump as dump_roster
 from approver_gui.tokens.codec import dump as dump_token
+from approver_gui.tokens.policy import QuorumPolicy, differences
 from approver_gui.tokens.policy import parse as parse_change
 from approver_gui.tokens.rejection import Rejection, body_of, signed_bytes
 from approver_gui.tokens.rejection import dump as dump_rejection
@@ -110,6 +111,20 @@ def test_first_policy_needs_no_approvals_and_is_shown(strict):
     report = strict.policy("show", "--json").json
     assert (report["cluster"], report["number"], report["needed"]) == ("Payments", 1, 2)
     assert report["policy"]["requires_sheet"] is True
+
+
+def test_rejection_blocks_is_written_only_if_set_and_disabling_it_loosens(strict):
+    assert "rejection_blocks" not in strict.policy("show", "--json").json["policy"]
+    ended = strict.policy("adopt", *strict.asked_and_signed("--rejection", "blocks"))
+    assert (ended.code, "LOOSEN" in ended.out) == (DONE, False)
+    assert strict.kept.policy == Policy(requires_sheet=True, rejection_blocks=True)
+    assert strict.policy("show", "--json").json["policy"]["rejection_blocks"] is True
+    loosening = differences(
+        present_terms(strict.kept), QuorumPolicy(Policy(requires_sheet=True))
+    )
+    assert [str(change.words) for change in loosening if change.is_looser] == [
+        "a script can execute a rejected operation without giving a reason"
+    ]
 
 
 def test_policy_changes_only_with_enough_approvals(strict):

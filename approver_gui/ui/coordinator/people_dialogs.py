@@ -396,6 +396,15 @@ class PolicyDialog(TaskDialog):
             " If this option is on, they do not count."
         )
         self.sheet.setToolTip(tip)
+        self.rejection = self.check_box(
+            tr("A rejection blocks execution unless a reason is given"),
+            on=policy.rejection_blocks,
+        )
+        tip = tr(
+            "The window always asks for a reason. If this option is on, the execute command"
+            " also needs one."
+        )
+        self.rejection.setToolTip(tip)
 
     def wish(self) -> Policy:
         checked = (person for person, check in self.persons.items() if check.isChecked())
@@ -406,6 +415,7 @@ class PolicyDialog(TaskDialog):
             excludes_requester=self.requester.isChecked(),
             one_vote_a_person=self.votes.isChecked(),
             requires_sheet=self.sheet.isChecked(),
+            rejection_blocks=self.rejection.isChecked(),
         )
 
     def lacks(self) -> str:

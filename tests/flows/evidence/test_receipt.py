@@ -24,6 +24,8 @@ from approver_gui.flows.receipt import (
     ReceiptFile,
     check_receipt,
     dump,
+    hash_payload,
+    key_fingerprint,
     parse,
     read_signed_file,
 )
@@ -31,6 +33,7 @@ from approver_gui.headless.roster_command import read_roster
 from approver_gui.journal import Journal
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.operation_file import new
+from approver_gui.tokens.sheet import SheetPayload
 from tests.builders import a_file, a_registration_token
 from tests.hsm.embedded.owned import a_key
 from tests.keys.stand_ins import Clock
@@ -134,6 +137,42 @@ def test_rsa_pkcs_or_ed25519_signature_of_raw_data_verifies_only_with_the_payloa
     receipt = ReceiptFile(new_sheet, RECEIPT.token, RECEIPT.done_at, "", *signed)
     assert judged(receipt)["Q4"] == "good"
     assert judged(receipt, payload=None)["Q4"] == "doubt"
+
+
+@pytest.mark.parametrize("piece_bytes", [1000, 1 << 20])
+@pytest.mark.parametrize(
+    ("size", "signed_bytes", "mark"),
+    [
+        (16_000, 16_000, "good"),
+        (16_000, 0, "stop"),
+        (16_001, 0, "stop"),
+        (28_000, 16_000, "stop"),
+        (28_000, 28_000, "stop"),
+    ],
+)
+def test_ed25519_signature_is_good_only_for_a_whole_file_that_the_cluster_can_sign(
+    size, signed_bytes, mark, piece_bytes
+):
+    data, private = b"x" * size, Ed25519PrivateKey.from_private_bytes(bytes(32))
+    pem = private.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
+    named = {"mechanism": "ed25519", "hash": "sha512", "sent_as": "data", "salt_bytes": ""}
+    sheet = replace(
+        RECEIPT.sheet.sheet,
+        arguments=tuple(named.items()),
+        key=replace(RECEIPT.sheet.sheet.key, fingerprint=key_fingerprint(pem)),
+        payload=SheetPayload("notes.txt", size, hashlib.sha256(data).digest()),
+    )
+    signed = private.sign(data[:signed_bytes]), pem, hashlib.sha512(data).digest()
+    receipt = ReceiptFile(new(sheet), RECEIPT.token, RECEIPT.done_at, "", *signed)
+    seen = hash_payload(
+        [data[at : at + piece_bytes] for at in range(0, size, piece_bytes)], receipt
+    )
+    assert seen.data == (data if size <= 16_000 else None)
+    assert judged(receipt, payload=seen)["Q4"] == mark
+    # A sheet that understates the size must not make the signature pass either.
+    small = new(replace(sheet, payload=replace(sheet.payload, size=10)))
+    understated = judged(replace(receipt, sheet=small), payload=seen)
+    assert (understated["Q3"], understated["Q4"] == "good") == ("stop", mark == "good")
 
 
 @pytest.mark.parametrize("name", json.loads(FILE))

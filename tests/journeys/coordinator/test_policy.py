@@ -117,6 +117,16 @@ def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
     }
 
 
+def test_policy_dialog_enables_rejection_blocks(policy_ui):
+    policy_ui.page.policy_panel.change.click()
+    dialog = policy_ui.dialog(PolicyDialog)
+    dialog.rejection.setChecked(True)
+    dialog.primary.click()
+    policy_ui.settle()
+    assert policy_ui.kept.policy == Policy(rejection_blocks=True)
+    assert "A rejection blocks execution" in told(policy_ui.page.policy_panel)
+
+
 def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     policy_ui.require_sheets()
     first, second = signed_by(policy_ui.request_relaxation(), "user2", "user3")

@@ -39,7 +39,10 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     controller, context = coordinator.controller, coordinator.context
     coordinator.do(SetupStep.KEY)
     roster = coordinator.facts.roster
-    assert (roster.policy, roster.policy_number) == (Policy(requires_sheet=True), 1)
+    assert (roster.policy, roster.policy_number) == (
+        Policy(requires_sheet=True, rejection_blocks=True),
+        1,
+    )
     coordinator.press(SetupStep.REHEARSE)
     controller.connecting.login.password.setText(PASSWORD)
     coordinator.click(controller.connecting.log_in)
@@ -81,10 +84,18 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     assert not [event for event in coordinator.acts() if event.startswith("execution")]
 
 
-def test_setup_creates_no_policy_if_sheets_checkbox_is_cleared(coordinator):
+def test_setup_enables_rejection_blocks_if_only_sheets_checkbox_is_cleared(coordinator):
+    coordinator.panel(SetupStep.KEY).sheets.click()
+    coordinator.do(SetupStep.KEY)
+    assert coordinator.facts.roster.policy == Policy(rejection_blocks=True)
+    assert "A rejection blocks execution" in str(coordinator.page.acts.flow.report())
+
+
+def test_setup_creates_no_policy_if_both_checkboxes_are_cleared(coordinator):
     panel = coordinator.panel(SetupStep.KEY)
     assert panel.sheets.isChecked()
     panel.sheets.click()
+    panel.rejections.click()
     coordinator.do(SetupStep.KEY)
     roster = coordinator.facts.roster
     assert (roster.policy, roster.policy_number) == (Policy(), 0)

@@ -34,6 +34,7 @@ from approver_gui.keys.passphrase import LABEL as LABEL_FIELD
 from approver_gui.keys.passphrase import refuse_secret_in
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text
+from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.cluster_page import TitledTable
 from approver_gui.ui.coordinator.connect_page import ROLES
 from approver_gui.ui.coordinator.fields import (
@@ -351,8 +352,11 @@ class CreateKeyPanel(StepPanel):
         self.hsms = MessagePanel("doubt", tr("A second HSM is required"))
         self.sheets = CheckBox(tr("Require signed sheets for the new key (recommended)"))
         self.rules = Label(role="muted", wrap=True)
+        self.rejections = CheckBox(
+            tr("Block execution after a rejection unless a reason is given (recommended)")
+        )
         self._is_first_key: bool | None = None
-        self.fill(self.hsms, self.key, self.sheets, self.rules)
+        self.fill(self.hsms, self.key, self.rejections, self.sheets, self.rules)
         self.key.fields.changed.connect(self._show_rules)
         self.look_for = self.add_button(tr("Find existing key"), self._on_find)
         self.first = self.key.label
@@ -371,13 +375,15 @@ class CreateKeyPanel(StepPanel):
         if self._is_first_key != (facts.key is None):
             # A cluster that already has a key keeps its behaviour unless the user opts in.
             self._is_first_key = facts.key is None
-            self.sheets.setChecked(self._is_first_key)
+            for rule in (self.sheets, self.rejections):
+                rule.setChecked(self._is_first_key)
         self._show_rules()
 
     def _show_rules(self) -> None:
         facts = self.acts.facts
         applies = self._wants_key() and not self.key.lacks() and bool(self.key.key().use)
-        self.sheets.setVisible(applies and not has_rules(facts.roster))
+        for rule in (self.sheets, self.rejections):
+            rule.setVisible(applies and not has_rules(facts.roster))
         text = tr(
             "A token does not show what will be signed, but its sheet does. With this"
             " policy, an approval counts only if the sheet is also signed, so approvals made"
@@ -417,12 +423,16 @@ class CreateKeyPanel(StepPanel):
         if self._needs_hsm():
             self._add_hsm()
         else:
-            sets_rules = self.sheets.isVisibleTo(self) and self.sheets.isChecked()
+            policy = Policy(
+                requires_sheet=self.sheets.isChecked(),
+                rejection_blocks=self.rejections.isChecked(),
+            )
+            sets_rules = self.sheets.isVisibleTo(self) and policy != Policy()
 
             def make_key(flow: SetupFlow, owner: Login) -> Facts:
                 # first, so that an interruption cannot leave a key without the policy
                 if sets_rules:
-                    flow.require_sheets()
+                    flow.create_policy(policy)
                 return flow.make_key(owner)
 
             self._save_and_run(make_key)

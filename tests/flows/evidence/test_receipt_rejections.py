@@ -1,0 +1,138 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for receipts that contain rejections of a request or of an earlier token."""
+
+import json
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.errors import TokenFileError
+from approver_gui.flows.code_exchange import pack_files
+from approver_gui.flows.receipt import (
+    MAX_FILE_BYTES,
+    RejectedFile,
+    check_receipt,
+    dump,
+    parse,
+    with_rejections,
+)
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.signing.checks import Verdict
+from approver_gui.tokens import rejection, request_file
+from approver_gui.verify import verify_receipt
+from tests.flows.evidence.test_receipt_forgeries import NOW, a_receipt, key, roster
+
+
+def a_rejection(digest, user="user1", reason="Wrong account", *, signer=None, padding=0):
+    body = rejection.body_of(rejection.Rejection(digest, user, reason, NOW)) + b" " * padding
+    signature = signature_over(key(signer or user), rejection.signed_bytes(body))
+    return rejection.parse_rejection(rejection.dump(body, signature))
+
+
+def an_earlier_token(payload=b"pay 10", minutes=20):
+    earlier = a_receipt(payload, at=NOW - timedelta(minutes=minutes))
+    return RejectedFile(earlier.sheet, earlier.token)
+
+
+def a_request(payload=b"pay 10"):
+    return RejectedFile(request_file.new(a_receipt(payload).sheet.sheet))
+
+
+def warnings(receipt, **rules):
+    checked = check_receipt(parse(dump(receipt)), roster(**rules))
+    assert checked.verdict is Verdict.DOUBT
+    texts = [str(item.words) for item in checked.findings if item.verdict is Verdict.DOUBT]
+    return checked.rejections, " ".join(texts)
+
+
+@pytest.mark.parametrize(
+    ("build", "text"), [(a_request, "a request"), (an_earlier_token, "another token")]
+)
+def test_rejection_of_the_same_content_is_linked_and_is_a_warning(build, text):
+    file = build()
+    receipt = with_rejections(a_receipt(), [a_rejection(file.digest)], [file], "By phone")
+    assert parse(dump(receipt)) == receipt
+    assert warnings(receipt) == (
+        (("user1", "Wrong account"),),
+        f"user1 rejected {text} for this operation, and it was executed anyway. Reason:"
+        " Wrong account",
+    )
+    assert not verify_receipt(dump(receipt), roster())
+
+
+@pytest.mark.parametrize("build", [a_request, an_earlier_token])
+def test_rejection_is_reported_but_not_linked_if_its_file_or_signature_is_wrong(build):
+    file, other = build(), build(b"pay 99")
+    for signed, files, text in (
+        (a_rejection(other.digest), [other], "describes a different operation"),
+        (a_rejection(file.digest), [], "cannot be linked"),
+        (a_rejection(file.digest, signer="user2"), [file], "does not verify"),
+    ):
+        linked, message = warnings(with_rejections(a_receipt(), [signed], files))
+        assert (linked, text in message) == ((), True)
+
+
+def test_rejection_is_not_linked_if_the_sheet_is_for_another_token():
+    file = replace(an_earlier_token(), token=an_earlier_token(minutes=40).token)
+    linked, message = warnings(with_rejections(a_receipt(), [a_rejection(file.digest)], [file]))
+    assert (linked, "cannot be linked" in message) == ((), True)
+
+
+def test_rejected_file_without_its_rejection_is_a_warning():
+    receipt = replace(a_receipt(), rejected_files=(a_request(),))
+    assert "but no rejection" in warnings(receipt)[1]
+
+
+@pytest.mark.parametrize("reason", ["", "By phone"])
+def test_missing_override_reason_is_reported_if_rejection_blocks(reason):
+    receipt = a_receipt()
+    receipt = with_rejections(receipt, [a_rejection(receipt.token.digest)], (), reason)
+    assert ("requires a reason" in warnings(receipt, rejection_blocks=True)[1]) is not bool(
+        reason
+    )
+    assert "requires a reason" not in warnings(receipt)[1]
+
+
+def test_receipt_has_only_the_fields_of_version_0_2_unless_another_file_was_rejected():
+    receipt = a_receipt()
+    files = [RejectedFile(receipt.sheet, receipt.token), a_request()]
+    assert dump(with_rejections(receipt, [], files)) == dump(receipt)
+    rejected = with_rejections(receipt, [a_rejection(receipt.token.digest)], files)
+    assert json.loads(dump(rejected)).keys() - json.loads(dump(receipt)).keys() == {
+        "rejections"
+    }
+
+
+def test_rejected_token_is_stored_once_and_without_approvals():
+    file = an_earlier_token()
+    rejections = [a_rejection(file.digest, user) for user in ("user1", "user4")]
+    (stored,) = parse(dump(with_rejections(a_receipt(), rejections, [file]))).rejected_files
+    assert (stored.token.approvals, stored.statement.signatures) == ((), ())
+
+
+def test_receipt_with_twenty_rejected_tokens_fits_in_qr_codes():
+    files = [an_earlier_token(minutes=minutes) for minutes in range(1, 21)]
+    receipt = with_rejections(a_receipt(), [a_rejection(file.digest) for file in files], files)
+    assert len(receipt.rejected_files) == 20
+    assert pack_files({"pay.receipt.json": dump(receipt)})
+
+
+def test_rejections_beyond_the_size_limit_are_counted_and_each_user_is_kept():
+    file = a_request()
+    flood = [a_rejection(file.digest, reason=str(n), padding=45_000) for n in range(70)]
+    receipt = with_rejections(a_receipt(), [*flood, a_rejection(file.digest, "user4")], [file])
+    assert len(dump(receipt)) <= MAX_FILE_BYTES
+    assert 0 < receipt.omitted_rejections == 71 - len(receipt.rejections)
+    linked, message = warnings(receipt)
+    assert ("user4", "Wrong account") in linked
+    assert f"did not fit in the receipt: {receipt.omitted_rejections}." in message
+
+
+@pytest.mark.parametrize(
+    "value", [None, 7, "no", {}, [7], [{}], [{"statement": 7}], [{"statement": {}, "token": 7}]]
+)
+def test_malformed_rejected_files_raise_token_file_error(value):
+    content = {**json.loads(dump(a_receipt())), "rejected_files": value}
+    with pytest.raises(TokenFileError):
+        parse(json.dumps(content).encode())
