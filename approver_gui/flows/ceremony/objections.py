@@ -23,7 +23,7 @@ class Acknowledgement:
     rejections: frozenset[RejectionFile] = frozenset()
     token_only: frozenset[tuple[str, str]] = frozenset()  # ceremony ID and user name
     reason: str = ""
-    is_unattended: bool = False  # scripts may omit the reason
+    is_unattended: bool = False  # scripts may omit the reason, unless the policy requires it
 
 
 def acknowledge(
@@ -52,11 +52,14 @@ def require_acknowledged(ceremony: Ceremony, acknowledged: Acknowledgement | Non
     Raises:
         RefusedError: If an objection was not acknowledged, or a required reason is missing.
     """
+    needs_reason = ceremony.tally.policy.rejection_blocks or not (
+        acknowledged and acknowledged.is_unattended
+    )
     for file in ceremony.verified_rejections:
         if (
             acknowledged is None
             or file not in acknowledged.rejections
-            or not (acknowledged.reason.strip() or acknowledged.is_unattended)
+            or (needs_reason and not acknowledged.reason.strip())
         ):
             raise RefusedError(
                 say("An approver rejected this operation"),

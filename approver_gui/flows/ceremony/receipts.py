@@ -8,12 +8,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Exec
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import payload_name
 from approver_gui.flows.files import free_name, write_and_record
-from approver_gui.flows.receipt import (
-    MAX_REJECTIONS,
-    MAX_TEXT_CHARACTERS,
-    ReceiptFile,
-    dump,
-)
+from approver_gui.flows.receipt import MAX_TEXT_CHARACTERS, ReceiptFile, dump, with_rejections
 from approver_gui.journal import Act, Journal
 from approver_gui.tokens.approval_count import merged
 
@@ -35,24 +30,13 @@ def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
         token=merged(deed.tally, at_most_needed=False, is_partial=True),
         done_at=result.at.replace(microsecond=0),
         result=str(result.words)[:MAX_TEXT_CHARACTERS],
-        rejections=_rejection_files(deed),
-        override_reason=deed.override_reason or "",
     )
-    if result.forms is None or not isinstance(operation, SignPayload):
-        return receipt
-    pem, digest = deed.public_pem or b"", operation.payload.digest
-    return replace(receipt, signature=result.forms.raw, public_pem=pem, digest=digest)
-
-
-def _rejection_files(ceremony: Ceremony) -> tuple[bytes, ...]:
-    """Return the signed rejections that fit in a receipt.
-
-    Each user's first rejection takes priority.
-    """
-    files = ceremony.verified_rejections
-    firsts = {file.rejection.username.lower(): file for file in reversed(files)}
-    ordered = dict.fromkeys((*reversed(firsts.values()), *files))
-    return tuple(file.data for file in ordered)[:MAX_REJECTIONS]
+    if result.forms is not None and isinstance(operation, SignPayload):
+        pem, digest = deed.public_pem or b"", operation.payload.digest
+        receipt = replace(receipt, signature=result.forms.raw, public_pem=pem, digest=digest)
+    return with_rejections(
+        receipt, deed.verified_rejections, deed.rejected_files, deed.override_reason or ""
+    )
 
 
 def propose_name(deed: Ceremony | DirectOperation) -> str:

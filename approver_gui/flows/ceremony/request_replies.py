@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from approver_gui.errors import TokenFileError
+from approver_gui.flows.ceremony.rejection_store import is_signed_by
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import Sentence, say
@@ -111,11 +112,17 @@ def with_reply(
         verified = [entry for entry in reply.signatures if _signers(reply, [entry], users)]
         after = replace(stored, request=stored.request.signed(*verified))
         return after, len(verified) == len(reply.signatures)
-    name = reply.rejection.username.lower()
-    keys = (user.key for user in users if user.key and user.username.lower() == name)
-    if not any(key.verify_sheet(reply.encoding, reply.signature) for key in keys):
+    if not any(is_signed_by(user, reply) for user in users):
         return stored, False
     return replace(stored, rejections=tuple(dict.fromkeys((*stored.rejections, reply)))), True
+
+
+def accepted_by(stored: StoredRequest, roster: Roster) -> frozenset[str]:
+    """Return the lower-case names of all users who signed a request."""
+    request = stored.request
+    return frozenset(
+        _signers(request, request.signatures, roster.signers(stored.sheet.service))
+    )
 
 
 def _signers(

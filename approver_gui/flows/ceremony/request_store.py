@@ -3,7 +3,7 @@
 
 Each request has a record and, if it signs a file, a copy of the payload. Passwords are never
 stored. A request is closed before its operation is sent to the cluster, so it stays closed if
-the program is interrupted. A closed request keeps its record but not its payload.
+the program is interrupted. A closed or expired request keeps its record but not its payload.
 """
 
 import hashlib
@@ -179,6 +179,25 @@ class RequestStore:
     def discard_payload(self, stored: StoredRequest) -> None:
         with suppress(OSError):  # a leftover copy is private and is never used
             self.payload_path(stored).unlink()
+
+    def sweep(self, is_needed: Callable[[StoredRequest], bool]) -> None:
+        """Delete each payload copy whose request is missing or no longer needs it.
+
+        A copy that cannot be checked or deleted is left for the next sweep.
+        """
+        for copy in self.folder.glob("*/*.payload"):
+            path = copy.with_suffix(".json")
+            # ``add`` holds this lock until it has written the record.
+            with suppress(FileAccessError), changing(path):
+                if not path.exists() or not is_needed(_read(path)):
+                    copy.unlink(missing_ok=True)
+
+    def all_open(self) -> Iterator[StoredRequest]:
+        """Yield the readable open requests of every cluster."""
+        for path in sorted(self.folder.glob("*/*.json")):
+            with suppress(FileAccessError):  # ``open_requests`` reports it
+                if (stored := _read(path)).state is RequestState.OPEN:
+                    yield stored
 
     def _path(self, stored: StoredRequest) -> Path:
         return self.folder / stored.cluster / f"{stored.request.digest.hex()}.json"

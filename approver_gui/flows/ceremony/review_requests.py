@@ -10,6 +10,8 @@
 3. A request stays open if its token ends unused. ``CoordinateFlow.execute`` closes it.
 
 4. A new password is not part of a request. It is needed each time a token is issued.
+
+5. A rejection applies to the operation, and therefore also to its other requests and tokens.
 """
 
 import secrets
@@ -31,10 +33,13 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import KeyName, Operation, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, payload_of, read_source
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
 from approver_gui.flows.ceremony.request_replies import (
     ReplyState,
     ReviewerStatus,
     ReviewStatus,
+    accepted_by,
     parse_reply,
     replied_digest,
     review_status,
@@ -57,6 +62,7 @@ from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
 from approver_gui.flows.code_exchange import CodeHandOut, OptionalPayload, pack_with_payloads
 from approver_gui.flows.files import names_in, portable_file_name, write_file
+from approver_gui.flows.receipt import RejectedFile
 from approver_gui.hsm.types import Hash, Mechanism, MtlsLevel, Role, Service
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.keys.roster import Roster
@@ -64,6 +70,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens import request_file
+from approver_gui.tokens.content import content_digest
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import LONGEST_REVIEW, REQUEST_ENDING, check_request
 from approver_gui.tokens.sheet import AS_DIGEST, OperationRequest, PayloadFacts, SheetSignature
@@ -104,9 +111,50 @@ class ReviewRequests:
         self, store: RequestStore, journal: Journal, clock: Callable[[], datetime]
     ) -> None:
         self.store, self._journal, self._clock = store, journal, clock
+        self.rejections = RejectionStore(journal)
 
     def open_requests(self, cluster: KnownCluster | None) -> RequestListing:
         return self.store.open_requests(cluster)
+
+    def start_up(self) -> None:
+        """Delete the payloads of requests that have ended, and import older open requests.
+
+        Version 0.2.0 stored a request's rejections only with the request.
+        """
+        self.store.sweep(self._needs_payload)
+        for stored in self.store.all_open():
+            self._record_rejections(stored)
+
+    def _needs_payload(self, stored: StoredRequest) -> bool:
+        if self._clock() >= stored.sheet.valid_until:
+            return False
+        if stored.state is RequestState.EXECUTED:  # It is reopened if the cluster refuses.
+            token = index_of(self._journal).record_of(stored.ceremony).token(stored.ceremony)
+            return token is not None and token.ended is None
+        return stored.state is RequestState.OPEN
+
+    def _record_rejections(self, stored: StoredRequest) -> None:
+        rejected = RejectedFile(stored.request)
+        self.rejections.keep(rejected)
+        for file in stored.rejections:
+            self.rejections.add(file, rejected)
+
+    def with_standing_rejections(self, stored: StoredRequest, roster: Roster) -> StoredRequest:
+        """Return a request for display, with the rejections that apply to its operation.
+
+        A rejection is left out if its user accepted this request, and the request was created
+        after the rejection arrived. It still applies to the token until that user approves.
+        """
+        record = index_of(self._journal).record(content_digest(stored.sheet))
+        digest = stored.request.digest.hex()
+        created = next((r.created.number for r in record.requests if r.digest == digest), 0)
+        earlier = [entry for entry in record.rejections if entry.added.number < created]
+        names = accepted_by(stored, roster) if earlier else ()
+        answered = {entry.id for entry in earlier if entry.username.lower() in names}
+        files = self.rejections.standing(stored.sheet, known=stored.rejections)
+        return replace(
+            stored, rejections=tuple(f for f in files if rejection_id(f) not in answered)
+        )
 
     def create(
         self,
@@ -160,6 +208,7 @@ class ReviewRequests:
             self._record(
                 Act.REVIEW_REQUESTED,
                 stored,
+                content=content_digest(stored.sheet),
                 words=str(operation.sentence()),
                 requester=state.who.username,
                 needed=purpose.needed,
@@ -167,6 +216,7 @@ class ReviewRequests:
                 open_until=utc(stored.sheet.valid_until),
             )
             source = operation.payload.source if isinstance(operation, SignPayload) else None
+            self.rejections.keep(RejectedFile(stored.request))
             self.store.add(stored, source)
         return tuple(created)
 
@@ -208,6 +258,9 @@ class ReviewRequests:
 
     def preview(self, stored: StoredRequest) -> AttachedSheet:
         """Return a request's content as approvers see it. This can take seconds."""
+        is_expired = self._clock() >= stored.sheet.valid_until
+        if is_expired and stored.sheet.payload and not self.store.payload_path(stored).exists():
+            return AttachedSheet(Path(), stored.request.as_sheet, PayloadFacts.ABSENT)
         source = self.store.payload(stored)
         seen = PayloadFacts.SAME if source else PayloadFacts.NONE
         data = source.data if source else None
@@ -234,8 +287,15 @@ class ReviewRequests:
     def _keep(
         self, before: StoredRequest, after: StoredRequest, name: str, roster: Roster
     ) -> StoredRequest:
-        """Store a new reply to an open request, and return the current record."""
-        if after == before or before.state is not RequestState.OPEN:
+        """Store a new reply to an open request, and return the current record.
+
+        A rejection is recorded for the operation even if the request is closed.
+        """
+        if after == before:
+            return before
+        if after.rejections != before.rejections:
+            self._record_rejections(after)
+        if before.state is not RequestState.OPEN:
             return before
         self._record(Act.REVIEW_REPLY_ADDED, after, file=name, **_reply_facts(after, roster))
         return self.store.change(before, lambda latest: _merged(latest, after))
@@ -305,6 +365,7 @@ class ReviewRequests:
         if current.sheet.cluster.ident != cluster_of(state.face).ident:
             raise _differs(say("Cluster"))
         require_requester(current, state.who.username, str(state.who.role))
+        self._record_rejections(current)
         return _RequestLink(self, current, state.roster)
 
     def _record(self, act: Act, stored: StoredRequest, **facts: Fact) -> None:

@@ -220,6 +220,7 @@ _WHY_VOID = {
     VoidReason.GIVEN_UP: say("Cancelled"),
     VoidReason.REFUSED: say("The cluster refused the token"),
     VoidReason.DRILLED: say("The drill has ended"),
+    VoidReason.REJECTED: say("An approver rejected this operation"),
 }
 
 

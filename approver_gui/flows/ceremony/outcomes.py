@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The stage in which an execution ends, derived from the cluster's response."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from approver_gui.errors import KeyStoreError, RefusedError
+from approver_gui.flows.ceremony import artefacts
+from approver_gui.flows.ceremony.ceremony import (
+    Executed,
+    OutcomeUnknown,
+    Receipt,
+    SignatureUnverified,
+)
+from approver_gui.flows.ceremony.operations import Operation, Payload, SignPayload, checks_of
+from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.hsm.answers import KeyPair, Signature, TrustAnchor, UserRef
+from approver_gui.keys.signatures import forms, verifies
+from approver_gui.text import Sentence, say
+
+
+def outcome(
+    operation: Operation, public_pem: bytes | None, answer: object, at: datetime
+) -> Executed | SignatureUnverified:
+    """Return the stage that results from the cluster's response.
+
+    A signature is accepted only if it verifies with the previously exported public key.
+    """
+    if not isinstance(operation, SignPayload):
+        return Executed(Receipt(at, done(operation, answer)))
+    payload = operation.payload
+    signature = answer.signature if isinstance(answer, Signature) else b""
+    if public_pem is None or not _signature_verifies(payload, public_pem, signature):
+        return SignatureUnverified(signature, _UNPROVEN)
+    message = say("{name} was signed with {key}. The public key verifies the signature.")
+    message = message.put(name=payload.name, key=operation.key.words())
+    encodings = forms(signature, payload.mechanism.value)
+    if operation.output.is_finished:
+        inputs = (operation.output, operation.certificate, public_pem, signature)
+        try:
+            encodings = replace(encodings, artefact=artefacts.finish(payload, *inputs))
+        except RefusedError as error:
+            message = _UNFINISHED.put(signed=message, why=error.detail)
+            return Executed(
+                Receipt(at, message, encodings, OutputForm.BASE64, finish_error=error)
+            )
+    return Executed(Receipt(at, message, encodings, operation.output))
+
+
+def unknown(operation: Operation, why: Sentence) -> OutcomeUnknown:
+    return OutcomeUnknown(why, checks_of(operation.kind))
+
+
+def done(operation: Operation, answer: object) -> Sentence:
+    """Return a message about the completed operation and the cluster's response."""
+    response: object = say("no further details")
+    if isinstance(answer, UserRef):
+        response = f"{answer.username} ({answer.role})"
+    elif isinstance(answer, KeyPair):
+        response = f"{answer.private.label} ({answer.private.reference})"
+    elif isinstance(answer, TrustAnchor):
+        response = f"{answer.reference} ({answer.coverage})"
+    elif answer is not None:
+        response = str(answer)
+    message = say("Completed: {sentence} Cluster response: {said}.")
+    return message.put(sentence=operation.sentence(), said=response)
+
+
+def _signature_verifies(payload: Payload, public_pem: bytes, signature: bytes) -> bool:
+    algorithm, salt_bytes = (
+        (payload.mechanism.value, payload.hash_function.value),
+        payload.salt_bytes,
+    )
+    signed = (*algorithm, payload.content, signature)
+    try:
+        return verifies(public_pem, *signed, is_digest=payload.is_digest, salt_bytes=salt_bytes)
+    except KeyStoreError:
+        return False
+
+
+_UNFINISHED = say(
+    "{signed} Only the signature is available, not the requested format: {why} Keep the"
+    " receipt and run approver-gui finish."
+)
+_UNPROVEN = say(
+    "The cluster returned a signature that does not verify with the public key. Do not use it."
+    " The approvals have been used up. Find out which key was used and what was signed before"
+    " you request a new token."
+)

@@ -1,0 +1,188 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Signed rejections and the files that they refer to, stored next to the journal.
+
+A rejection names only the digest of a request or token, and it can arrive after that token
+has expired. Every request, token and sheet is therefore stored when it is created. Payloads
+are not stored here.
+
+The journal decides which rejections apply (see ``record``). These files are the evidence for
+receipts.
+"""
+
+import hashlib
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from enum import Enum, auto
+
+from approver_gui.errors import FileAccessError, TokenFileError
+from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.ceremony.record import RecordedRejection, index_of
+from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.receipt import RejectedFile
+from approver_gui.journal import Act, Journal
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
+from approver_gui.tokens import codec, operation_file, rejection, request_file
+from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.rejection import RejectionFile
+from approver_gui.tokens.request_file import ReviewRequest
+from approver_gui.tokens.sheet import OperationRequest, SheetSignature
+
+FOLDER = "operations"
+_NO_SIGNATURE = SheetSignature("", bytes(256))
+
+
+class RejectionOutcome(Enum):
+    """The result of adding a returned rejection."""
+
+    ADDED = auto()
+    KNOWN = auto()
+    UNVERIFIED = auto()  # not signed with a key that is registered for its user
+    UNRELATED = auto()  # not for a request or token from this computer
+
+
+@dataclass(frozen=True, slots=True)
+class _RebuiltRejection(RejectionFile):
+    """A rejection whose file is missing or damaged. Its signature does not verify."""
+
+    id: str = ""
+
+
+def rejection_id(file: RejectionFile) -> str:
+    """Return the SHA-256 of a rejection's signed bytes, which is the same for every copy."""
+    if isinstance(file, _RebuiltRejection):
+        return file.id
+    return hashlib.sha256(file.encoding).hexdigest()
+
+
+def is_signed_by(user: RosterUser, file: RejectionFile) -> bool:
+    return (
+        user.key is not None
+        and user.username.lower() == file.rejection.username.lower()
+        and user.key.verify_sheet(file.encoding, file.signature)
+    )
+
+
+class RejectionStore:
+    """The rejections of a journal's operations. Several processes may share the folder.
+
+    Methods raise JournalError or FileAccessError if a write fails.
+    """
+
+    def __init__(self, journal: Journal) -> None:
+        self._journal, self.folder = journal, journal.path.with_name(FOLDER)
+
+    def keep(self, file: RejectedFile) -> None:
+        """Store a request, or a token and its sheet, in case it is rejected."""
+        name, data = file.digest.hex(), operation_file.in_envelope(file.statement.body, ())
+        self._write(f"{name}.{'sheet' if file.token else 'request'}.json", data)
+        if file.token:
+            self._write(f"{name}.token.json", codec.dump(file.token))
+
+    def add_returned(self, file: RejectionFile, roster: Roster) -> RejectionOutcome:
+        """Verify and record the rejection of any request or token from this computer."""
+        digest = file.rejection.token.hex()
+        rejected = self._rejected_file(digest)
+        if rejected is None:  # Version 0.2.0 stored only the token's request.
+            tokens = index_of(self._journal).record_of(digest).tokens
+            request = next((token.request for token in tokens if token.digest == digest), "")
+            rejected = self._rejected_file(request) if request else None
+        if rejected is None:
+            return RejectionOutcome.UNRELATED
+        users = roster.signers(rejected.statement.sheet.service)
+        if not any(is_signed_by(user, file) for user in users):
+            return RejectionOutcome.UNVERIFIED
+        is_new = self.add(file, rejected)
+        return RejectionOutcome.ADDED if is_new else RejectionOutcome.KNOWN
+
+    def add(self, file: RejectionFile, rejected: RejectedFile) -> bool:
+        """Record a verified rejection, and return whether it is new."""
+        content, name = content_digest(rejected.statement.sheet), rejection_id(file)
+        if not isinstance(file, _RebuiltRejection):
+            self._write(f"{name}.rejected.json", file.data)
+        if any(
+            known.id == name for known in index_of(self._journal).record(content).rejections
+        ):
+            return False
+        self.keep(rejected)
+        digest = file.rejection.token
+        is_request = isinstance(rejected.statement, ReviewRequest) and digest == rejected.digest
+        self._journal.record(
+            Act.REJECTION_ADDED,
+            content=content,
+            rejection=name,
+            username=file.rejection.username,
+            reason=file.rejection.reason,
+            **{"review_request" if is_request else "token": digest.hex()},
+        )
+        return True
+
+    def standing(
+        self,
+        sheet: OperationRequest,
+        ceremony_id: str = "",
+        known: Iterable[RejectionFile] = (),
+    ) -> tuple[RejectionFile, ...]:
+        """Return the rejections that apply to a ceremony or, by default, to the next token.
+
+        Those of the ``known`` rejections that are not in the journal are included. This happens
+        if version 0.2.0 received them, or if the journal was archived.
+        """
+        record = index_of(self._journal).record(content_digest(sheet))
+        files = {rejection_id(file): file for file in known}
+        standing = [self._file(r, files.get(r.id)) for r in record.standing(ceremony_id)]
+        recorded = {entry.id for entry in record.rejections}
+        unrecorded = (file for name, file in files.items() if name not in recorded)
+        return tuple(dict.fromkeys((*standing, *unrecorded)))
+
+    def rejected_files(self, rejections: Iterable[RejectionFile]) -> tuple[RejectedFile, ...]:
+        """Return the stored requests and tokens that these rejections refer to."""
+        digests = dict.fromkeys(file.rejection.token.hex() for file in rejections)
+        return tuple(filter(None, map(self._rejected_file, digests)))
+
+    def _file(self, recorded: RecordedRejection, known: RejectionFile | None) -> RejectionFile:
+        """Return a rejection's signed file.
+
+        A rejection still applies if its file is missing or damaged. It is then rebuilt from the
+        journal without a valid signature, which a receipt's verifier reports.
+        """
+        with suppress(FileAccessError, TokenFileError):
+            file = rejection.parse_rejection(self._read(f"{recorded.id}.rejected.json"))
+            if rejection_id(file) == recorded.id:
+                return file
+        if known:
+            return known
+        at = recorded.added.at.replace(microsecond=0)
+        facts = rejection.Rejection(
+            bytes.fromhex(recorded.rejected), recorded.username, recorded.reason, at
+        )
+        body = rejection.body_of(facts)
+        data = rejection.dump(body, _NO_SIGNATURE)
+        signed = rejection.signed_bytes(body), _NO_SIGNATURE.signature
+        return _RebuiltRejection(facts, *signed, data, recorded.id)
+
+    def _rejected_file(self, digest: str) -> RejectedFile | None:
+        file = None
+        with suppress(FileAccessError, TokenFileError):
+            file = RejectedFile(
+                request_file.parse_request(self._read(f"{digest}.request.json"))
+            )
+        with suppress(FileAccessError, TokenFileError):
+            file = RejectedFile(
+                operation_file.parse_operation(self._read(f"{digest}.sheet.json"))
+            )
+            token = codec.parse(self._read(f"{digest}.token.json"))
+            file = replace(file, token=token if isinstance(token, ServiceToken) else None)
+        return file if file and file.digest.hex() == digest else None
+
+    def _read(self, name: str) -> bytes:
+        return read_file(self.folder / name, MAX_FILE_BYTES)
+
+    def _write(self, name: str, data: bytes) -> None:
+        with suppress(FileAccessError):
+            if self._read(name) == data:
+                return
+        with writing(self.folder / name):
+            make_private_folder(self.folder)
+            write_atomically(self.folder / name, data, replace=True)
