@@ -31,6 +31,7 @@ from PySide6.QtWidgets import (
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn
+from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.evidence.history import (
     MAX_REASON_CHARACTERS,
@@ -42,6 +43,7 @@ from approver_gui.flows.evidence.history import (
     transaction_ceremonies,
 )
 from approver_gui.flows.evidence.hsm_log import save_report
+from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.flows.evidence.report import Report, ReportContext, report_of
 from approver_gui.flows.evidence.report import report_html as page_of
 from approver_gui.flows.receipt import (
@@ -92,7 +94,7 @@ class ReportView(QWidget):
     def __init__(self, worker: Worker, context: CoordinatorContext) -> None:
         super().__init__()
         self._worker, self._context = worker, context
-        self._ceremony_id = self._title = ""
+        self._ceremony_id = self._title = self._kind = ""
         self.paper, self.trouble = ReportBrowser(), MessageBar()
         self.save_html = button(tr("Save report as HTML..."), lambda: self._save("html"))
         self.save_pdf = button(tr("Save report as PDF..."), lambda: self._save("pdf"))
@@ -100,7 +102,9 @@ class ReportView(QWidget):
         buttons = FlowLayout(self.save_html, self.save_pdf, self.print_button)
         vbox(self, self.paper, self.trouble, buttons, spacing=12, grows=0)
 
-    def show_report(self, report: Report, ident: str) -> None:
+    def show_report(self, report: Report, ident: str, kind: str = "ceremony") -> None:
+        """Show a report. ``kind`` and ``ident`` make up the proposed file name."""
+        self._kind = kind
         place = self.paper.verticalScrollBar().value() if ident == self._ceremony_id else 0
         if self.paper.show_report(report, self._context.settings.language):
             self._ceremony_id, self._title = ident, translate(report.title)
@@ -111,7 +115,7 @@ class ReportView(QWidget):
     def _save(self, suffix: str) -> None:
         html = self.paper.source_html
         data = as_pdf(html, self._title) if suffix == "pdf" else html.encode()
-        ceremony_id, name = self._ceremony_id, f"ceremony-{self._ceremony_id}.{suffix}"
+        ceremony_id, name = self._ceremony_id, f"{self._kind}-{self._ceremony_id}.{suffix}"
         if path := ask_new_file(self, tr("Save report"), name):
             save = partial(save_report, data, path, ceremony_id, self._context.journal)
             message = tr("Report saved to {path}").format(path=path)
@@ -359,7 +363,7 @@ _WHAT, _WHEN = 1, 2
 
 
 class HistoryView(QWidget):
-    """A list of past ceremonies and the report for the selected one.
+    """A list of past ceremonies and requests, and the report for the selected one.
 
     The ``report`` callback builds the report in the worker thread.
     """
@@ -396,7 +400,8 @@ class HistoryView(QWidget):
         )
         text = tr(
             "Every ceremony appears here with a report of who requested which operation, which"
-            " approvals were verified, and the outcome."
+            " approvals were verified, and the outcome. Rejected and withdrawn requests also"
+            " appear here."
         )
         self._empty = empty_panel(tr("No operations yet"), text)
         self._below = vbox(None, None)
@@ -472,7 +477,8 @@ class HistoryView(QWidget):
 
             def on_built(report: Report) -> None:
                 if chosen.id == self._chosen:
-                    self.report.show_report(report, chosen.id)
+                    kind = "request" if isinstance(chosen.deed, PastRequest) else "ceremony"
+                    self.report.show_report(report, chosen.id, kind)
 
             self._worker.run(lambda: self._report(chosen), on_built, self.trouble.show_trouble)
 
@@ -573,7 +579,8 @@ class EvidencePage(Page):
 
             def steps() -> Iterator[object]:
                 yield from self._journal.steps()
-                operations.extend(self._history.tell(self._context.state))
+                index = index_of(self._context.journal)
+                operations.extend(self._history.tell(self._context.state, index))
 
             search = BackgroundSearch(steps(), ignore, lambda: self._take(operations))
             self.worker.search(search, self._fail)
@@ -592,8 +599,7 @@ class EvidencePage(Page):
     def showEvent(self, event: QShowEvent) -> None:
         """Read the journal entries that were written while the page was hidden."""
         super().showEvent(event)
-        if self._is_stale:
-            self.read()
+        self.read()
         if self.source_htmls.currentWidget() is self.journal:
             self.journal.read()
 
@@ -636,5 +642,6 @@ class EvidencePage(Page):
                 last_seal=self._journal.last_seal,
                 made_at=self._context.clock(),
                 part_ids=transaction_ceremonies(self._context.journal, entries),
+                record=index_of(self._context.journal).record_of(operation.id),
             ),
         )

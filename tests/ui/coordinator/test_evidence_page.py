@@ -31,7 +31,8 @@ from approver_gui.ui.coordinator.evidence_page import (
 from approver_gui.ui.journal_words import act_words
 from approver_gui.ui.worker import Worker
 from approver_gui.verify import load_roster
-from tests.flows.cluster_harness import after, unknown
+from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.flows.cluster_harness import a_roster, after, unknown
 from tests.flows.evidence.test_receipt import SAMPLES
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import column, told
@@ -296,3 +297,15 @@ def test_receipt_dialog_takes_a_quorum_and_a_key_fingerprint(page, coordinator_u
     dialog.hsm_key.setText(opened.receipt.sheet.sheet.key.fingerprint.hex(" ", 2))
     wait_for("key has the fingerprint")
     dialog.leave()
+
+
+def test_rejected_request_is_listed_when_the_page_is_shown_again(coordinator_ui, page):
+    reviews, signing, created = coordinator_ui.context.reviews, coordinator_ui.a_signing(), []
+    page.hide()
+    coordinator_ui.do(lambda flow: reviews.create(flow, [signing], "Month end"), created.extend)
+    reviews.add_replies(created, [rejection_of(created[0].request, "user3")], a_roster())
+    page.show()
+    coordinator_ui.settle()
+    assert column(page.done.rows, 0) == ["request rejected"]
+    for text in (f"Report on request {created[0].id}", "user3: wrong account", "Month end"):
+        assert text in paper(page)

@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for rejections, and for rejected and withdrawn requests, in the history and reports."""
+
+import pytest
+
+from approver_gui.flows.ceremony import objections
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.evidence.history import History
+from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
+from approver_gui.journal import Act
+from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.keys.roster import Roster
+from approver_gui.signing.checks import Verdict
+from approver_gui.tokens import operation_file
+from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of, reply
+from tests.hsm.approvers import key_of
+
+
+@pytest.fixture(params=["this run", "an earlier run"])
+def evidence(request, coordinator):
+    """Return a function that maps each listed ID to its status, report verdict and HTML."""
+
+    def read():
+        journal, history = coordinator.journal, History()
+        entries, index = journal.find(), index_of(journal)
+        for entry in entries:
+            history.memory.take(entry)
+        flow = coordinator.flow if request.param == "this run" else coordinator.new_flow()
+        rows = {}
+        for past in history.tell(flow.state, index):
+            context = ReportContext(
+                "", False, Roster(), entries, "", past.at, record=index.record_of(past.id)
+            )
+            report = report_of(past.deed, context)
+            assert past.verdict in (report.verdict, None)
+            rows[past.id] = str(past.stands), report.verdict, report_html(report)
+        return rows
+
+    return read
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    coordinator = ReviewHarness(tmp_path)
+    coordinator.log_in()
+    return coordinator
+
+
+def rejected_request(coordinator, name="user3"):
+    stored = coordinator.create()
+    coordinator.add_replies(stored, rejection_of(stored.request, name))
+    return stored
+
+
+def execute(coordinator, reason=""):
+    """Execute the operation with a direct token, and return the ceremony ID."""
+    ceremony = coordinator.approve(coordinator.request(), "user1", "user2")
+    seen = objections.acknowledge([ceremony], reason, is_unattended=True)
+    coordinator.flow.execute(ceremony.id, acknowledged=seen)
+    return ceremony.id
+
+
+def test_only_rejected_and_withdrawn_requests_are_listed(coordinator, evidence):
+    accepted, withdrawn = coordinator.create(), coordinator.create()
+    coordinator.add_replies(accepted, reply(accepted.request, "user2"))
+    rejected, both = rejected_request(coordinator), rejected_request(coordinator, "user2")
+    coordinator.reviews.withdraw([withdrawn, both])
+    rows = evidence()
+    assert {name: row[0] for name, row in rows.items()} == {
+        withdrawn.id: "request withdrawn",
+        rejected.id: "request rejected",
+        both.id: "rejected and withdrawn",
+    }
+    for text in ("user3: wrong account", "Month end", "still applies", "No token was issued"):
+        assert text in rows[rejected.id][2]
+
+
+def test_overridden_rejection_is_a_warning_only_for_that_execution(coordinator, evidence):
+    stored = rejected_request(coordinator)
+    first, second = execute(coordinator, "Checked <by> phone"), execute(coordinator)
+    rows = evidence()
+    assert rows[first][:2] == ("done despite a rejection", Verdict.DOUBT)
+    assert rows[second][:2] == ("done", Verdict.GOOD)
+    for text in (f"request {stored.id}", "Checked &lt;by&gt; phone"):
+        assert text in rows[first][2]
+    for name in (stored.id, first, second):
+        assert f"overridden with a reason in ceremony {first}" in rows[name][2]
+    assert f"was executed in ceremony {first}" in rows[stored.id][2]
+
+
+def test_rejection_still_applies_after_an_execution_without_a_reason(coordinator, evidence):
+    rejected_request(coordinator)
+    ceremony_id = execute(coordinator)
+    status, _verdict, html = evidence()[ceremony_id]
+    assert (status, "still applies" in html) == ("done despite a rejection", True)
+
+
+def test_rejection_is_not_a_warning_if_the_same_user_approved_later(coordinator, evidence):
+    rejected_request(coordinator, "user2")
+    ceremony = coordinator.request()
+    sheet = ceremony.sheet.signed(signature_of(key_of("user2"), ceremony.sheet))
+    coordinator.flow.add(ceremony.id, [("sheet.json", operation_file.dump(sheet))])
+    coordinator.execute(coordinator.approve(ceremony, "user1", "user2"))
+    status, verdict, html = evidence()[ceremony.id]
+    assert (status, verdict, "user2 later approved" in html) == ("done", Verdict.GOOD, True)
+
+
+def test_rejection_of_a_repeat_does_not_change_the_earlier_report(coordinator, evidence):
+    ceremony_id = execute(coordinator)
+    rejected_request(coordinator)
+    status, verdict, html = evidence()[ceremony_id]
+    assert (status, verdict, "Rejected by" in html) == ("done", Verdict.GOOD, False)
+
+
+def test_rejection_of_a_request_is_reported_after_the_execution(coordinator, evidence):
+    stored = coordinator.create()
+    ceremony = coordinator.approve(coordinator.issue(stored), "user1", "user2")
+    coordinator.execute(ceremony)
+    coordinator.add_replies(stored, rejection_of(stored.request, "user3"))
+    assert evidence()[ceremony.id][:2] == ("done despite a rejection", Verdict.DOUBT)
+
+
+def test_rejected_request_from_version_0_2_is_listed(coordinator, evidence):
+    digest = "ab" * 32
+    coordinator.journal.record(Act.REVIEW_REQUESTED, review_request=digest, words="Sign a.txt")
+    coordinator.journal.record(
+        Act.REVIEW_REPLY_ADDED, review_request=digest, rejections=("user3: forged",)
+    )
+    status, _verdict, html = evidence()[digest[:12]]
+    assert (status, "user3: forged" in html) == ("request rejected", True)
