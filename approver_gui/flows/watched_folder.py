@@ -19,6 +19,9 @@
 
 6. An unreadable file is reported once and retried. A missing folder is reported as a status,
    not as an error, and the scan state of its files is reset.
+
+7. Before an execution, a complete scan reads all remaining files at once. Files that are still
+   incomplete afterwards are listed as unread, and stay listed if the folder disappears.
 """
 
 import errno
@@ -106,6 +109,8 @@ class FolderContent:
     is_forbidden: bool = False
     # read errors first reported by the latest scan
     troubles: tuple[tuple[str, FileAccessError], ...] = ()
+    # names of the files that may be replies, and have been neither read nor reported
+    unread: tuple[str, ...] = ()
 
     def with_own(self, path: Path, data: bytes) -> "FolderContent":
         """Return a snapshot in which a file written by Approver GUI counts as reported.
@@ -151,17 +156,19 @@ class WatchedFolder:
     def leave_out(self, path: Path, data: bytes) -> None:
         self.watch = self.watch.with_own(path, data)
 
-    def look(self) -> Files:
+    def look(self, *, read_all: bool = False) -> Files:
         """Return the name and content of each new file. Never raises."""
-        self.watch, fresh, _is_there = scan_folder(self.watch)
+        self.watch, fresh, _is_there = scan_folder(self.watch, read_all=read_all)
         return tuple((path.name, data) for path, data in fresh)
 
 
-def scan_folder(watch: FolderContent, most_names: int = MAX_NAMES) -> FolderScan:
+def scan_folder(
+    watch: FolderContent, most_names: int = MAX_NAMES, *, read_all: bool = False
+) -> FolderScan:
     """Scan a folder once. Never raises, even if the drive fails or is removed.
 
     Scans should be at least a second apart, because some drives store times with a resolution
-    of only two seconds.
+    of only two seconds. With ``read_all``, every remaining file is read, even if it is new.
     """
     try:
         stamps, is_crowded = _stamps(watch.folder, most_names)
@@ -171,6 +178,7 @@ def scan_folder(watch: FolderContent, most_names: int = MAX_NAMES) -> FolderScan
             folder_is_there=False,
             looks=watch.looks + 1,
             is_forbidden=isinstance(error, OSError) and error.errno in _FORBIDDEN,
+            unread=watch.unread,
         )
         return FolderScan(gone, (), folder_is_there=False)
     number = watch.looks + 1
@@ -183,13 +191,15 @@ def scan_folder(watch: FolderContent, most_names: int = MAX_NAMES) -> FolderScan
     unread = [
         name
         for name, file in seen.items()
-        if not file.is_done and (file.since < number or watch.wanted is FileKinds.REPLIES)
+        if not file.is_done
+        and (read_all or file.since < number or watch.wanted is FileKinds.REPLIES)
     ]
+    limit = len(unread) if read_all else MAX_FILES_A_LOOK
     unread.sort(key=lambda name: _turn(name, seen[name]))
     known, reported = set(watch.told), list[_ReportKey]()
     fresh: list[Fresh] = []
     troubles: list[tuple[str, FileAccessError]] = []
-    for name in unread[:MAX_FILES_A_LOOK]:
+    for name in unread[:limit]:
         path = watch.folder / name
         try:
             seen[name], data = _read(path, seen[name], watch.wanted)
@@ -208,11 +218,18 @@ def scan_folder(watch: FolderContent, most_names: int = MAX_NAMES) -> FolderScan
         folder_is_there=True,
         is_crowded=is_crowded,
         looks=number,
-        behind=sum(not seen[name].waited for name in unread[MAX_FILES_A_LOOK:]),
+        behind=sum(not seen[name].waited for name in unread[limit:]),
         is_forbidden=False,
         troubles=tuple(sorted(troubles, key=lambda item: item[0])),
+        unread=tuple(sorted(name for name, file in seen.items() if _is_unread(name, file))),
     )
     return FolderScan(after, tuple(sorted(fresh)), folder_is_there=True)
+
+
+def _is_unread(name: str, file: SeenFile) -> bool:
+    """Return whether a file may still be a reply. A growing log file, for example, is not."""
+    is_pending = not file.is_done and file.waited <= PATIENCE_LOOKS
+    return is_pending and (file.waited > 0 or name.lower().endswith((".json", ".token")))
 
 
 def _turn(name: str, file: SeenFile) -> tuple[bool, int, int, str]:

@@ -97,7 +97,7 @@ def _code(stage: Stage) -> ExitCode:
     match stage:
         case Executed():
             return ExitCode.REFUSED if stage.receipt.finish_error else ExitCode.DONE
-        case SignatureUnverified():
+        case SignatureUnverified() | TokenUnusable(VoidReason.REJECTED):
             return ExitCode.REFUSED
         case OutcomeUnknown():
             return ExitCode.OUTCOME_UNKNOWN

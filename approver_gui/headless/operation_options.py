@@ -406,7 +406,8 @@ class ReviewedOperation:
         """Check the payloads next to the requests, and ask for a new password if needed."""
         path = self._arguments.request
         for stored in self.requests:
-            _require_payload(stored, path if path.is_dir() else path.parent)
+            if payload := _find_payload(stored, path if path.is_dir() else path.parent):
+                self.reviews.store.restore_payload(stored, payload)
         if review_requests.needs_password(self.requests[0]):
             name = dict(self.requests[0].sheet.arguments)["username"]
             descriptor, check = self._arguments.new_password_fd, operations.require_new_password
@@ -415,10 +416,11 @@ class ReviewedOperation:
             )
 
 
-def _require_payload(stored: StoredRequest, folder: Path) -> None:
+def _find_payload(stored: StoredRequest, folder: Path) -> Path | None:
+    """Return the file that has a request's SHA-256, or None if the request has no payload."""
     payload = stored.sheet.payload
     if payload is None:
-        return
+        return None
     try:  # the payload has a different name if its own was already in use
         files = sorted(folder.iterdir(), key=lambda path: path.name != payload.name)
     except OSError as error:
@@ -426,7 +428,7 @@ def _require_payload(stored: StoredRequest, folder: Path) -> None:
     for path in files:
         with suppress(OSError, FileAccessError):
             if review_requests.is_payload_of(stored, path):
-                return
+                return path
     raise RefusedError(
         say("Cannot use the request's payload"),
         say("{name} is missing from the request's folder or has changed.").put(

@@ -5,6 +5,7 @@ from argparse import Namespace
 from collections.abc import Callable
 from contextlib import suppress
 from datetime import datetime, timedelta
+from functools import partial
 
 from approver_gui.errors import ApproverError, JournalError
 from approver_gui.files import make_folder_like_parent
@@ -15,6 +16,7 @@ from approver_gui.flows.ceremony.ceremony import (
 from approver_gui.flows.ceremony.checks import cautions
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import Operation
+from approver_gui.flows.ceremony.returned_files import add_replies
 from approver_gui.flows.ceremony.review_requests import (
     RequestState,
     RequestStore,
@@ -63,6 +65,7 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
 
     When signing a folder, one request is created for each file.
     """
+    context.reviews.start_up()
     options = RequestedOperation(arguments, is_review=True)
     options.read(terminal)
     if not arguments.out.is_dir():
@@ -132,6 +135,7 @@ def status(
     files = request_files(arguments.request)
     is_stored = not (arguments.roster and files) or any(map(store.get, files))
     reviews = ReviewRequests(store, recognition.journal, clock)
+    reviews.start_up()
     if is_stored:
         requests = tuple(map(reviews.require_open, _requests(arguments, store, recognition)))
     else:
@@ -151,10 +155,12 @@ def status(
         require_folder(
             arguments.watch, say("{path} was given as the folder to watch for signed files.")
         )
-        add = reviews.add_replies if is_stored else with_replies
+        add = partial(add_replies, reviews) if is_stored else with_replies
         requests = collect_replies(
             terminal, arguments.watch, lambda replies: add(requests, replies, roster)
         )
+    if is_stored:
+        requests = tuple(reviews.with_standing_rejections(s, roster) for s in requests)
     results = [(stored, review_status(stored, roster)) for stored in requests]
     is_ready = all(result.is_ready for _, result in results)
     code = ExitCode.DONE if is_ready else ExitCode.TOO_FEW
@@ -185,6 +191,7 @@ def withdraw(
     clock: Callable[[], datetime],
 ) -> ExitCode:
     reviews = ReviewRequests(store, recognition.journal, clock)
+    reviews.start_up()
     requests = _requests(arguments, store, recognition)
     reviews.withdraw(requests)
     for stored in requests:

@@ -9,7 +9,7 @@ from typing import cast
 from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.flows.ceremony import batch
 from approver_gui.flows.ceremony.ceremony import Ceremony, Executed, TokenUnusable
-from approver_gui.flows.ceremony.signatures import RECEIPTS, SignatureStore
+from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.ceremony.transactions import (
     UnsignedTransaction,
     comparison_digest,
@@ -110,7 +110,7 @@ def not_saved_error(
     """
     title, executions = say("The transaction was signed but not saved"), result.executions
     if store and all(store.receipt(execution.id) for execution in executions):
-        receipt = store.folder / RECEIPTS / f"{executions[0].id}.json"
+        receipt = store.receipt_path(executions[0].id)
         message = say("{detail} The receipts with the signatures are stored in {folder}.")
         hint = say(
             "Run approver-gui finish {receipt} with the unsigned transaction as --payload and a"

@@ -78,6 +78,15 @@ def require_acknowledged(ceremony: Ceremony, acknowledged: Acknowledgement | Non
     return acknowledged.reason if ceremony.verified_rejections else ""
 
 
+def blocked_words(ceremony: Ceremony) -> Sentence:
+    """Return why a script cannot execute a ceremony that was rejected."""
+    message = say(
+        "Rejected by {names}. The approval policy requires a reason to execute despite a"
+        " rejection. Resolve the objection, or run the command again with --override-reason."
+    )
+    return message.put(names=rejected_by([ceremony]))
+
+
 def rejection_words(file: RejectionFile) -> Sentence:
     message = say("{name} rejected this operation: {reason}")
     return message.put(name=file.rejection.username, reason=file.rejection.reason)

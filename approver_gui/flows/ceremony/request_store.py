@@ -173,6 +173,17 @@ class RequestStore:
             )
         return replace(source, name=expected.name)
 
+    def restore_payload(self, stored: StoredRequest, path: Path) -> None:
+        """Replace a missing or changed copy with a file that has the request's SHA-256."""
+        with suppress(RefusedError):
+            self.payload(stored)
+            return
+        source, expected = read_source(path), stored.sheet.payload
+        if expected and source.sha256 == expected.sha256:
+            with changing(self._path(stored)):
+                self.discard_payload(stored)
+                copy_payload(source, self.payload_path(stored), PRIVATE)
+
     def payload_path(self, stored: StoredRequest) -> Path:
         return self._path(stored).with_suffix(".payload")
 

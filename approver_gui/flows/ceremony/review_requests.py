@@ -16,12 +16,13 @@
 
 import secrets
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from pathlib import Path
 
 from approver_gui.codes.parcel import SignedAnswer
-from approver_gui.errors import RefusedError
+from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.flows.approving.sheet import AttachedSheet, preview_for
 from approver_gui.flows.ceremony import operations, sheets
 from approver_gui.flows.ceremony.artefacts import require_finishable
@@ -119,11 +120,13 @@ class ReviewRequests:
     def start_up(self) -> None:
         """Delete the payloads of requests that have ended, and import older open requests.
 
-        Version 0.2.0 stored a request's rejections only with the request.
+        Version 0.2.0 stored a request's rejections only with the request. Errors are left for
+        the action that needs the journal or the request to report.
         """
-        self.store.sweep(self._needs_payload)
-        for stored in self.store.all_open():
-            self._record_rejections(stored)
+        with suppress(JournalError, FileAccessError):
+            self.store.sweep(self._needs_payload)
+            for stored in self.store.all_open():
+                self._record_rejections(stored)
 
     def _needs_payload(self, stored: StoredRequest) -> bool:
         if self._clock() >= stored.sheet.valid_until:

@@ -134,12 +134,15 @@ class SignatureStore:
     def place(self, ident: str) -> Path:
         return self.folder / f"{ident}.json"
 
+    def receipt_path(self, ident: str) -> Path:
+        return self.folder / RECEIPTS / f"{ident}.json"
+
     def keep(self, one: KeptSignature) -> Path:
         return self._write(self.place(one.ceremony), dump(one, format=FORMAT))
 
     def keep_receipt(self, ident: str, data: bytes) -> None:
         """Store a ceremony's receipt, whether or not the user also saves it elsewhere."""
-        self._write(self.folder / RECEIPTS / f"{ident}.json", data)
+        self._write(self.receipt_path(ident), data)
 
     def _write(self, path: Path, data: bytes) -> Path:
         with writing(path):
@@ -150,7 +153,7 @@ class SignatureStore:
 
     def receipt(self, ident: str) -> bytes | None:
         try:
-            return read_file(self.folder / RECEIPTS / f"{ident}.json", MAX_RECEIPT_BYTES)
+            return read_file(self.receipt_path(ident), MAX_RECEIPT_BYTES)
         except FileAccessError:
             return None
 
@@ -281,6 +284,28 @@ def not_saved_error(
         say("The signature was created but stored elsewhere"),
         message.put(detail=error.detail, path=str(kept)),
         say("Save it from the coordinator's window, or copy it from that file."),
+    )
+
+
+def not_finished_error(
+    form: OutputForm, error: FileAccessError, store: SignatureStore | None, ident: str
+) -> FileAccessError | None:
+    """Return the error for a certificate, CSR, CRL or CMS file that could not be saved.
+
+    Returns None for a plain signature, or if there is no stored receipt to create it from.
+    """
+    if not (form.is_finished and store and store.receipt(ident)):
+        return None
+    message = say(
+        "{detail} The signature is in the stored receipt. To create the file, run approver-gui"
+        " finish {receipt} --form {form} with the signed file as --payload and a new file as"
+        " --out."
+    )
+    receipt = verbatim(str(store.receipt_path(ident)))
+    return FileAccessError(
+        say("The result was signed but not saved"),
+        message.put(detail=error.detail, receipt=receipt, form=form.value),
+        say("If you used --certificate, add it again. No new approvals are needed."),
     )
 
 

@@ -1,13 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Import of signed files into ceremonies, and the event log of each ceremony.
 
-Files are imported in chunks in the background, so that the window stays responsive. If several
-tokens are live, a file is added to the ceremony whose token it signs, regardless of its name or
-where it was dropped.
-
-A watched folder can also contain files for earlier tokens and settings of other programs, and
-these are not reported as errors. A file in such a folder is checked only if it relates to a
-live token or may be a damaged file for one.
+Files are imported in chunks in the background, so that the window stays responsive.
+``flows.ceremony.returned_files`` decides where each file belongs.
 """
 
 from collections import defaultdict, deque
@@ -22,23 +17,20 @@ from PySide6.QtCore import QObject, QTimer, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.flows.approving.token_queue import with_batch_folders
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Stage, status_of
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.returned_files import AddedReply, ReturnedFile, add_returned
+from approver_gui.flows.ceremony.review_requests import ReviewRequests
 from approver_gui.flows.files import read_file
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, grouped_hex, say
 from approver_gui.tokens.approval_count import ApprovalCount
-from approver_gui.tokens.codec import parse, service_digest
-from approver_gui.tokens.file_matching import is_token_like, token_of, unrelated_files_message
+from approver_gui.tokens.file_matching import unrelated_files_message
 from approver_gui.tokens.findings import VERDICT_LABELS
-from approver_gui.tokens.operation_file import dump, is_sheet
-from approver_gui.tokens.operation_file import parse_operation as parse_sheet
-from approver_gui.tokens.policy import is_policy
-from approver_gui.tokens.rejection import is_rejection, parse_rejection
-from approver_gui.tokens.request_file import is_request
+from approver_gui.tokens.rejection import is_rejection
 from approver_gui.ui.coordinator.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.layouts import vbox
@@ -185,6 +177,7 @@ def first_events(deed: Ceremony | DirectOperation) -> CeremonyEventLog:
 
 
 _ENOUGH = say("Enough verified approvals have been received.")
+_NOT_A_REPLY = say("These files are damaged or are not replies to an open request: {files}")
 _RECOUNTED = say("The roster's keys or policy changed, so all files were counted again.")
 
 
@@ -199,8 +192,8 @@ File = tuple[str, bytes]
 class FileToImport(NamedTuple):
     """A file that is queued for import.
 
-    ``asked`` is the ID of the target ceremony or batch. The file is added to that ceremony
-    unless it belongs to another live ceremony.
+    ``asked`` is the ID of the ceremony, batch or request that the file was added to. The file
+    may belong to another one.
     """
 
     asked: str
@@ -220,6 +213,7 @@ class FileImporter(QObject):
     """An importer that adds files to ceremonies in chunks, in the background."""
 
     told = Signal(str, object)  # ceremony ID and its NewEvents
+    replied = Signal(object)  # the AddedReply of each reply to an open request
     progressed = Signal(object)  # ImportProgress, or None when the import has finished
     failed = Signal(object)  # a flow step failed; the remaining files are dropped
 
@@ -236,6 +230,10 @@ class FileImporter(QObject):
             self.is_adding = True
             self._next()
 
+    @property
+    def has_queued(self) -> bool:
+        return bool(self._queue)
+
     def cancel(self) -> None:
         self._queue.clear()
 
@@ -248,7 +246,7 @@ class FileImporter(QObject):
         count = min(self._portion, len(self._queue))
         portion = [self._queue.popleft() for _ in range(count)]
         self._portion = min(2 * self._portion, LARGEST_PORTION)
-        now = self._context.clock()
+        now, reviews, replies = self._context.clock(), self._context.reviews, list[AddedReply]()
 
         def take(added: tuple[Mapping[str, NewEvents], Sequence[FileToImport]]) -> None:
             news, more = added
@@ -260,12 +258,16 @@ class FileImporter(QObject):
                 report(news)
 
         def report(news: Mapping[str, NewEvents]) -> None:
+            if replies:
+                self.replied.emit(replies)
             for ceremony_id, events in news.items():
                 self.told.emit(ceremony_id, events)
             # after the window has painted the new events
             QTimer.singleShot(0, self, self._next)
 
-        self._context.do(lambda flow: _add(flow, portion, now), take, self._fail)
+        self._context.do(
+            lambda flow: _add(flow, portion, now, reviews, replies), take, self._fail
+        )
 
     def _fail(self, error: ApproverError) -> None:
         self.cancel()
@@ -274,73 +276,79 @@ class FileImporter(QObject):
 
 
 def _add(
-    flow: CoordinateFlow, portion: Sequence[FileToImport], now: datetime
+    flow: CoordinateFlow,
+    portion: Sequence[FileToImport],
+    now: datetime,
+    reviews: ReviewRequests | None = None,
+    replies: list[AddedReply] | None = None,
 ) -> tuple[Mapping[str, NewEvents], Sequence[FileToImport]]:
-    """Import one chunk of files.
+    """Import one chunk of files, and append the replies to open requests to ``replies``.
 
     Returns two values: the new events, keyed by ceremony ID, and further files to import. The
     further files are the contents of any folders in the chunk.
     """
-    state = flow.require_login()
-    known = {ceremony.id for ceremony in state.ceremonies}
-    live = {ceremony.token.digest: ceremony.id for ceremony in state.live()}
-    groups: dict[str, list[File]] = defaultdict(list)
-    errors: dict[str, list[CeremonyEvent]] = defaultdict(list)
+    notices: dict[str, list[CeremonyEvent]] = defaultdict(list)
     unrelated: dict[str, list[str]] = defaultdict(list)
-    unsigned: dict[str, list[File]] = defaultdict(list)
+    files: list[ReturnedFile] = []
     more: list[FileToImport] = []
     for asked, file, is_found in portion:
-        if isinstance(file, Path) and file.is_dir():
+        if not isinstance(file, Path):
+            files.append(ReturnedFile(*file, asked, is_found))
+        elif file.is_dir():
             more += [FileToImport(asked, path, is_found=True) for path in candidate_files(file)]
-            continue
-        name = file.name if isinstance(file, Path) else file[0]
-        is_batch = asked not in known
-        try:
-            data = read_file(file, MAX_FILE_BYTES) if isinstance(file, Path) else file[1]
-            if is_batch and is_rejection(data):
-                parse_rejection(data)
-            # a single ceremony checks its own files
-            elif is_batch and is_token_like(name, data) and not is_request(data):
-                parse_sheet(data) if is_sheet(data) and not is_policy(data) else parse(data)
-        except (FileAccessError, TokenFileError) as error:
-            errors[asked].append(error_event(name, error, now))
-            continue
-        ceremony_id = asked
-        if is_found or is_batch or (len(live) > 1 and is_sheet(data)):
-            ceremony_id = _ceremony_of(flow, asked, name, data)
-            if not ceremony_id and (is_found or is_batch):
-                unrelated[asked].append(name)
-                continue
-        elif len(live) > 1:  # report a damaged file in the ceremony it was dropped on
-            ceremony_id = live.get(service_digest(data) or b"", asked)
-        is_own = is_found and _is_handed_out(state.ceremony(ceremony_id), data)
-        (unsigned if is_own else groups)[ceremony_id or asked].append((name, data))
+        else:
+            try:
+                data = read_file(file, MAX_FILE_BYTES)
+                files.append(ReturnedFile(file.name, data, asked, is_found))
+            except FileAccessError as error:
+                notices[asked].append(error_event(file.name, error, now))
+    delivery = add_returned(flow, files, reviews)
+    if replies is not None:
+        replies += delivery.replies
+    for returned, verdict, words in delivery.notices:
+        message = say("{file}: {words}").put(file=returned.name, words=words)
+        notices[returned.target].append(CeremonyEvent(now, verdict, message))
+    requests = _request_ids(flow, reviews) if delivery.unrelated else ()
+    for returned in delivery.unrelated:
+        if returned.is_found or returned.target not in requests:
+            unrelated[returned.target].append(returned.name)
+        else:
+            message = _NOT_A_REPLY.put(files=returned.name)
+            notices[returned.target].append(CeremonyEvent(now, Verdict.DOUBT, message))
     news = {}
-    for ceremony_id in dict.fromkeys((*groups, *unsigned, *errors, *unrelated)):
+    for target in dict.fromkeys((*delivery.counted, *notices, *unrelated)):
         events = NewEvents(now, ())
-        # A returned drive still has the unsigned files. Report them only if there is no reply.
-        if files := groups[ceremony_id] or unsigned[ceremony_id]:
-            before = flow.require_login().ceremony(ceremony_id).tally
-            after = flow.add(ceremony_id, files).ceremony(ceremony_id).tally
-            events = new_events(before, after, [name for name, _ in files], now)
-        all_events = (*errors[ceremony_id], *events.happenings)
-        news[ceremony_id] = replace(
-            events, happenings=all_events, strangers=tuple(unrelated[ceremony_id])
+        if counted := delivery.counted.get(target):
+            events = new_events(counted.before, counted.after, counted.names, now)
+        all_events = (*notices[target], *events.happenings)
+        news[target] = replace(
+            events, happenings=all_events, strangers=tuple(unrelated[target])
         )
     return news, more
 
 
-def _is_handed_out(ceremony: Ceremony, data: bytes) -> bool:
-    """Return whether a file is the ceremony's own unsigned token or sheet."""
-    sheet = ceremony.sheet and dump(replace(ceremony.sheet, signatures=()))
-    return data in (ceremony.original, sheet)
+def _request_ids(flow: CoordinateFlow, reviews: ReviewRequests | None) -> Collection[str]:
+    """Return the IDs under which the open requests and their batches are listed."""
+    requests = reviews.open_requests(flow.require_login().face).requests if reviews else ()
+    return {stored.batch or stored.id for stored in requests}
 
 
-def _ceremony_of(flow: CoordinateFlow, asked: str, name: str, data: bytes) -> str:
-    """Return the ID of the live ceremony that a file relates to, or "" if none."""
-    live = sorted(flow.require_login().live(), key=lambda ceremony: ceremony.id != asked)
-    token = token_of([ceremony.token for ceremony in live], name, data)
-    return next((ceremony.id for ceremony in live if ceremony.token is token), "")
+def add_late_rejections(flow: CoordinateFlow, files: Sequence[Path | File]) -> list[Sentence]:
+    """Record the rejections among files that were added while no ceremony was selected."""
+    contents = [file for file in files if isinstance(file, tuple)]
+    for chosen in (file for file in files[:MAX_FILES] if isinstance(file, Path)):
+        for path in candidate_files(chosen) if chosen.is_dir() else [chosen]:
+            with suppress(FileAccessError):
+                contents.append((path.name, read_file(path, MAX_FILE_BYTES)))
+    rejections = [ReturnedFile(*f, is_found=False) for f in contents if is_rejection(f[1])]
+    delivery = add_returned(flow, rejections)
+    added = (
+        f.words
+        for c in delivery.counted.values()
+        for f in c.after.findings
+        if f.file in c.names
+    )
+    return [*added, *(notice.words for notice in delivery.notices)]
 
 
 def candidate_files(folder: Path) -> Iterator[Path]:

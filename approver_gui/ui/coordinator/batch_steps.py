@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.batch import (
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.objections import Acknowledgement
+from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.ui.coordinator.adding_files import CeremonyEventLog
 from approver_gui.ui.coordinator.ceremony_list import CeremonyPageState
 from approver_gui.ui.coordinator.context import CoordinatorContext
@@ -29,6 +30,10 @@ class BatchRunner:
     set_state: Callable[[CeremonyPageState], None]
     ended: Callable[[str], None]  # takes the ID of the batch
     stopped: set[str] = field(default_factory=set)  # batches that the user has asked to stop
+    # creates the reader that checks the watched folder before each signature
+    new_reader: Callable[[], FinalReader] = field(
+        default=lambda: FinalReader(None), kw_only=True
+    )
 
     def status(self, batch_id: str) -> BatchStatus:
         board = self.state()
@@ -50,10 +55,14 @@ class BatchRunner:
         self.stopped.discard(batch.id)
         board = self.state().with_batch(batch)
         self.set_state(replace(board, stepping=board.stepping | {batch.id}, trouble=None))
-        self._take_step(batch.id, ready, acknowledged)
+        self._take_step(batch.id, ready, acknowledged, self.new_reader())
 
     def _take_step(
-        self, batch_id: str, ready: Sequence[int] | None, acknowledged: Acknowledgement | None
+        self,
+        batch_id: str,
+        ready: Sequence[int] | None,
+        acknowledged: Acknowledgement | None,
+        reader: FinalReader,
     ) -> None:
         """Run the next step of a batch, and continue until no steps remain.
 
@@ -70,6 +79,7 @@ class BatchRunner:
 
         def step(flow: CoordinateFlow) -> BatchStep:
             if ready:
+                reader.read(flow)
                 return execute_one(flow, batch, ready[0], acknowledged=acknowledged)
             return request_next_token(flow, batch)
 
@@ -78,7 +88,9 @@ class BatchRunner:
             if taken.halt:
                 self._end(batch_id, taken.halt)
             else:
-                self._take_step(batch_id, None if ready is None else ready[1:], acknowledged)
+                self._take_step(
+                    batch_id, None if ready is None else ready[1:], acknowledged, reader
+                )
 
         self.context.do(step, done, lambda error: self._end(batch_id, error))
 

@@ -30,6 +30,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.request_store import StoredRequest
+from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.flows.ceremony.review_requests import ceremony_preview
 from approver_gui.flows.ceremony.sheets import HandedOutToken, answer_files, answered
 from approver_gui.flows.cluster_state import Drill
@@ -40,12 +41,11 @@ from approver_gui.system import IS_LINUX
 from approver_gui.text import Sentence, say
 from approver_gui.ui.codes import ReadCodeDialog, not_expected
 from approver_gui.ui.coordinator.adding_files import (
-    MAX_NAMED,
-    CeremonyEvent,
     File,
     FileImporter,
     ImportProgress,
     NewEvents,
+    add_late_rejections,
     error_event,
 )
 from approver_gui.ui.coordinator.batch_steps import BatchRunner
@@ -121,7 +121,11 @@ class CeremonyPage(FileDropPage):
         self._content: AttachedSheet | None = None  # of the selection
         self._numbers = count(1)
         self._runner = BatchRunner(
-            context, lambda: self.board, self._set_state, self._on_batch_ended
+            context,
+            lambda: self.board,
+            self._set_state,
+            self._on_batch_ended,
+            new_reader=self._new_reader,
         )
         self.trouble, self._above = MessageBar(), QWidget()
         self.deeds, self._empty, self._file_at = CeremonyList(), QWidget(), 0
@@ -146,7 +150,8 @@ class CeremonyPage(FileDropPage):
     def _connect(self) -> None:
         self._context.state_changed.connect(self._on_state)
         self.deeds.chosen.connect(self.show_ceremony)
-        self.adder.told.connect(self._on_news)
+        self.adder.told.connect(self._on_added)
+        self.adder.replied.connect(self.requests.take)
         self.adder.progressed.connect(self._on_progress)
         self.adder.failed.connect(self._fail)
         self.watch.fresh.connect(self._on_fresh)
@@ -322,32 +327,11 @@ class CeremonyPage(FileDropPage):
         if not self.board.chosen:
             self.operation_asked.emit()
 
-    def _add_files(
-        self, target_id: str, files: Sequence[Path | File], *, are_found: bool = False
-    ) -> None:
-        """Add replies to their requests, and all other files to a ceremony or batch."""
-
-        def add_others(others: Sequence[Path | File]) -> None:
-            is_request = target_id in self.requests.groups
-            if not is_request:
-                self.adder.add(target_id, others, are_found=are_found)
-                return
-            now = self._context.clock()
-            names = tuple(file.name if isinstance(file, Path) else file[0] for file in others)
-            if ceremony_id := self.board.newest_live():
-                self.adder.add(ceremony_id, others, are_found=True)
-            if not are_found:
-                message = say(
-                    "These files are damaged or are not replies to an open request: {files}"
-                )
-                event = CeremonyEvent(
-                    now, Verdict.DOUBT, message.put(files=", ".join(names[:MAX_NAMED]))
-                )
-                self._on_news(target_id, NewEvents(now, (event,)))
-            elif not ceremony_id:
-                self._on_news(target_id, NewEvents(now, (), strangers=names))
-
-        self.requests.take(files, add_others, are_found=are_found)
+    def _on_added(self, target_id: str, news: NewEvents) -> None:
+        """Log the result of an import, which may have recorded an earlier token's rejection."""
+        self._on_news(target_id, news)
+        if self.requests.groups and any(e.verdict is Verdict.DOUBT for e in news.happenings):
+            self.requests.reload()
 
     # --- State changes ---
 
@@ -438,12 +422,21 @@ class CeremonyPage(FileDropPage):
                 if isinstance(file, Path) and is_image_file(file)
             ]
             if others := [file for file in files if file not in images]:
-                self._add_files(target_id, others)
+                self.adder.add(target_id, others)
             if images:
                 self._scan(images=images)
+        elif isinstance(self._context.state, LoggedIn):
+            self._context.do(
+                partial(add_late_rejections, files=files), self._on_late, self._fail
+            )
         else:
-            message = tr("No files were added. Open a running ceremony first.")
-            self.said.emit(message)
+            self._on_late(())
+
+    def _on_late(self, messages: Sequence[Sentence]) -> None:
+        message = tr("No files were added. Open a running ceremony first.")
+        self.said.emit(translate(messages[-1]) if messages else message)
+        if messages:
+            self.requests.reload()
 
     def paste(self) -> None:
         """Import the clipboard's content: files, an image of a QR code or a reply as text."""
@@ -483,7 +476,7 @@ class CeremonyPage(FileDropPage):
 
     def _on_fresh(self, files: Sequence[File]) -> None:
         if target_id := self._waiting():
-            self._add_files(target_id, files, are_found=True)
+            self.adder.add(target_id, files, are_found=True)
 
     def _on_unreadable(self, files: Sequence[tuple[str, ApproverError]]) -> None:
         target_id, now = self._waiting(), self._context.clock()
@@ -536,9 +529,13 @@ class CeremonyPage(FileDropPage):
         else:
             execute(Acknowledgement())
 
+    def _new_reader(self) -> FinalReader:
+        return FinalReader(self.watch.watch, is_importing=self.adder.has_queued)
+
     def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
         ceremony_id, is_drill = ceremony.id, isinstance(ceremony.operation, Drill)
         self._set_state(replace(self.board, acting=ceremony_id, trouble=None))
+        reader = self._new_reader()
 
         def done(_any: object) -> None:
             self._set_state(replace(self.board, acting=""))
@@ -551,6 +548,7 @@ class CeremonyPage(FileDropPage):
         def step(flow: CoordinateFlow) -> object:
             if is_drill:
                 return flow.finish_drill(ceremony_id)
+            reader.read(flow)
             return flow.execute(ceremony_id, acknowledged=acknowledged)
 
         self._context.do(step, done, self._fail)
@@ -712,7 +710,7 @@ class CeremonyPage(FileDropPage):
             dialog.fail(not_expected())
             return
         dialog.succeed()
-        self._add_files(target_id, files)
+        self.adder.add(target_id, files)
 
     def _on_send_batch(self) -> None:
         status, done = self._batch_status(), self._on_handed_out

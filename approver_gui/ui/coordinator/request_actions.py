@@ -22,27 +22,23 @@ from approver_gui.flows.ceremony.request_replies import (
     ReplyState,
     ReviewerStatus,
     ReviewStatus,
-    parse_reply,
-    replied_digest,
     review_status,
 )
 from approver_gui.flows.ceremony.request_store import StoredRequest
+from approver_gui.flows.ceremony.returned_files import AddedReply
 from approver_gui.flows.ceremony.review_requests import (
     needs_password,
     reply_files,
     unsigned_file,
 )
-from approver_gui.flows.files import read_file
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
-from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, local_time, say
 from approver_gui.tokens.statements import headline
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEvent,
     File,
     NewEvents,
-    candidate_files,
 )
 from approver_gui.ui.coordinator.ceremony_list import RequestRow
 from approver_gui.ui.coordinator.ceremony_parts import ApproverLine
@@ -139,7 +135,7 @@ class OpenRequests(QObject):
             stages = [
                 (c.id, c.stage.name, c.verified_rejections)
                 for c in state.ceremonies
-                if c.review
+                if c.review or c.verified_rejections
             ]
             session = state.who, state.face, state.roster, stages
         if session != self._session:
@@ -155,10 +151,14 @@ class OpenRequests(QObject):
 
         def read() -> tuple[list[RequestGroup], tuple[FileAccessError, ...]]:
             listing = self.reviews.open_requests(state.face)
-            groups = [
-                RequestGroup(group, tuple(review_status(s, state.roster) for s in group))
-                for group in listing.batches
-            ]
+            groups = []
+            for batch in listing.batches:
+                shown = tuple(
+                    self.reviews.with_standing_rejections(s, state.roster) for s in batch
+                )
+                groups.append(
+                    RequestGroup(shown, tuple(review_status(s, state.roster) for s in shown))
+                )
             return groups, listing.damaged
 
         def take(result: tuple[list[RequestGroup], tuple[FileAccessError, ...]]) -> None:
@@ -260,95 +260,16 @@ class OpenRequests(QObject):
 
     # --- Replies ---
 
-    def take(
-        self,
-        files: Sequence[Path | File],
-        rest: Callable[[Sequence[Path | File]], None],
-        *,
-        are_found: bool = False,
-    ) -> None:
-        """Add the replies to open requests, and pass all other files to ``rest``."""
-        if not self.groups:
-            rest(files)
-            return
-        groups, now = tuple(self.groups.values()), self._context.clock()
-        owners = {s.request.digest: (g.id, s) for g in groups for s in g.requests}
-
-        def add(
-            flow: CoordinateFlow,
-        ) -> tuple[list[tuple[str, str, NewEvents]], list[Path | File]]:
-            state, news, others = flow.require_login(), [], []
-            for file, data, is_found in _contents(files, are_found=are_found):
-                reply = parse_reply(data)
-                owner = owners.get(replied_digest(reply)) if reply else None
-                if owner is None:
-                    if are_found or not is_found:
-                        others.append(file)
-                    continue
-                name = file.name if isinstance(file, Path) else file[0]
-                events = self._add(state, owner[1], (name, data), now, is_found=is_found)
-                news.append((owner[0], owner[1].id, events))
-            for ceremony in state.live():
-                if news and ceremony.review:  # a rejection also applies to the live token
-                    flow.add(ceremony.id, ())
-            return news, others
-
-        def added(result: tuple[list[tuple[str, str, NewEvents]], list[Path | File]]) -> None:
-            news, others = result
-            for group_id, request_id, events in news:
-                self._received |= {(request_id, name): now for name in events.approved}
-                self.told.emit(group_id, NewEvents(now, events.happenings))
-            if news:
-                self.reload()
-            if news and not self._has_live():  # the folders contain nothing else of interest
-                others = [f for f in others if not (isinstance(f, Path) and f.is_dir())]
-            if others:
-                rest(others)
-
-        self._context.do(add, added, self.failed.emit)
-
-    def _has_live(self) -> bool:
-        return any(ceremony.is_live for ceremony in self._context.state.ceremonies)
-
-    def _add(
-        self,
-        state: LoggedIn,
-        stored: StoredRequest,
-        file: File,
-        now: datetime,
-        *,
-        is_found: bool,
-    ) -> NewEvents:
-        """Store one reply and describe its effect. This runs in the background."""
-        before = review_status(self.reviews.store.find(stored.request), state.roster).reviewers
-        added = self.reviews.add_replies([stored], [file], state.roster)
-        after = review_status(added.requests[0], state.roster).reviewers
-        new = [
-            row
-            for row in after
-            if (row.voter.name, row.state) not in {(r.voter.name, r.state) for r in before}
-        ]
-        message = say("{file}: {user} {reply}.")
-        events = [
-            CeremonyEvent(
-                now,
-                Verdict.GOOD if row.state is ReplyState.ACCEPTED else None,
-                message.put(file=file[0], user=row.voter.username, reply=row.state.words()),
-            )
-            for row in new
-        ]
-        if added.warning:
-            events.append(CeremonyEvent(now, Verdict.STOP, added.warning))
-        elif not (events or is_found):
-            verdict, message = None, say("{file} was already added; nothing changed.")
-            if file[1] == unsigned_file(stored):
-                verdict, message = (
-                    Verdict.DOUBT,
-                    say("{file} is not signed. Ask for the signed copy."),
-                )
-            events.append(CeremonyEvent(now, verdict, message.put(file=file[0])))
-        accepted = (row.voter.name for row in new if row.state is ReplyState.ACCEPTED)
-        return NewEvents(now, tuple(events), tuple(accepted))
+    def take(self, replies: Sequence[AddedReply]) -> None:
+        """Log the replies that were added to open requests, and reload the requests."""
+        now = self._context.clock()
+        for reply in replies:
+            for row in reply.changed:
+                if row.state is ReplyState.ACCEPTED:
+                    self._received[reply.request.id, row.voter.name] = now
+            events = NewEvents(now, tuple(_reply_events(reply, now)))
+            self.told.emit(reply.request.batch or reply.request.id, events)
+        self.reload()
 
     def files_of(self, answer: SignedAnswer) -> tuple[File, ...]:
         """Convert the content of an approver's QR code to reply files.
@@ -451,24 +372,23 @@ class OpenRequests(QObject):
             )
 
 
-def _contents(
-    files: Sequence[Path | File], *, are_found: bool
-) -> Iterator[tuple[Path | File, bytes, bool]]:
-    """Yield each file, its content and whether it was found in a folder.
-
-    The content of a folder or an unreadable file is empty.
-    """
-    for file in files:
-        if not isinstance(file, Path):
-            yield file, file[1], are_found
-        elif file.is_dir():
-            yield file, b"", are_found
-            yield from _contents([*candidate_files(file)], are_found=True)
-        else:
-            try:
-                yield file, read_file(file, MAX_FILE_BYTES), are_found
-            except FileAccessError:  # reported with the other files that are not replies
-                yield file, b"", are_found
+def _reply_events(reply: AddedReply, now: datetime) -> Iterator[CeremonyEvent]:
+    file = reply.file
+    for row in reply.changed:
+        message = say("{file}: {user} {reply}.")
+        yield CeremonyEvent(
+            now,
+            Verdict.GOOD if row.state is ReplyState.ACCEPTED else None,
+            message.put(file=file.name, user=row.voter.username, reply=row.state.words()),
+        )
+    if reply.warning:
+        yield CeremonyEvent(now, Verdict.STOP, reply.warning)
+    elif not (reply.changed or file.is_found):
+        verdict, message = None, say("{file} was already added; nothing changed.")
+        if file.data == unsigned_file(reply.request):
+            verdict = Verdict.DOUBT
+            message = say("{file} is not signed. Ask for the signed copy.")
+        yield CeremonyEvent(now, verdict, message.put(file=file.name))
 
 
 def _rejections(group: RequestGroup) -> Iterator[Sentence]:

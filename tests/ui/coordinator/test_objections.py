@@ -117,6 +117,27 @@ def test_rejection_that_arrives_during_confirmation_stops_execution(window, coor
     assert "user2 rejected this operation" in told(window.page.trouble)
 
 
+def test_unread_rejection_in_the_watched_folder_stops_execution(
+    window, coordinator_ui, tmp_path
+):
+    name, data = rejected(window.ready().token)
+    (tmp_path / "drive").mkdir()
+    window.page.watch.choose(tmp_path / "drive")
+    window.settle()
+    (tmp_path / "drive" / name).write_bytes(data)
+    window.press(window.page.view.act)
+    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+
+
+def test_rejection_added_after_its_ceremony_ended_applies_to_the_next_token(window):
+    first = window.begin()
+    window.do(lambda flow: flow.forget(first.id))
+    window.add(rejected(first.token))
+    window.begin()
+    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+
+
 def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmation(
     coordinator_ui,
 ):

@@ -1,0 +1,230 @@
+# SPDX-License-Identifier: Apache-2.0
+"""How ``execute`` waits for signed files, and decides when an operation can be executed."""
+
+import time
+from argparse import Namespace
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from approver_gui.errors import ApproverError, FileAccessError
+from approver_gui.flows.ceremony import batch, objections, outputs, returned_files, signatures
+from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExecute
+from approver_gui.flows.ceremony.checks import cautions, needed
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.operations import Operation
+from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
+from approver_gui.flows.cluster_identity import ClusterRecognition
+from approver_gui.flows.watched_folder import FileKinds, Files, FolderState, WatchedFolder
+from approver_gui.headless import merge_command
+from approver_gui.headless.execute_result import objection_lines
+from approver_gui.headless.signals import SignalHandler
+from approver_gui.headless.terminal import Terminal
+from approver_gui.hsm.port import HsmSession
+from approver_gui.journal import Journal
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence, safe_text
+from approver_gui.tokens.approval_count import FileFinding
+from approver_gui.tokens.file_matching import unrelated_files_message
+from approver_gui.tokens.findings import VERDICT_WORDS
+
+if TYPE_CHECKING:
+    from approver_gui.tokens.rejection import RejectionFile
+
+LOOK_S = 1.5
+"""Seconds between folder scans. Should be at least 1; see ``watched_folder``."""
+
+
+@dataclass(frozen=True, slots=True)
+class ExecuteContext:
+    """The external dependencies of the ``execute`` command."""
+
+    connect: Callable[[], HsmSession]  # creates the session without sending anything
+    journal: Journal
+    clock: Callable[[], datetime]
+    roster_file: Path  # fallback if no roster is given and the cluster is not identified
+    pause: Callable[[float], None] = time.sleep
+    stops: SignalHandler = field(default_factory=SignalHandler)
+    meeting: ClusterRecognition | None = None  # identifies the cluster; has its roster
+    made: signatures.SignatureStore | None = None
+    requests: RequestStore | None = None  # by default, next to ``roster_file``
+
+    @property
+    def reviews(self) -> ReviewRequests:
+        store = self.requests or RequestStore(self.roster_file.with_name("open-requests"))
+        return ReviewRequests(store, self.journal, self.clock)
+
+
+class ApprovalSession:
+    """Base class that waits for signed files and reports each one that arrives."""
+
+    def __init__(
+        self,
+        terminal: Terminal,
+        arguments: Namespace,
+        office: ExecuteContext,
+        flow: CoordinateFlow,
+    ) -> None:
+        self._terminal, self._remark = terminal, terminal.remark
+        self._arguments, self._context, self._flow = arguments, office, flow
+        # Names of unrelated files. They are reported together once all files have been read, or
+        # at the end.
+        self._unrelated_files: list[str] = []
+        self._watched: dict[Path, WatchedFolder] = {}  # kept so that no file is read twice
+        self._reported: set[RejectionFile] = set()
+        # why an approved ceremony has not been executed, by ceremony ID
+        self._obstacles: dict[str, ApproverError] = {}
+        # absent from older callers
+        self._reason = objections.acknowledge(
+            (), getattr(arguments, "override_reason", "")
+        ).reason
+
+    @property
+    def _executions(self) -> tuple[batch.Deed, ...]:
+        state = self._flow.state
+        return (*state.ceremonies, *state.runs)
+
+    def _acknowledge(self, ceremony: Ceremony) -> objections.Acknowledgement:
+        """Print a ceremony's objections before it is executed, and acknowledge them."""
+        if warnings := objection_lines(ceremony):
+            self._remark(str(ceremony.operation.sentence()))
+            for line in warnings:
+                self._remark(line)
+        return objections.acknowledge([ceremony], self._reason, is_unattended=True)
+
+    def _needs_payload(self, ceremonies: Iterable[Ceremony]) -> bool:
+        is_requested = getattr(
+            self._arguments, "with_payload", False
+        )  # absent from older callers
+        return is_requested or any(ceremony.needs_payload for ceremony in ceremonies)
+
+    def _wants_approvals(self, operation: Operation, state: LoggedIn) -> bool:
+        """Print any cautions, and return whether the operation needs approvals."""
+        for caution in cautions(operation, state.survey):
+            self._remark(f"Caution: {caution}")
+        return needed(operation, state.survey, state.who) > 0
+
+    def _wait(
+        self,
+        paths: Iterable[Path],
+        ours: Iterable[tuple[Path, bytes]],
+        waiting: Callable[[], Sequence[Ceremony]],
+        execute: Callable[[], None],
+    ) -> None:
+        """Poll the folders for signed files until no ceremony is waiting or time runs out.
+
+        Args:
+            paths: The folders to watch.
+            ours: Unsigned files that this command wrote, which are ignored.
+            waiting: Returns the ceremonies that have not been executed yet.
+            execute: Executes the ceremonies that have enough approvals.
+        """
+        folders = [
+            self._watched.setdefault(path, WatchedFolder(path, FileKinds.TOKENS))
+            for path in map(Path.absolute, paths)
+        ]
+        for path, data in ours:
+            for folder in folders:
+                folder.leave_out(path.absolute(), data)
+        wait_s, clock = self._arguments.wait, self._context.clock
+        deadline = None if wait_s is None else clock() + timedelta(seconds=wait_s)
+        while waiting():
+            if any(clock() >= ceremony.deadline.at for ceremony in waiting()):
+                self._cancel_blocked()
+            self._flow.tick()
+            for folder in folders:
+                self._add(merge_command.scan_for_new_files(self._terminal, folder))
+            if all(watched.watch.state is not FolderState.BEHIND for watched in folders):
+                self._report_unrelated_files()
+            self._report_rejections()
+            execute()
+            is_over = deadline is not None and clock() >= deadline
+            if waiting() and (is_over or not self._obstacles):
+                self._cancel_blocked(is_last_chance=is_over)
+            if is_over:
+                while remaining := waiting():  # A transaction's tokens all end together.
+                    self._flow.forget(remaining[0].id)
+            elif waiting():
+                self._context.pause(LOOK_S)
+        self._report_unrelated_files()
+
+    def _cleared(self, ceremonies: Sequence[Ceremony]) -> Sequence[Ceremony]:
+        """Return the current state of these ceremonies if all can be executed now, else ().
+
+        The remaining files in the watched folders are read first, and the output is checked. If
+        either fails, the tokens stay active, so that the problem can be fixed without new
+        approvals.
+        """
+        if not all(isinstance(ceremony.stage, ReadyToExecute) for ceremony in ceremonies):
+            return ()
+        obstacle: ApproverError | None = None
+        for folder in self._watched.values():
+            files = folder.look(read_all=True)
+            for name, error in folder.watch.troubles:
+                self._remark(f"  {safe_text(name)}: {error.detail} {error.hint}")
+            self._add(files)
+            obstacle = obstacle or returned_files.unread_error(folder.watch)
+        self._report_rejections()
+        if obstacle is None:  # An unread approval may end a rejection.
+            self._cancel_blocked()
+        current = [self._flow.require_login().ceremony(item.id) for item in ceremonies]
+        before = self._obstacles.get(current[0].id)
+        for ceremony in current:
+            self._obstacles.pop(ceremony.id, None)
+        if not all(isinstance(ceremony.stage, ReadyToExecute) for ceremony in current):
+            return ()
+        try:
+            size = outputs.result_bytes(current)
+            outputs.require_room(self._arguments.out or self._arguments.out_token, size)
+        except FileAccessError as error:
+            obstacle = error
+        if obstacle is None:
+            return current
+        self._obstacles |= {ceremony.id: obstacle for ceremony in current}
+        if before is None or str(before.detail) != str(obstacle.detail):
+            self._remark(f"Not executing yet. {obstacle.title}: {obstacle.detail}")
+        return ()
+
+    def _cancel_blocked(self, *, is_last_chance: bool = False) -> None:
+        if not self._reason and isinstance(self._flow.state, LoggedIn):
+            self._flow.cancel_blocked(is_last_chance=is_last_chance)
+
+    def _report_rejections(self) -> None:
+        """Print each rejection of an active ceremony once, as soon as it is known."""
+        for ceremony in self._flow.refresh_rejections().live():
+            for file in ceremony.verified_rejections:
+                if file not in self._reported:
+                    self._reported.add(file)
+                    self._remark(f"*** REJECTED *** {objections.rejection_words(file)}")
+
+    def _report_unrelated_files(self) -> None:
+        if self._unrelated_files:
+            self._remark(f"  {unrelated_files_message(self._unrelated_files)}")
+            self._unrelated_files = []
+
+    def _is_reported(self, finding: FileFinding) -> bool:
+        return finding.file is not None
+
+    def _add(self, files: Files) -> None:
+        if not files:
+            return
+        state = self._flow.require_login()
+        live = state.live()
+        target = (live or state.ceremonies)[0].id
+        returned = (returned_files.ReturnedFile(*file, target) for file in files)
+        delivery = returned_files.add_returned(self._flow, returned)
+        self._unrelated_files += [file.name for file in delivery.unrelated]
+        for notice in delivery.notices:
+            self._report(notice.verdict, notice.file.name, notice.words)
+        for _names, before, after in delivery.counted.values():
+            known = set(before.findings)
+            for finding in after.findings:
+                if finding not in known and self._is_reported(finding):
+                    self._report(finding.verdict, finding.file or "", finding.words)
+            if len(live) == 1 and after is not before:
+                self._remark(f"Approvals counted: {len(after.votes)} of {after.needed}.")
+
+    def _report(self, verdict: Verdict, name: str, words: Sentence) -> None:
+        self._remark(f"  {VERDICT_WORDS[verdict]!s:<6}{safe_text(name)}: {words}")

@@ -1,0 +1,188 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a rejection applies to its operation until it is approved or overridden."""
+
+import shutil
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.ceremony import Executed
+from approver_gui.flows.ceremony.objections import acknowledge, rejected_by
+from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.returned_files import FinalReader, ReturnedFile, add_returned
+from approver_gui.flows.ceremony.review_requests import ReplyState, review_status
+from approver_gui.flows.watched_folder import FolderContent
+from approver_gui.hsm.requests import Sign
+from approver_gui.hsm.types import Role
+from approver_gui.tokens.voters import Policy
+from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of, reply
+from tests.flows.cluster_harness import ecdsa, word
+from tests.hsm.approvers import approved, approved_sheet
+from tests.ui.coordinator.test_objections import rejected
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    return ReviewHarness(tmp_path)
+
+
+def deliver(custodian, *files):
+    returned = [ReturnedFile(*file) for file in files]
+    return add_returned(custodian.flow, returned, custodian.reviews)
+
+
+def approval(ceremony, name):
+    return (
+        (f"{name}.signed.json", approved(ceremony.original, name)),
+        (f"{name}.signed.sheet.json", approved_sheet(ceremony.sheet, name)),
+    )
+
+
+def current(custodian, ceremony):
+    return custodian.state.ceremony(ceremony.id)
+
+
+def reject_and_restart(custodian):
+    first = custodian.request()
+    deliver(custodian, rejected(first.token, "user3"))
+    custodian.flow.close()
+    custodian.flow = custodian.new_flow()
+    custodian.log_in()
+    return first
+
+
+def execute(custodian, ceremony, reason=""):
+    deliver(custodian, *approval(ceremony, "user1"), *approval(ceremony, "user2"))
+    seen = acknowledge([current(custodian, ceremony)], reason, is_unattended=True)
+    custodian.flow.execute(ceremony.id, acknowledged=seen)
+    assert isinstance(custodian.stage_of(ceremony), Executed)
+    return receipt_of(current(custodian, ceremony))
+
+
+def test_rejection_reaches_the_next_token_and_its_receipt_after_a_restart(custodian):
+    first = reject_and_restart(custodian)
+    receipt = execute(custodian, custodian.request())
+    assert receipt.rejections == (rejected(first.token, "user3")[1],)
+    (file,) = receipt.rejected_files
+    assert (file.statement.body, file.token) == (first.sheet.body, first.token)
+
+
+def test_rejection_does_not_apply_to_other_content(custodian):
+    reject_and_restart(custodian)
+    other = custodian.request(custodian.a_signing(ecdsa(b"another payment")))
+    assert other.verified_rejections == ()
+
+
+@pytest.mark.parametrize(("reason", "names"), [("", "user3"), ("Checked", "")])
+def test_execution_ends_a_rejection_only_with_a_reason(custodian, reason, names):
+    first = reject_and_restart(custodian)
+    execute(custodian, custodian.request(), reason)
+    deliver(custodian, rejected(first.token, "user3"))  # the file is still on the drive
+    assert rejected_by([custodian.request()]) == names
+
+
+@pytest.mark.parametrize(("files", "names"), [(2, ""), (1, "user3")])
+def test_approval_of_a_later_token_ends_a_rejection_only_with_the_sheet(
+    custodian, files, names
+):
+    reject_and_restart(custodian)
+    second = custodian.request()
+    deliver(custodian, *approval(second, "user3")[:files])
+    assert rejected_by([current(custodian, second)]) == names
+    assert rejected_by([custodian.request()]) == names
+
+
+def test_earlier_acceptance_and_approval_do_not_end_a_rejection(custodian):
+    stored = custodian.create()
+    first = custodian.issue(stored)
+    deliver(custodian, rejected(first.token, "user3"))
+    deliver(custodian, reply(stored.request, "user3"), *approval(first, "user3"))
+    custodian.flow.forget(first.id)
+    assert rejected_by([custodian.issue(stored)]) == "user3"
+    roster = custodian.keeper.roster
+    shown = custodian.reviews.with_standing_rejections(
+        custodian.store.find(stored.request), roster
+    )
+    assert review_status(shown, roster).names(ReplyState.REJECTED) == ("user3",)
+
+
+def test_late_rejection_from_another_instance_stops_the_execution(custodian):
+    first = custodian.request()
+    custodian.flow.forget(first.id)
+    second, other = custodian.ready(), custodian.new_flow()
+    other.open_session()
+    other.log_in("user1", Role.CRYPTO_USER, word("user1"))
+    add_returned(other, [ReturnedFile(*rejected(first.token, "user3"))])
+    with pytest.raises(RefusedError, match="user3 rejected"):
+        custodian.execute(second)
+    assert custodian.asked_for(Sign) == 0
+
+
+def test_forged_late_rejection_is_named_and_not_recorded(custodian):
+    first = custodian.request()
+    custodian.flow.forget(first.id)
+    (notice,) = deliver(custodian, rejected(first.token, "user3", "user2")).notices
+    assert "claims to be from user3" in str(notice.words)
+    assert custodian.request().verified_rejections == ()
+
+
+def test_rejection_of_a_withdrawn_request_applies_to_a_new_request(custodian):
+    first = custodian.create()
+    custodian.reviews.withdraw([first])
+    deliver(custodian, rejection_of(first.request, "user3"))
+    receipt = execute(custodian, custodian.issue(custodian.create()))
+    assert [file.digest for file in receipt.rejected_files] == [first.request.digest]
+    (record,) = index_of(custodian.journal).records
+    assert [bool(request.withdrawn) for request in record.requests] == [True, False]
+    assert record.tokens[0].is_executed
+
+
+def test_rejection_still_applies_if_its_file_is_deleted(custodian):
+    reject_and_restart(custodian)
+    shutil.rmtree(custodian.flow.rejections.folder)
+    assert len(execute(custodian, custodian.request(), "Checked").rejections) == 1
+    assert custodian.request().verified_rejections == ()
+
+
+def test_rejection_stored_only_with_its_request_is_imported_at_start_up(custodian):
+    stored = custodian.create()
+    custodian.add_replies(stored, rejection_of(stored.request, "user3"))
+    custodian.journal.set_aside()
+    shutil.rmtree(custodian.flow.rejections.folder)
+    custodian.reviews.start_up()
+    assert rejected_by([custodian.request()]) == "user3"
+
+
+def test_flow_requires_a_reason_from_scripts_if_rejections_block(custodian):
+    custodian.keeper.roster = replace(
+        custodian.keeper.roster, policy=Policy(rejection_blocks=True)
+    )
+    reject_and_restart(custodian)
+    ceremony = custodian.request()
+    with pytest.raises(RefusedError, match="user3 rejected"):
+        execute(custodian, ceremony)
+    assert execute(custodian, ceremony, "Checked").override_reason == "Checked"
+
+
+def test_start_up_deletes_only_payloads_that_no_open_request_needs(custodian):
+    expired = custodian.create()
+    custodian.clock.move(days=8)
+    fresh = custodian.store.payload_path(custodian.create())
+    fresh.with_name("orphan.payload").write_bytes(b"left by a crash")
+    custodian.reviews.start_up()
+    assert [*fresh.parent.glob("*.payload")] == [fresh]
+    assert custodian.reviews.preview(expired).picture is None
+
+
+def test_final_reader_records_rejections_and_refuses_an_incomplete_file(custodian):
+    ceremony, folder = custodian.ready(), custodian.new_folder("drive")
+    name, data = rejected(ceremony.token, "user3")
+    (folder / name).write_bytes(data[:100])
+    with pytest.raises(RefusedError, match=name):
+        FinalReader(FolderContent(folder)).read(custodian.flow)
+    (folder / name).write_bytes(data)
+    FinalReader(FolderContent(folder)).read(custodian.flow)
+    with pytest.raises(RefusedError, match="user3 rejected"):
+        custodian.execute(ceremony)

@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the checks that ``execute`` makes before it uses approvals."""
+
+import os
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.receipt import parse as parse_receipt
+from approver_gui.flows.watched_folder import MAX_FILES_A_LOOK
+from approver_gui.hsm.requests import GenerateToken, Sign
+from approver_gui.keys.roster import dump
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.operation_file import parse_operation
+from approver_gui.tokens.voters import Policy
+from tests.flows.cluster_harness import a_roster
+from tests.headless.codes import DONE, REFUSED, TOO_FEW
+from tests.headless.console import Console
+from tests.headless.test_execute_command import BatchTerminal, Counter, both
+from tests.headless.test_execute_transaction import TransactionTerminal
+from tests.headless.test_request_command import request_signature
+from tests.hsm.approvers import approved_sheet
+from tests.pki.foreign_drafts import csr_draft
+from tests.ui.coordinator.test_objections import rejected
+
+
+@pytest.fixture
+def terminal(tmp_path):
+    return Counter(tmp_path)
+
+
+def block_rejections(terminal):
+    terminal.roster.write_bytes(dump(replace(a_roster(), policy=Policy(rejection_blocks=True))))
+
+
+def reject(terminal, pattern="token.json", name="user1"):
+    """Return an action in which a user rejects the token whose path matches a pattern."""
+
+    def put():
+        (path,) = terminal.folder.glob(pattern)
+        file, data = rejected(parse(path.read_bytes()), name)
+        (terminal.stick / file).write_bytes(data)
+
+    return put
+
+
+def test_blocking_rejection_exits_with_3_until_a_reason_is_given(terminal):
+    block_rejections(terminal)
+    ended = terminal.sign("--json", meanwhile=[reject(terminal)])
+    assert (ended.code, terminal.waits < 5) == (REFUSED, True)
+    assert "--override-reason" in ended.json["words"]
+    for script in ([], [both(terminal)]):
+        terminal.next_token()
+        ended = terminal.sign("--json", meanwhile=script)
+        assert (ended.code, len(ended.json["rejections"])) == (REFUSED, 1)
+    assert terminal.desk.asked_for(Sign) == 0
+    terminal.next_token()
+    assert (
+        terminal.sign("--override-reason", "Checked", meanwhile=[both(terminal)]).code == DONE
+    )
+
+
+def test_blocking_rejection_ends_if_its_user_approves_the_next_token(terminal):
+    block_rejections(terminal)
+    assert terminal.sign("--wait", "3").code == TOO_FEW
+    reject(terminal, name="user3")()
+    terminal.token = terminal.folder / "second.json"
+
+    def approve():
+        sheet = parse_operation(terminal.token.with_suffix(".sheet.json").read_bytes())
+        (terminal.stick / "z.sheet.json").write_bytes(approved_sheet(sheet, "user2", "user3"))
+        both(terminal)()
+
+    ended = terminal.sign("--json", meanwhile=[approve])
+    assert "*** REJECTED *** user3" in ended.err
+    assert (ended.code, ended.json["rejections"]) == (DONE, [])
+
+
+def test_blocking_rejection_stops_only_its_own_file_of_a_batch(tmp_path):
+    terminal = BatchTerminal(tmp_path)
+    block_rejections(terminal)
+    script = [reject(terminal, "tokens/*/?-b-????????.json"), terminal.approve(*"abc")]
+    assert terminal.sign_all(meanwhile=script).code == REFUSED
+    assert terminal.saved() == ["a.json.sig.b64", "c.json.sig.b64"]
+
+
+@pytest.mark.parametrize("reason", ["", "Checked"])
+def test_rejection_of_one_part_applies_to_the_whole_transaction(tmp_path, reason):
+    terminal = TransactionTerminal(tmp_path)
+    block_rejections(terminal)
+    script = [reject(terminal, "tokens/token.part2.json"), terminal.approve()]
+    ended = terminal.sign("--override-reason", reason, meanwhile=script)
+    receipts = [
+        parse_receipt(p.read_bytes()) for p in terminal.out.parent.glob("*.receipt.json")
+    ]
+    expected = (DONE, [1, 1, 1]) if reason else (REFUSED, [])
+    assert (ended.code, [len(receipt.rejections) for receipt in receipts]) == expected
+
+
+def test_rejection_behind_many_newer_files_is_read_before_signing(terminal):
+    def return_drive():
+        reject(terminal)()
+        os.utime(terminal.stick / "user1.rejected.json", (0, 0))
+        for number in range(3 * MAX_FILES_A_LOOK):
+            (terminal.stick / f"x{number}.json").write_bytes(b"{}")
+        both(terminal)()
+
+    assert len(terminal.sign("--json", meanwhile=[return_drive]).json["rejections"]) == 1
+
+
+def test_execution_waits_for_an_incomplete_file_but_not_for_a_growing_log(terminal):
+    def write_log():
+        with (terminal.stick / "log.txt").open("a") as log:
+            log.write("line\n")
+
+    def start_writing():
+        both(terminal)()
+        (terminal.stick / "user1.rejected.json").write_bytes(b'{"payl')
+
+    script = [start_writing, write_log, reject(terminal), *[write_log] * 20]
+    ended = terminal.sign("--json", meanwhile=script)
+    assert "have not been read yet: user1.rejected.json" in ended.err
+    assert (len(ended.json["rejections"]), terminal.waits < 8) == (1, True)
+
+
+@pytest.mark.parametrize("name", ["a.user1.rejected.json", "a.user1.signed.request.json"])
+def test_damaged_reply_is_named(terminal, name):
+    (terminal.stick / name).write_bytes(b'{"payload": 1}')
+    ended = terminal.sign(meanwhile=[both(terminal)])
+    assert f"{name}: The reply is damaged" in ended.err
+
+
+def test_no_token_is_requested_if_the_receipt_cannot_be_written(terminal):
+    terminal.out = terminal.folder / ("n" * 250)
+    with pytest.raises(FileAccessError, match=r"receipt\.json|too long"):
+        terminal.sign()
+    assert terminal.desk.asked_for(GenerateToken) == 0
+
+
+@pytest.mark.parametrize("is_restored", [False, True])
+def test_approvals_are_not_used_while_the_output_folder_is_missing(terminal, is_restored):
+    folder = terminal.folder / "out"
+    folder.mkdir()
+    terminal.out = folder / "signature"
+    script = [folder.rmdir, both(terminal), *[lambda: None] * 3]
+    if is_restored:
+        assert terminal.sign(meanwhile=[*script, folder.mkdir]).code == DONE
+    else:
+        with pytest.raises(FileAccessError):
+            terminal.sign("--wait", "30", meanwhile=script)
+    assert terminal.desk.asked_for(Sign) == is_restored
+
+
+def test_error_for_an_unsaved_csr_names_finish_and_a_usable_receipt(terminal):
+    draft = terminal.folder / "csr.der"
+    draft.write_bytes(csr_draft(terminal.public()))
+    options = ("--sign", draft, "--key", "release-key", "--form", "pem", "--out", terminal.out)
+    with pytest.raises(FileAccessError) as raised:
+        terminal.run(*options, meanwhile=[terminal.out.touch, both(terminal)])
+    (receipt,) = (terminal.made.folder / "receipts").iterdir()
+    assert f"finish {receipt} --form pem" in str(raised.value.detail)
+    again = ("--form", "pem", "--payload", draft, "--out", terminal.folder / "again.csr")
+    assert Console(terminal.folder / "home").run("finish", receipt, *again).code == DONE
+
+
+def test_missing_stored_payload_is_restored_from_a_renamed_file(terminal):
+    request = request_signature(terminal)
+    next(terminal.folder.glob("open-requests/*/*.payload")).unlink()
+    (terminal.stick / "payment.json").rename(terminal.stick / "renamed.bin")
+    options = ("--request", request, "--out", terminal.out)
+    assert terminal.run(*options, meanwhile=[both(terminal)]).code == DONE
