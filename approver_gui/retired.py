@@ -15,9 +15,16 @@ from typing import Annotated, Any, NoReturn, ParamSpec, TypeVar, cast
 from cryptography import x509
 
 from approver_gui.errors import BadSignatureError, TokenFileError
+from approver_gui.flows.approving.record import (
+    AcceptedRequest,
+    OperationRecords,
+    PendingApproval,
+    records_of,
+)
 from approver_gui.incoming import records
 from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
 from approver_gui.incoming.json_text import strict_json
+from approver_gui.journal import Entry, Journal
 from approver_gui.journal.acts import Act
 from approver_gui.keys.store import KeyInfo
 from approver_gui.payloads import csv_tables, iso20022, json_documents
@@ -358,3 +365,24 @@ def extensions_of(found: X509Object) -> Iterator[tuple[Value, Value]]:
 
 def revoked(found: x509.CertificateRevocationList, kind: Sentence) -> PayloadPreview:
     return replace(_x509_preview(found), kind=kind)
+
+
+# --- Journal queries that the operation records replaced ---
+
+
+def accepted_requests(journal: Journal, key_name: str = "") -> tuple[AcceptedRequest, ...]:
+    """Return the accepted requests, oldest first, optionally only those of one key."""
+    reviews = records_of(journal).acceptances()
+    return tuple(review for review in reviews if key_name in ("", review.key_name))
+
+
+def approvals_after(journal: Journal, review: AcceptedRequest) -> tuple[Entry, ...]:
+    """Return the journal entries for tokens that were approved following a review."""
+    return records_of(journal).of(review.content).approvals_for(review)
+
+
+class PendingApprovals(OperationRecords):
+    """Collects the approvals without a receipt from journal entries, given oldest first."""
+
+    def result(self) -> tuple[PendingApproval, ...]:
+        return self.pending()

@@ -25,6 +25,7 @@ from approver_gui.codes.series import MAX_BYTES, CodeError, TypedCodes
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
 from approver_gui.files import make_private_folder
 from approver_gui.flows.approving.sheet import SHEET_ENDING
+from approver_gui.flows.approving.stored_payloads import record_scan
 from approver_gui.flows.approving.token_queue import with_folders
 from approver_gui.flows.files import (
     portable_file_name,
@@ -334,6 +335,7 @@ def keep_received(content: CodeContent, folder: Path, at: datetime) -> tuple[Pat
     place = folder / at.astimezone(UTC).strftime(_TIME)
     try:
         make_private_folder(place)
+        record_scan(place, content.files, at)
     except OSError as error:
         raise unreadable(place, error) from error
     paths = [place / name for name in content.files]

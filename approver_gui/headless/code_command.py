@@ -20,11 +20,8 @@ from approver_gui.codes.pictures import (
 )
 from approver_gui.codes.series import MAX_BYTES, CodeSeries, ReadCodes, TypedCodes, split
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, TokenFileError
-from approver_gui.flows.approving.sheet import (
-    AttachedSheet,
-    collect_related_files,
-    sheet_path_for,
-)
+from approver_gui.flows.approving.folder_search import collect_related_files
+from approver_gui.flows.approving.sheet import AttachedSheet, sheet_path_for
 from approver_gui.flows.code_exchange import (
     ANSWER_VERSION,
     CodeHandOut,

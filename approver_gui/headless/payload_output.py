@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice
 
-from approver_gui.flows.approving.sheet import Comparison
+from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.headless.terminal import Terminal
 from approver_gui.payloads.display import (
     TAB_WIDTH,

@@ -97,7 +97,7 @@ class StoredFacts:
     facts: Mapping[str, str]
     salt: bytes = field(repr=False)
     # for each item name, the concatenated hashes of its values; None if there were too many
-    items: Mapping[str, str] | None = field(repr=False)
+    items: StringMap | None = field(repr=False)
     # the payees in the form that ``remembered`` returns; None if the payload has no payees
     payees: Mapping[str, str] | None = field(default=None, repr=False)
 

@@ -7,7 +7,7 @@ older version did not record, are notes.
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cache
 from typing import Annotated
@@ -25,6 +25,7 @@ from approver_gui.payloads.payment_history import (
     TRANSFER,
     LastAmounts,
     PaymentHistory,
+    combine_payments,
     compact,
     compare_payments,
     record_payments,
@@ -61,6 +62,8 @@ class KeyHistory:
     subjects: StringMap = field(default_factory=dict, repr=False)
     # the payees of transactions, in the form that ``comparing.with_addresses`` returns
     addresses: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
+    # the payees or names, in the form that ``comparing.remembered`` returns
+    names: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
 
     def has_approved(self, sha256: bytes) -> bool:
         """Return whether a payload with this SHA-256 is among those recently approved."""
@@ -99,6 +102,52 @@ def record_payload(
         trust_history.record_subjects(history.subjects, salt, traits),
         comparing.with_addresses(history.addresses or {}, salt, preview.transaction) or None,
     )
+
+
+def history_of(preview: PayloadPreview, salt: bytes, today: date) -> KeyHistory:
+    """Return the history of one operation's payload."""
+    history = record_payload(KeyHistory(salt), preview, b"", today)
+    names = comparing.remembered(comparing.named(preview.traits), salt)
+    return replace(history, digests=(), names=names)
+
+
+def references_of(history: KeyHistory) -> KeyHistory:
+    """Return only the payment references of a history, so that no payee becomes trusted."""
+    payments = history.payments
+    kept = PaymentHistory(references=payments.references, directions=payments.directions)
+    return KeyHistory(history.salt, payments=kept)
+
+
+def without_payments(history: KeyHistory) -> KeyHistory:
+    """Return a history without its payees and references, to save space."""
+    own_accounts, directions = history.payments.own_accounts, history.payments.directions
+    kept = PaymentHistory(own_accounts=own_accounts, directions=directions, is_truncated=True)
+    return replace(history, payments=kept, names=None)
+
+
+def combine(histories: Sequence[KeyHistory], salt: bytes) -> KeyHistory:
+    """Combine the results of :func:`history_of` or of this function, given oldest first."""
+    addresses, names = dict[str, str](), dict[str, str]()
+    for history in histories:
+        names.update(history.names or {})
+        for ends, hashes in (history.addresses or {}).items():
+            both = comparing.check_numbers(addresses.get(ends, "") + hashes)
+            addresses[ends] = "".join(dict.fromkeys(both))
+    return KeyHistory(
+        salt,
+        frozenset[str]().union(*(history.families for history in histories)),
+        frozenset[str]().union(*(history.checks for history in histories)),
+        (),
+        combine_payments(history.payments for history in histories),
+        trust_history.combine_subjects(history.subjects for history in histories),
+        addresses,
+        names,
+    )
+
+
+def is_new_family(preview: PayloadPreview, histories: Sequence[KeyHistory]) -> bool:
+    """Return whether the histories have no payload of this general type."""
+    return not any(_family(preview) in history.families for history in histories)
 
 
 def compare_addresses(
@@ -171,19 +220,26 @@ def compare_payload(
     histories: Sequence[KeyHistory],
     payloads: Sequence[StoredFacts],
     today: date,
+    *,
+    is_first: bool = False,
 ) -> HistoryFindings:
     """Compare a payload with a key's histories and its stored payloads.
 
-    ``histories`` must start with the most recent one.
+    ``histories`` must start with the most recent one. ``is_first`` means that the payload was
+    the first of its type when it was accepted, so it is not reported as new now.
     """
     traits = preview.traits
-    older_payees = cache(lambda: EarlierPayees(payloads))
+    names = [
+        StoredFacts("", 0, b"", {}, it.salt, None, it.names) for it in histories if it.names
+    ]
+    older_payees = cache(lambda: EarlierPayees((*payloads, *names)))
     payments = compare_payments(
         traits,
         [(history.salt, history.payments) for history in histories],
         older_payees,
         today,
         is_repeat=any(history.has_approved(sha256) for history in histories),
+        is_first=is_first,
     )
     warnings, notes = trust_history.compare_subjects(
         traits, [(history.salt, history.subjects) for history in histories]
@@ -191,7 +247,7 @@ def compare_payload(
     if not traits.payees and comparing.named(traits):
         warnings += comparing.judged(traits, older_payees())[0]
     families = {family for history in histories for family in history.families}
-    for finding, is_warning in _change_of_kind(preview, families):
+    for finding, is_warning in () if is_first else _change_of_kind(preview, families):
         (warnings if is_warning else notes).append(finding)
     return HistoryFindings(
         capped((*payments.warnings, *warnings)),

@@ -6,6 +6,7 @@ stored under the hash of the payee's account.
 """
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -13,8 +14,9 @@ from datetime import date
 from decimal import Decimal
 from functools import cache, lru_cache
 from itertools import islice
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 
+from approver_gui.incoming.records import Omitted
 from approver_gui.payloads.comparing import (
     EarlierPayees,
     PayeeState,
@@ -81,6 +83,8 @@ class PaymentHistory:
     # whether some payees are recorded only with the stored payloads
     has_older_payees: bool = False
     is_truncated: bool = False
+    # for each unlabelled reference, its account; needed only to combine histories
+    unlabelled: Annotated[StringMap | None, Omitted(None)] = None
 
     def is_valid(self) -> bool:
         """Return whether the records that were loaded from a file can be parsed."""
@@ -222,6 +226,7 @@ def record_payments(
         return history
     accounts, references = dict(history.accounts), dict(history.references)
     paid: dict[str, dict[str, None]] = {}
+    unlabelled: dict[str, str] = {}
     for account, group in _by_account(payments).items():
         key = salted_hash(salt, account)
         for payment in group:
@@ -237,13 +242,16 @@ def record_payments(
             was_paid = references.pop(digest, None) is not None
             count += kind is ReferenceKind.UNLABELLED and not was_paid
             recurs = kind is ReferenceKind.UNLABELLED and digest in history.references
+            if kind is ReferenceKind.UNLABELLED:
+                unlabelled[digest] = key
             entry = f"{_day(payment, today)} {_amount_text(payment)}"
             references[digest] = _RECURS if recurs else entry
         tags = {_routing_tag(salt, item) for payment in group for item in payment.routing}
-        types = {tag[0] for tag in tags}
-        tags.update(tag for tag in before.routing.split() if tag[0] not in types)
-        totals = _with_totals(before.totals, group)
-        accounts[key] = f"{traits.kind}|{min(count, 9)}|{' '.join(sorted(tags))}|{totals}"
+        routing, totals = (
+            _with_routing(before.routing, tags),
+            _with_totals(before.totals, group),
+        )
+        accounts[key] = f"{traits.kind}|{min(count, 9)}|{routing}|{totals}"
     names = {name: keys for name, keys in history.names.items() if name not in paid}
     names.update((name, " ".join(keys)) for name, keys in paid.items())
     is_truncated = len(names) > MAX_PAYEES or len(references) > MAX_REFERENCES
@@ -259,7 +267,51 @@ def record_payments(
         directions=history.directions | _directions(payments),
         unrecorded=history.unrecorded - {traits.kind},
         is_truncated=history.is_truncated or is_truncated,
+        unlabelled=unlabelled or None,
     )
+
+
+def combine_payments(histories: Iterable[PaymentHistory]) -> PaymentHistory:
+    """Combine histories that have the same salt, given oldest first."""
+    names, accounts, references = dict[str, str](), dict[str, str](), dict[str, str]()
+    own_accounts, directions, is_truncated = set[str](), set[str](), False
+    for history in histories:
+        unlabelled = history.unlabelled or {}
+        recurring = [digest for digest in unlabelled if digest in references]
+        repeats = Counter(unlabelled[digest] for digest in recurring)
+        names.update(history.names)
+        references.update(history.references)
+        references.update(dict.fromkeys(recurring, _RECURS))
+        known = {
+            key: _combine_accounts(accounts[key], history.accounts[key], repeats[key])
+            for key in history.accounts.keys() & accounts.keys()
+        }
+        accounts.update(history.accounts)
+        accounts.update(known)
+        own_accounts |= history.own_accounts
+        directions |= history.directions
+        is_truncated |= history.is_truncated
+    return PaymentHistory(
+        names,
+        accounts,
+        references,
+        frozenset(own_accounts),
+        frozenset(directions),
+        is_truncated=is_truncated,
+    )
+
+
+def _combine_accounts(earlier: str, later: str, repeated_references: int) -> str:
+    old, new = _Account(*earlier.split("|")), _Account(*later.split("|"))
+    count = min(max(int(old.references) + int(new.references) - repeated_references, 0), 9)
+    routing = _with_routing(old.routing, set(new.routing.split()))
+    return f"{new.kind}|{count}|{routing}|{_latest_totals((old.totals + new.totals).split())}"
+
+
+def _with_routing(stored: str, tags: set[str]) -> str:
+    """Return the routing fields, in which new ones replace stored ones of the same type."""
+    types = {tag[0] for tag in tags}
+    return " ".join(sorted({*tags, *(tag for tag in stored.split() if tag[0] not in types)}))
 
 
 def _latest(entries: dict[str, str], count: int) -> dict[str, str]:
@@ -271,12 +323,16 @@ def _directions(payments: Iterable[Payment]) -> set[str]:
 
 
 def _with_totals(stored: str, payments: Sequence[Payment]) -> str:
-    series: dict[str, list[str]] = {}
     latest = (
         f"{direction}:{code}:{total:f}"
         for (direction, code), total in _totals(payments).items()
     )
-    for entry in (*stored.split(), *latest):
+    return _latest_totals((*stored.split(), *latest))
+
+
+def _latest_totals(entries: Iterable[str]) -> str:
+    series: dict[str, list[str]] = {}
+    for entry in entries:
         series.setdefault(entry.rpartition(":")[0], []).append(entry)
     return "".join(f"{entry} " for kept in series.values() for entry in kept[-AMOUNTS_KEPT:])
 
@@ -303,6 +359,7 @@ def compare_payments(
     today: date,
     *,
     is_repeat: bool,
+    is_first: bool = False,
 ) -> PaymentFindings:
     """Compare a file's payments with the history.
 
@@ -313,23 +370,24 @@ def compare_payments(
         histories: The key's histories with their salts, the most recent first.
         older_payees: A slow function that returns the payees stored with the payloads.
         today: The date to assume for payments that have none.
-        is_repeat: Whether the same file was approved before.
+        is_repeat: Whether the history includes this very file.
+        is_first: Whether the history has only later files. Only conflicts are then reported.
     """
     payments = payments_of(traits)
     if not payments:
         return PaymentFindings()
     comparison = _PaymentComparison(traits.kind, histories, older_payees, today)
     if comparison.directions:
-        comparison.run(payments, is_repeat=is_repeat)
+        comparison.run(payments, is_repeat=is_repeat, is_first=is_first)
     elif any(history.unrecorded for _salt, history in histories):
         comparison.notes.append(_NOT_RECORDED)
     is_truncated = any(history.is_truncated for _salt, history in histories)
     if is_truncated or len(traits.payees) > MAX_PAYEES:
         message = say(
-            "For each key, the history keeps only the last {payees} payees and {references}"
-            " references. Older ones are not compared."
+            "For each key, the history keeps only the last {payments} payments, and {payees}"
+            " payees from one file. Older ones are not compared."
         )
-        comparison.notes.append(message.put(payees=MAX_PAYEES, references=MAX_REFERENCES))
+        comparison.notes.append(message.put(payments=MAX_REFERENCES, payees=MAX_PAYEES))
     return PaymentFindings(
         tuple(comparison.warnings),
         tuple(comparison.notes),
@@ -367,9 +425,10 @@ class _PaymentComparison:
         self.known: set[tuple[str, str]] = set()
         self.last_amounts: dict[int, LastAmount] = {}
 
-    def run(self, payments: Sequence[Payment], *, is_repeat: bool) -> None:
-        self._check_direction(payments)
-        self._check_own_accounts(payments)
+    def run(self, payments: Sequence[Payment], *, is_repeat: bool, is_first: bool) -> None:
+        if not is_first:
+            self._check_direction(payments)
+            self._check_own_accounts(payments)
         states: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
         numbers: dict[Payee, list[int]] = {}
         without_amounts = 0
@@ -387,17 +446,22 @@ class _PaymentComparison:
                 if state is PayeeState.KNOWN:
                     is_known = True
                     self.known.add((payee.name, payee.whole))
-            for key, (salt, history) in zip(keys, self._histories, strict=True):
-                if stored := history.accounts.get(key):
-                    before = _Account(*stored.split("|"))
-                    self._check_routing(group, before, salt)
-                    self._find_last_amounts(group, before)
-                    without_amounts += not self._check_amounts(group, before)
-                    if not is_repeat:
-                        self._check_references(account, group, before)
-                    break
-            else:
-                without_amounts += is_known
+            stored = [
+                (salt, _Account(*history.accounts[key].split("|")))
+                for key, (salt, history) in zip(keys, self._histories, strict=True)
+                if key in history.accounts
+            ]
+            totals = "".join(known.totals for _salt, known in reversed(stored))
+            before = (stored[0][1] if stored else _Account())._replace(totals=totals)
+            if stored and not is_first:
+                self._check_routing(group, before, stored[0][0])
+                self._find_last_amounts(group, before)
+                without_amounts += not self._check_amounts(group, before)
+            without_amounts += is_known and not stored
+            if not is_repeat:
+                self._check_references(account, group, before)
+        if is_first:
+            states[PayeeState.NEW] = []
         if self._is_unrecorded and states[PayeeState.NEW]:
             states[PayeeState.NEW] = []
             self.notes.append(_NOT_RECORDED)

@@ -72,7 +72,14 @@ class RowMark(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class RowFinding(Sentence):
+class CombinedFinding(Sentence):
+    """A message that may stand for several findings, such as "3 more warnings"."""
+
+    members: tuple[Sentence, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+
+
+@dataclass(frozen=True, slots=True)
+class RowFinding(CombinedFinding):
     """A message with a mark for every affected payment, even if its text names only some."""
 
     marks: tuple[RowMark, ...] = field(default=(), repr=False)
@@ -95,10 +102,10 @@ def standing_for(message: Sentence, findings: Sequence[Sentence]) -> Sentence:
     """Return a summary message that has the row marks of all the findings it replaces."""
     tied = [finding for finding in findings if isinstance(finding, RowFinding)]
     if not tied:
-        return message
+        return CombinedFinding(message.template, message.values, members=tuple(findings))
     marks = tuple([mark for finding in tied for mark in finding.marks])
     is_only = len(tied) == len(findings) and all(item.is_only_about_rows for item in tied)
-    return RowFinding(message.template, message.values, marks, is_only)
+    return RowFinding(message.template, message.values, marks, is_only, members=tuple(findings))
 
 
 @dataclass(frozen=True, slots=True)

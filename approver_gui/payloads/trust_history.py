@@ -8,7 +8,7 @@ with and causes no warning.
 
 import ipaddress
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
 
@@ -107,6 +107,19 @@ def record_subjects(subjects: Subjects, salt: bytes, traits: ComparableFacts) ->
     return dict(islice(updated.items(), max(0, len(updated) - MAX_SUBJECTS), None))
 
 
+def combine_subjects(histories: Iterable[Subjects]) -> Subjects:
+    """Combine subjects that were recorded with the same salt, given oldest first."""
+    combined: dict[str, str] = {}
+    for subjects in histories:
+        known = {
+            key: " ".join({*combined.pop(key).split(), *subjects[key].split()})
+            for key in subjects.keys() & combined.keys()
+        }
+        combined |= subjects
+        combined |= known
+    return dict(islice(combined.items(), max(0, len(combined) - MAX_SUBJECTS), None))
+
+
 def inherit_subject(
     subjects: Subjects, salt: bytes, kind: str, facts: Mapping[str, str]
 ) -> Subjects:
@@ -153,7 +166,7 @@ def compare_subjects(
                 continue
             if right.only_after and not _had(earlier, right.only_after):
                 continue
-            is_unrecorded = right.name.startswith("domain ") and _had(earlier, _ALL_NAMES)
+            is_unrecorded = right.name.startswith("domain ") and _had(earlier[:1], _ALL_NAMES)
             (warnings if right.is_warning and not is_unrecorded else notes).append(right.gained)
     if grants and any(len(subjects) >= MAX_SUBJECTS for _salt, subjects in histories):
         message = say(

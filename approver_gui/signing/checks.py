@@ -159,6 +159,10 @@ class Finding:
     verdict: Verdict
     words: Sentence
     is_note: bool = field(default=False, kw_only=True)
+    # whether a note is shown on the first screen, and not only in the list of checks
+    is_featured: bool = field(default=False, kw_only=True, compare=False)
+    # identifies a warning whose message can change while the problem stays the same
+    subject: str = field(default="", kw_only=True, compare=False)
 
     @property
     def mark(self) -> str:

@@ -7,8 +7,9 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QButtonGroup, QPushButton, QStackedWidget, QWidget
 
+from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.flows.approving.overview import OperationOverview, operation_facts
-from approver_gui.flows.approving.sheet import AttachedSheet, Comparison
+from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.payloads.display import COVERAGE_WORDS
 from approver_gui.payloads.main_list import MainList, is_accepted_by_rows, marks_by_payment
 from approver_gui.payloads.preview import Coverage, PayloadPreview

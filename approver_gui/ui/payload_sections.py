@@ -13,7 +13,7 @@ from itertools import zip_longest
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
 
-from approver_gui.flows.approving.sheet import Comparison
+from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.payloads.display import (
     TAB_WIDTH,
     escape_lines,

@@ -85,6 +85,7 @@ class PracticeWindows(QObject):
                 session.clock,
                 lambda: self._network_state().noted,
                 is_own=session.is_own,
+                received=user.places.received_folder,
             ),
             key_manager=PracticeKeyManager(user.store, user.journal),
         )

@@ -2,15 +2,17 @@
 """Checks K1 to K5, for a payload that is the draft of a certificate, CSR or CRL."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from approver_gui.flows.approving.sheet import ApprovedCrl, AttachedSheet
+from approver_gui.flows.approving.history_types import ApprovedCrl
+from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.incoming.file_types import SEQUENCE
 from approver_gui.payloads.comparing import StoredFacts, check_number, check_numbers
 from approver_gui.payloads.preview import MOST_NAMED, CrlFacts, Value, cut
 from approver_gui.signing.checks import Finding, doubt, good, note
 from approver_gui.text import grouped, say
+from approver_gui.tokens.content import json_digest
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,9 +105,10 @@ def _check_revocations(count: int, serials: Sequence[str] = ()) -> Finding:
         "This CRL lacks {count} of the revocations in the last one that you approved, so those"
         " certificates would be trusted again. Serial numbers: {serials}."
     )
-    return doubt(
+    finding = doubt(
         "K4", message, count=grouped(count), serials=tuple(shown) or say("not recorded")
     )
+    return replace(finding, subject=json_digest((count, serials)))
 
 
 def _check_number(number: int | None, last: int | None) -> Finding:
@@ -120,7 +123,7 @@ def _check_number(number: int | None, last: int | None) -> Finding:
     )
     if number is None:
         message = say("This CRL has no number. The last one that you approved had {last}.")
-    return doubt("K5", message, number=number, last=last)
+    return replace(doubt("K5", message, number=number, last=last), subject="number")
 
 
 def _check_with_hashes(crl: CrlFacts, last: StoredFacts) -> Iterator[Finding]:

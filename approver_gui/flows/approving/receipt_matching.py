@@ -5,12 +5,16 @@ An approver has no roster, so only the journal and the approver's own keys are t
 """
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.errors import JournalError, TokenFileError
+from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
+from approver_gui.flows.approving.record import OperationRecords, records_of
+from approver_gui.flows.approving.stored_payloads import ReviewedPayloads
 from approver_gui.flows.files import read_file
 from approver_gui.flows.receipt import (
     MAX_FILE_BYTES,
@@ -24,8 +28,10 @@ from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop, worst_verdict
 from approver_gui.text import Sentence, say
+from approver_gui.tokens.content import content_facts
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.operation_file import encoding
+from approver_gui.tokens.statements import headline
 
 NOT_VERIFIED = say(
     "The other approvers' signatures and the quorum are not verified here. To verify them,"
@@ -95,10 +101,13 @@ class ReceiptMatch:
                 "The receipt was not recorded in the journal. Keep this file, and inform the"
                 " other approvers and the person responsible for the key."
             )
-        if not self.is_match:
-            return say("Not recorded: only a matching receipt is recorded in the journal.")
         if self.recorded_at is None:
             return say("Not yet recorded in the journal.")
+        if not self.is_match:
+            return say(
+                "Noted in the journal at {time}, so that you are warned if this operation is"
+                " requested again. It does not count as a matching receipt."
+            ).put(time=self.recorded_at)
         return say("Recorded in the journal at {time}.").put(time=self.recorded_at)
 
 
@@ -131,7 +140,8 @@ def match_receipt(
             say("Choose the file that you approved."),
         )
     digest, sheet_digest = receipt.token.digest.hex(), sha256(receipt.sheet.body).hexdigest()
-    approvals = journal.find(Act.TOKEN_SIGNED, digests=digest) if journal else ()
+    records = records_of(journal) if journal else OperationRecords()
+    approvals = records.about_token(digest, Act.TOKEN_SIGNED)
     same_sheet = [entry for entry in approvals if entry.facts.get("sheet") == sheet_digest]
     approval = same_sheet[-1] if same_sheet else None
     findings = [_token_finding(receipt, approvals)]
@@ -146,36 +156,43 @@ def match_receipt(
         for finding in check_execution(receipt, seen, is_digest_verified=is_verified)
         if approval or finding.verdict is Verdict.STOP
     )
-    if journal and approval:
-        findings += _reuse_findings(receipt, journal)
-    recorded = journal.find(Act.RECEIPT_MATCHED, digests=digest) if journal else ()
-    recorded_at = recorded[0].at if recorded else None
+    if approval:
+        findings += _reuse_findings(receipt, records)
+    is_match = worst_verdict(findings) is Verdict.GOOD
+    events = (Act.RECEIPT_MATCHED,) if is_match else (Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED)
+    recorded_at = next((entry.at for entry in records.about_token(digest, *events)), None)
     return ReceiptMatch(path, receipt, tuple(findings), approval, recorded_at)
 
 
-def record_match(match: ReceiptMatch, journal: Journal) -> ReceiptMatch:
-    """Record a matching receipt in the journal, unless it is already recorded.
+def record_match(
+    match: ReceiptMatch, journal: Journal, received: Path | None = None
+) -> ReceiptMatch:
+    """Record a receipt in the journal, unless it is already recorded or has a stop.
+
+    A receipt with a warning, such as one for a token that only others approved, is noted so
+    that a second request for its operation is questioned. The stored copies of the payload are
+    then deleted, including those in the folder of scans, ``received``.
 
     If the journal cannot be written, the error is returned in the result's ``journal_error``.
     """
-    if not match.is_match or match.approval is None or match.recorded_at:
+    if match.verdict is Verdict.STOP or match.recorded_at:
         return match
-    names = ("operation", "work", "sheet", "payload_digest", "key_fingerprint")
-    facts: dict[str, Fact] = {
-        name: fact for name, fact in match.approval.facts.items() if name in names
-    }
-    if match.is_signed:
-        facts["result_id"] = _signature_id(match.receipt)
+    sheet, event = match.receipt.sheet.sheet, Act.RECEIPT_NOTED
+    facts: dict[str, Fact] = {"operation": str(headline(sheet)), **content_facts(sheet)}
+    if match.is_match and match.approval:
+        names, event = ("operation", "work", "sheet", "key_fingerprint"), Act.RECEIPT_MATCHED
+        facts |= {name: fact for name, fact in match.approval.facts.items() if name in names}
+        facts["result_proven"] = match.is_signed
+        if match.is_signed:
+            facts["result_id"] = _signature_id(match.receipt)
+    digests = (match.receipt.token.digest.hex(),)
     try:
-        entry = journal.record(
-            Act.RECEIPT_MATCHED,
-            file=str(match.path),
-            digests=(match.receipt.token.digest.hex(),),
-            result_proven=match.is_signed,
-            **facts,
-        )
+        entry = journal.record(event, file=str(match.path), digests=digests, **facts)
     except JournalError as error:
         return replace(match, journal_error=error)
+    with suppress(OSError):  # Every comparison reports a history that cannot be written.
+        EarlierPayloads.beside(journal.path).confirm(entry.text("content"))
+    ReviewedPayloads.beside(journal.path, received).sweep(journal, entry.at)
     return replace(match, recorded_at=entry.at)
 
 
@@ -244,7 +261,7 @@ def _own_signature_finding(
     return doubt("J3", message)
 
 
-def _reuse_findings(receipt: ReceiptFile, journal: Journal) -> Iterator[Finding]:
+def _reuse_findings(receipt: ReceiptFile, records: OperationRecords) -> Iterator[Finding]:
     """Report an HSM signature that is already recorded for another token.
 
     A signature does not name its token. If one payload was approved twice, a single signature
@@ -252,7 +269,7 @@ def _reuse_findings(receipt: ReceiptFile, journal: Journal) -> Iterator[Finding]
     """
     if not receipt.signature:
         return
-    for entry in journal.find(Act.RECEIPT_MATCHED, result_id=_signature_id(receipt)):
+    for entry in records.with_result(_signature_id(receipt)):
         if receipt.token.digest.hex() not in entry.texts("digests"):
             message = say(
                 "The same HSM signature is in the receipt for another token, recorded at"

@@ -14,13 +14,10 @@ from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError
+from approver_gui.flows.approving.folder_search import related_files, sheets
 from approver_gui.flows.approving.judging import TokenOpened
-from approver_gui.flows.approving.reviews import (
-    AcceptedRequest,
-    accepted_requests,
-    content_facts,
-)
-from approver_gui.flows.approving.sheet import SHEET_ENDING, related_files, sheets
+from approver_gui.flows.approving.record import AcceptedRequest, records_of
+from approver_gui.flows.approving.sheet import SHEET_ENDING
 from approver_gui.flows.approving.token_queue import (
     MAX_FILES,
     FileOutcome,
@@ -34,6 +31,7 @@ from approver_gui.signing.checks import TOKEN_LIFE, Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token, digests, parse
+from approver_gui.tokens.content import content_digest
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest
 from approver_gui.tokens.statements import headline, meaning
@@ -46,6 +44,7 @@ _DECISIONS: Mapping[str, FileOutcome] = {
     Act.TOKEN_SIGNED: FileOutcome.APPROVED,
     Act.TOKEN_REJECTED: FileOutcome.REJECTED,
     Act.REQUEST_ACCEPTED: FileOutcome.ACCEPTED,
+    Act.ACCEPTANCE_WITHDRAWN: FileOutcome.WITHDRAWN,
 }
 _Sheets = Mapping[bytes, Sequence[tuple[Path, OperationRequest]]]
 
@@ -71,6 +70,7 @@ class ListedRequest:
     digest: str = ""  # in hex; empty if the file is neither a token nor a request
     content: str = ""  # identifies the operation, as in the journal
     other_digests: tuple[str, ...] = ()  # of the other tokens of its transaction, if listed
+    acceptance: AcceptedRequest | None = None  # set while it is waiting for its token
 
     @property
     def is_open(self) -> bool:
@@ -105,7 +105,7 @@ def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRe
         expires=expires,
         is_request=isinstance(token, ReviewRequest),
         digest=next((digest.hex() for digest in digests(token)), ""),
-        content=str(content_facts(sheet)["content"]) if sheet else "",
+        content=content_digest(sheet) if sheet else "",
     )
 
 
@@ -214,13 +214,15 @@ def _sheets_next_to(path: Path) -> _Sheets:
 def _with_history(
     rows: Sequence[ListedRequest], journal: Journal, now: datetime
 ) -> list[ListedRequest]:
-    reviews = accepted_requests(journal) if any(row.content for row in rows) else ()
-    reviewed = {review.entry.facts.get("content") for review in reviews if now < review.until}
+    if not any(row.digest for row in rows):
+        return list(rows)
+    records = records_of(journal)
 
     def with_status(row: ListedRequest) -> ListedRequest:
-        if row.digest and (entries := journal.find(*_DECISIONS, digests=row.digest)):
+        record = records.of(row.content)
+        if entries := records.about_token(row.digest, *_DECISIONS):
             return replace(row, outcome=_DECISIONS[entries[-1].act])
-        is_reviewed = row.content in reviewed and not row.is_request
+        is_reviewed = record.review(now) is not None and not row.is_request
         return replace(row, step=NextStep.CONFIRM) if is_reviewed else row
 
     return [with_status(row) for row in rows]
@@ -247,7 +249,7 @@ def files_on(drives: Iterable[Path], received: Path) -> tuple[Path, ...]:
     """Return the tokens and requests on some drives and in the latest QR code scans."""
     scans: list[Path] = []
     with suppress(OSError):
-        scans = sorted(received.iterdir(), reverse=True)[:MAX_SCANS]
+        scans = sorted(filter(Path.is_dir, received.iterdir()), reverse=True)[:MAX_SCANS]
     paths: list[Path] = []
     for folder in (*with_batch_folders(tuple(drives)), *scans):
         with suppress(ApproverError):  # the user did not choose this folder
@@ -273,10 +275,11 @@ def merged(
             rows.append(row.at(now))
     arrived = {row.content for row in rows if row.is_open and not row.is_request}
     for review in awaiting:
-        content = str(review.entry.facts.get("content", ""))
-        if now < review.until and content not in arrived:
+        if now < review.until and review.content not in arrived:
             name = review.payload_name or review.summary
-            waiting = ListedRequest(None, name, step=NextStep.TOKEN, expires=review.until)
+            waiting = ListedRequest(
+                None, name, step=NextStep.TOKEN, expires=review.until, acceptance=review
+            )
             rows = [row for row in rows if row.digest != review.request or row.is_open]
             rows.append(waiting)
     return tuple(rows)

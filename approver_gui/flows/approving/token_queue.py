@@ -38,6 +38,7 @@ class FileOutcome(Enum):
     ACCEPTED = say("accepted")
     EXPIRED = say("expired")
     REPLACED = say("replaced by its token")
+    WITHDRAWN = say("acceptance withdrawn")
 
 
 OUTCOME_WORDS = {outcome: outcome.value for outcome in FileOutcome}

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from approver_gui.flows.approving.judging import check_payload
+from approver_gui.flows.approving.content_checks import check_content
 from approver_gui.flows.approving.overview import OperationOverview, overview
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.ceremony.ceremony import LoggedIn
@@ -19,7 +19,7 @@ from approver_gui.flows.ceremony.transactions import SignTransaction
 from approver_gui.signing.checks import Finding, Verdict, note
 from approver_gui.text import say
 from approver_gui.tokens.operation_file import new
-from approver_gui.tokens.sheet import OperationRequest, PayloadFacts, check_operation
+from approver_gui.tokens.sheet import OperationRequest, PayloadFacts
 
 # A fixed time makes drafts of the same operation equal.
 _DRAFT_TIME = datetime(2025, 1, 1, tzinfo=UTC)
@@ -81,7 +81,7 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
         content = draft.payload.preview()
         seen = PayloadFacts.SAME if content else PayloadFacts.ABSENT
     enclosed = AttachedSheet(Path(), new(draft.sheet), seen, picture=content)
-    findings = (*check_operation(draft.sheet, seen), *check_payload(enclosed))
+    findings = tuple(check_content(enclosed))
     if draft.sheet.key and draft.sheet.key.fingerprint is None:
         message = say(
             "The public key has not been read from the cluster yet. Approvers will see the"

@@ -8,8 +8,8 @@ from pathlib import Path
 from approver_gui.errors import OtherFileError, RefusedError
 from approver_gui.flows import receipt
 from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.folder_search import HashingProgress, find_related_files
 from approver_gui.flows.approving.judging import TokenOpened
-from approver_gui.flows.approving.sheet import HashingProgress, find_related_files
 from approver_gui.flows.files import read_file
 from approver_gui.flows.key_management import KeyManager
 from approver_gui.journal import Journal
@@ -36,8 +36,9 @@ class PracticeApproveFlow(ApproveFlow):
         network: Callable[[], str] | None = None,
         *,
         is_own: Callable[[Token], bool],
+        received: Path | None = None,
     ) -> None:
-        super().__init__(store, journal, clock, network)
+        super().__init__(store, journal, clock, network, received=received)
         self._is_own = is_own
 
     def opening(

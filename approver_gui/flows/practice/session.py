@@ -18,7 +18,6 @@ from pathlib import Path
 
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.flow import ApproveFlow
-from approver_gui.flows.approving.reviews import content_facts
 from approver_gui.flows.approving.sheet import sheet_path_for
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.flows.practice.samples import (
@@ -37,6 +36,7 @@ from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.codec import Token, digests, parse
+from approver_gui.tokens.content import content_facts
 from approver_gui.tokens.sheet import (
     AS_DATA,
     SIGN_TRANSACTION,

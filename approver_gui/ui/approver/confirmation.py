@@ -13,7 +13,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.flow import PendingSignature, UnseenConsent
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.overview import overview
-from approver_gui.flows.approving.reviews import AcceptedRequest
+from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
 from approver_gui.text import local_time

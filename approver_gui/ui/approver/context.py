@@ -40,7 +40,11 @@ class ApproverContext(WindowContext):
     ) -> None:
         super().__init__(places, settings, clock)
         self.approving = approving or ApproveFlow(
-            store, journal, clock, look and (lambda: look().noted)
+            store,
+            journal,
+            clock,
+            look and (lambda: look().noted),
+            received=places.received_folder,
         )
         self.journal = journal
         self.care = key_manager or KeyManager(store, journal)

@@ -22,10 +22,11 @@ from approver_gui.flows.approving.flow import (
     SignedRejection,
     TokenSaved,
     TokenSigned,
-    role_for,
     save_rejection,
 )
 from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.record import AcceptedRequest
+from approver_gui.flows.approving.signer import role_for
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
@@ -216,6 +217,7 @@ class DecisionSteps:
                 out=request.path,
                 unseen=request.unseen,
                 note=request.note,
+                replaces=request.replaces,
             ),
             signed,
             failed,
@@ -303,6 +305,22 @@ class DecisionSteps:
                 self._page.open_next()
 
         self._run(reject, rejected, dialog.fail)
+
+    def ask_to_withdraw(self, review: AcceptedRequest) -> None:
+        from approver_gui.ui.approver.approve_dialogs import WithdrawAcceptanceDialog
+
+        name = review.payload_name or review.summary
+        dialog = WithdrawAcceptanceDialog(name, self._page)
+
+        def withdrawn(_none: None) -> None:
+            dialog.succeed()
+            self._page.show_list()
+            self._page.show_done(
+                tr("You withdrew your acceptance of {name}.").format(name=name)
+            )
+
+        withdraw = partial(self._flow.withdraw, review)
+        dialog.open_for(lambda _values: self._run(withdraw, withdrawn, dialog.fail))
 
     def show_rejected_notice(self) -> None:
         """Report the latest rejection, unless it has been reported already."""

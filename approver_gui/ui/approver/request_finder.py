@@ -8,12 +8,13 @@ from pathlib import Path
 from PySide6.QtCore import QObject, Signal
 
 from approver_gui.errors import JournalError
+from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.flows.approving.request_list import ListedRequest, files_on, list_files
-from approver_gui.flows.approving.reviews import AcceptedRequest
+from approver_gui.flows.approving.stored_payloads import unrecorded_files
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.worker import Worker
 
-_Found = tuple[tuple[ListedRequest, ...], tuple[AcceptedRequest, ...]]
+_Found = tuple[tuple[ListedRequest, ...], tuple[AcceptedRequest, ...], tuple[Path, ...]]
 
 
 class RequestFinder(QObject):
@@ -31,6 +32,7 @@ class RequestFinder(QObject):
         self._drives: tuple[Path, ...] = ()
         self.files: tuple[ListedRequest, ...] = ()
         self.awaiting: tuple[AcceptedRequest, ...] = ()
+        self.old_scans: tuple[Path, ...] = ()  # files that are never deleted automatically
 
     def use_drives(self, drives: Sequence[Path]) -> None:
         self._drives = tuple(drives)
@@ -43,11 +45,12 @@ class RequestFinder(QObject):
             awaiting: tuple[AcceptedRequest, ...] = ()
             with suppress(JournalError):  # reported when a file or the journal is opened
                 awaiting = context.approving.awaiting_token()
-            paths = files_on(drives, context.places.received_folder)
-            return list_files(paths, context.journal, now), awaiting
+            received = context.places.received_folder
+            rows = list_files(files_on(drives, received), context.journal, now)
+            return rows, awaiting, unrecorded_files(received)
 
         def take(found: _Found) -> None:
-            self.files, self.awaiting = found
+            self.files, self.awaiting, self.old_scans = found
             self.changed.emit()
 
         self._worker.run(find, take, context.trouble.emit)

@@ -3,7 +3,6 @@
 
 from collections.abc import Sequence
 from functools import partial
-from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
@@ -57,7 +56,7 @@ def status_of(row: ListedRequest) -> tuple[str, str]:
 
 
 class ListedRequestRow(QWidget):
-    """One request's name, expiry and status, with a button if it has a file to open."""
+    """One request's name, expiry and status, with a button to open or withdraw it."""
 
     def __init__(self, row: ListedRequest) -> None:
         super().__init__()
@@ -70,7 +69,8 @@ class ListedRequestRow(QWidget):
         self.name = Label(name, role="strong", wrap=True, focus=row.path is None)
         self.status = StatusLine(*status_of(row), wrap=True)
         label = tr("Confirm") if row.step is NextStep.CONFIRM else tr("Review")
-        self.open: QPushButton = button(label if row.is_open else tr("Open"))
+        label = tr("Withdraw...") if row.acceptance else label if row.is_open else tr("Open")
+        self.open: QPushButton = button(label)
         self.open.setMinimumWidth(max(scaled(_BUTTON_WIDTH), self.open.sizeHint().width()))
         policy = self.open.sizePolicy()
         policy.setRetainSizeWhenHidden(True)
@@ -82,13 +82,14 @@ class ListedRequestRow(QWidget):
         columns = TurningRow(title, self.status, narrowest=180)
         columns.line.setStretch(0, 2)
         self.setLayout(hbox(columns, self.open, spacing=GAP, margin=(0, 10, 0, 10), grows=0))
-        self.open.setVisible(row.path is not None)
+        self.open.setVisible(row.path is not None or row.acceptance is not None)
 
 
 class RequestList(QWidget):
     """A list of the open requests, with the expired and used ones collapsed below it."""
 
     chosen = Signal(object)  # carries the path of the file to open
+    withdrawal_asked = Signal(object)  # carries the AcceptedRequest
 
     def __init__(self) -> None:
         super().__init__()
@@ -115,7 +116,7 @@ class RequestList(QWidget):
                 if index:
                     layout.addWidget(Rule())
                 widget = ListedRequestRow(row)
-                widget.open.clicked.connect(partial(self._choose, row.path))
+                widget.open.clicked.connect(partial(self._choose, row))
                 layout.addWidget(widget)
                 self.rows.append(widget)
             if len(rows) > MAX_ROWS:
@@ -128,8 +129,11 @@ class RequestList(QWidget):
         set_tab_order(list(reading_order(self._layout)))
         return True
 
-    def _choose(self, path: Path | None, _checked: bool = False) -> None:
-        self.chosen.emit(path)
+    def _choose(self, row: ListedRequest, _checked: bool = False) -> None:
+        if row.acceptance:
+            self.withdrawal_asked.emit(row.acceptance)
+        else:
+            self.chosen.emit(row.path)
 
 
 class FileQueue(QWidget):

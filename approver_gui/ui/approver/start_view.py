@@ -23,7 +23,7 @@ from approver_gui.ui.layouts import (
     widget_of,
 )
 from approver_gui.ui.page_stack import PageStack, ScrollArea
-from approver_gui.ui.panels import DropArea
+from approver_gui.ui.panels import DropArea, MessagePanel
 from approver_gui.ui.theme import colours, tr
 from approver_gui.ui.welcome import WelcomeCard, WelcomeView, centred, practice_card, practise
 from approver_gui.ui.widgets import ElidedLabel, Icon, Label, button, button_words
@@ -53,7 +53,12 @@ class StartView(QWidget):
         self.read_code = icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit)
         self.drives, self.requests = StickNotice(find_drives), RequestList()
         self.drives.chosen.connect(self.dropped)
-        self._found = widget_of(vbox(None, self.drives, self.requests, spacing=GAP))
+        self.list_old_scans = button(tr("Show the list..."))
+        self.old_scans = MessagePanel("note", acts=(self.list_old_scans,))
+        self.old_scans.hide()
+        self._found = widget_of(
+            vbox(None, self.drives, self.requests, self.old_scans, spacing=GAP)
+        )
         prompt = tr("Drop requests, tokens or receipts here, or plug in a USB drive.")
         area, centre = DropArea(prompt), Qt.AlignmentFlag.AlignCenter
         area.dropped.connect(self.dropped)
@@ -116,6 +121,10 @@ class StartView(QWidget):
             self._order_tabs()
             if had_focus:
                 self.setFocus()
+
+    def show_old_scans(self, count: int) -> None:
+        message = tr("Unencrypted files from earlier QR code scans on this computer: {count}")
+        self.old_scans.tell(message.format(count=count) if count else "")
 
     def show_recent(self, recent: Sequence[str]) -> None:
         if tuple(recent) == self._recent_names:

@@ -16,7 +16,6 @@ from approver_gui.tokens.codec import Token, digests
 from approver_gui.tokens.findings import LabelledValue, Value
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
-from approver_gui.tokens.sheet import approved_before
 from approver_gui.tokens.statements import (
     claimed_statements,
     meaning,
@@ -176,23 +175,8 @@ def is_transaction(opened: TokenOpened) -> bool:
 
 
 def prominent_notes(opened: TokenOpened) -> list[Finding]:
-    """Return the notes about earlier reviews and approvals, which are easy to miss.
-
-    The note about the last approval for the same key is omitted if the content is already shown
-    in comparison with that approval, or if the operation was already reviewed.
-    """
-    compared = opened.enclosed.compared if opened.enclosed else None
-    is_reminded = opened.review is not None or (compared is not None and compared.has_history)
-    same_payload = approved_before(opened.judged_at).words.template
-    return [
-        finding
-        for finding in opened.findings
-        if finding.mark == "note"
-        and finding.check_id in ("V2", "V4", "T13", "S3", "S6", "S8")
-        and not (
-            is_reminded and finding.check_id == "S8" and finding.words.template != same_payload
-        )
-    ]
+    """Return the notes that belong on the first screen."""
+    return [finding for finding in opened.findings if finding.is_note and finding.is_featured]
 
 
 class TokenCountdown(TimeLeft):

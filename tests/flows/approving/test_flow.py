@@ -18,9 +18,8 @@ from approver_gui.errors import (
     TokenFileError,
     WrongPassphraseError,
 )
-from approver_gui.flows.approving.flow import (
-    MAX_REASON_CHARACTERS,
-    TokenOpened,
+from approver_gui.flows.approving.flow import MAX_REASON_CHARACTERS, TokenOpened
+from approver_gui.flows.approving.signer import (
     question_of_role,
     require_any_key,
     role_for,

@@ -11,14 +11,13 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import TokenFileError
-from approver_gui.flows.approving.sheet import (
+from approver_gui.flows.approving.folder_search import (
     MOST_FILES,
     MOST_READ,
     collect_related_files,
-    question,
-    recorded_question,
     with_payload,
 )
+from approver_gui.flows.approving.sheet import question, recorded_question
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, MOST_COMPARED
 from approver_gui.tokens.sheet import PayloadFacts, SheetCluster, SheetKey
 from tests.flows.approving.operation import (

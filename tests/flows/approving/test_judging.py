@@ -10,7 +10,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.flow import TokenOpened
-from approver_gui.flows.approving.judging import asked_facts
+from approver_gui.flows.approving.record_checks import asked_facts
 from approver_gui.flows.approving.sheet import question
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.sheet import SheetCluster, SheetKey

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.approving.pending_approvals import PendingApprovals
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
+from approver_gui.flows.approving.record import OperationRecords
 from approver_gui.flows.receipt import ReceiptFile, dump
 from approver_gui.journal import summarise
 from approver_gui.tokens.operation_file import new
@@ -41,9 +41,9 @@ def problems(match):
 
 
 def pending(approver):
-    collector = PendingApprovals()
+    collector = OperationRecords()
     summarise(approver.journal.path, collector.add)
-    return collector.result()
+    return collector.pending()
 
 
 def test_matching_receipt_clears_only_its_own_pending_approval(approver):

@@ -9,7 +9,7 @@ import pytest
 
 from approver_gui.coins.bitcoin_scripts import key_scripts
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.earlier_payloads import MOST_ENTRIES
+from approver_gui.flows.approving.aggregate_history import MOST_ENTRIES
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.builders import ISSUED_AT, approval_data

@@ -1,0 +1,599 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Find an operation's token, sheet and payload in a folder, given any one of them.
+
+Files are matched only by digest: the sheet contains the digests of the token's approval data
+and of the payload. File names only set the search order, because people rename files. The
+folder may contain many unrelated files (a downloads folder, for example), so every search is
+limited. A large payload is read in chunks, with progress reported after each chunk.
+"""
+
+import codecs
+import hashlib
+import os
+from collections.abc import Generator, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from itertools import islice
+from pathlib import Path
+
+from approver_gui.errors import FileAccessError, TokenFileError
+from approver_gui.files import open_regular
+from approver_gui.flows.approving.sheet import (
+    SHEET_ENDING,
+    AttachedSheet,
+    RelatedFiles,
+    TransactionPart,
+    preview_for,
+)
+from approver_gui.flows.files import portable_file_name, read_file, read_in_pieces
+from approver_gui.incoming.file_types import FileKind, identify_file
+from approver_gui.incoming.mail import is_mail
+from approver_gui.incoming.text import ParseError, decode_text, plain_bytes
+from approver_gui.payloads.preview import (
+    HEAD_BYTES,
+    MAX_DRAWN_BYTES,
+    PayloadPreview,
+)
+from approver_gui.payloads.readers import build_large_preview
+from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
+from approver_gui.text import Sentence, say
+from approver_gui.tokens import operation_file, policy, request_file
+from approver_gui.tokens.codec import Token, parse
+from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest
+from approver_gui.tokens.sheet import (
+    OperationRequest,
+    PayloadFacts,
+    SheetPayload,
+    SignedOperationRequest,
+)
+
+# --- Searching a folder ---
+
+MOST_NAMES, MOST_FILES = 50_000, 5_000  # the most names listed, and files examined
+MOST_READ, MOST_READ_BYTES = 200, 32 * 1024 * 1024  # limits on reading small files
+MOST_READ_FOR_TRANSACTION = 2_500
+"""The limit for a transaction: 100 tokens and sheets, and a signed copy from 11 approvers."""
+_STATEMENT_ENDINGS = (SHEET_ENDING, REQUEST_ENDING)
+_MIB = 1024 * 1024
+HEAD_OF_KNOWN = 64 * 1024
+_ENDINGS = (".pem", ".crt", ".cer", ".pub", ".key", ".sig", ".asc", ".sha256")
+
+
+def related_files(
+    path: Path, *expected: str, like: str = "", most_bytes: int | None = None
+) -> Sequence[Path]:
+    """Return the files in the same folder as ``path``, most likely matches first.
+
+    ``expected`` lists probable names of the wanted file. Files are then ranked by similarity to
+    the name ``like``, which defaults to the name of ``path``.
+    """
+    stem = (like or path.name).partition(".")[0].casefold()
+
+    def rank(entry: "os.DirEntry[str]") -> tuple[tuple[bool, ...], int, str]:
+        name = entry.name.casefold()
+        matches = (name.startswith(stem), stem in name, name.endswith(_STATEMENT_ENDINGS))
+        return (entry.name not in expected, *(not it for it in matches)), len(name), entry.name
+
+    try:
+        with os.scandir(path.parent) as entries:
+            named = sorted(islice(entries, MOST_NAMES), key=rank)
+    except OSError:
+        return ()  # opening ``path`` itself reports any error
+    files = []
+    for entry in named[:MOST_FILES]:
+        with suppress(OSError):
+            if entry.is_file() and (most_bytes is None or entry.stat().st_size <= most_bytes):
+                files.append(Path(entry.path))
+    return files
+
+
+def objects(files: Sequence[Path], most: int = MOST_READ) -> Iterator[tuple[Path, bytes]]:
+    read = 0
+    for path in files[:most]:
+        try:
+            untrusted = read_file(path, MAX_FILE_BYTES)
+        except FileAccessError:
+            continue
+        read += len(untrusted)
+        if read > MOST_READ_BYTES:
+            return
+        if is_mail(untrusted) or plain_bytes(untrusted[:64]).lstrip()[:1] == b"{":
+            yield path, untrusted
+
+
+def sheets(files: Sequence[Path]) -> Iterator[tuple[Path, SignedOperationRequest]]:
+    """Yield the path and parsed content of each file that is a sheet.
+
+    The number of files read is limited. The limit is higher if a transaction's sheet is found.
+    """
+    parser, has_transaction = operation_file.SheetParser(), False
+    for some in (files[:MOST_READ], files[MOST_READ:MOST_READ_FOR_TRANSACTION]):
+        for path, untrusted in objects(some, len(some)):
+            if operation_file.is_sheet(untrusted):
+                with suppress(TokenFileError):
+                    file = parser.parse(untrusted)
+                    has_transaction |= file.sheet.is_transaction
+                    yield path, file
+        if not has_transaction:
+            return
+
+
+def _operations(files: Sequence[Path]) -> Iterator[tuple[Path, SignedOperationRequest]]:
+    """Yield the path and parsed content of each file that is a sheet or a request.
+
+    A request is yielded as a sheet whose ``token`` field is empty.
+    """
+    for path, untrusted in objects(files):
+        if operation_file.is_sheet(untrusted):
+            try:
+                yield path, operation_file.parse_operation(untrusted)
+            except TokenFileError:
+                with suppress(TokenFileError):
+                    yield path, request_file.parse_request(untrusted).as_sheet
+
+
+# --- Detecting text that an editor saved again ---
+
+MAX_SAVED_BYTES = 4 * 1024 * 1024
+
+
+def is_saved_again(untrusted: bytes, wanted: bytes) -> bool:
+    """Return whether a text file is the expected one, saved in a different text format.
+
+    The text is encoded as UTF-8 (with and without a byte order mark) and as UTF-16, with LF and
+    CRLF line endings, and with and without a final newline. The result is True if any of these
+    variants has the SHA-256 ``wanted``.
+    """
+    if len(untrusted) > MAX_SAVED_BYTES:
+        return False
+    try:
+        text = decode_text(untrusted)
+    except ParseError:
+        return False
+    marks = ((b"", "utf-8"), (codecs.BOM_UTF8, "utf-8"), (codecs.BOM_UTF16_LE, "utf-16-le"))
+    saved = (
+        mark + whole.replace("\n", end).encode(encoding, "surrogatepass")
+        for end in ("\n", "\r\n")
+        for whole in (text, text.rstrip("\n"), text.rstrip("\n") + "\n")
+        for mark, encoding in marks
+    )
+    return any(hashlib.sha256(variant).digest() == wanted for variant in saved)
+
+
+# --- Matching token, sheet and payload ---
+
+MOST_HASHED, MOST_HASHED_BYTES = 8, 256 * 1024 * 1024
+"""Limits on hashing files of the payload's size. The more generous limit applies.
+
+Many small files are allowed because digests that are signed in a batch all have the same size.
+"""
+PIECE_BYTES = 256 * 1024  # larger chunks are slower: each needs a new allocation
+
+
+@dataclass(frozen=True, slots=True)
+class HashingProgress:
+    """The progress of hashing a large payload."""
+
+    name: str
+    done: int
+    size: int
+
+
+Reading = Generator[HashingProgress, None, RelatedFiles]
+
+
+@dataclass(frozen=True, slots=True)
+class _Hashed:
+    """A payload file that has been hashed completely."""
+
+    path: Path
+    digest: bytes
+    head: bytes = field(repr=False)
+
+
+_Meant = tuple[Path, Token, _Hashed | None]
+"""A token's path and content, and the hashed payload if the user opened that instead."""
+
+
+def find_related_files(path: Path) -> Reading:
+    """Find the files that belong to a token, sheet or payload, yielding progress.
+
+    Raises TokenFileError if the file is none of these, or if its token is not in the same
+    folder.
+    """
+    token_path, token, hashed = yield from _token_of(path)
+    if isinstance(token, ReviewRequest):
+        return (yield from _with_request_payload(token_path, token, hashed))
+    if not isinstance(token, ServiceToken):
+        return RelatedFiles(token_path, token)
+    digest = hashlib.sha256(token.approval_data).digest()
+    stem = token_path.stem
+    sheet_names = tuple(f"{base}{SHEET_ENDING}" for base in (stem, stem.removesuffix(".token")))
+    files = related_files(token_path, *sheet_names, most_bytes=MAX_FILE_BYTES)
+    all_sheets = tuple(_operations(files))
+    matching = [(where, file) for where, file in all_sheets if file.sheet.token == digest]
+    own_payloads = [file.sheet.payload for _where, file in matching]
+    others = [
+        file.sheet
+        for _where, file in all_sheets
+        if file.sheet.token != digest
+        and (file.sheet.token or file.sheet.payload not in own_payloads)
+    ]
+    strays = _strays(token_path, others)
+    limits = tuple(_folder_limits(token_path, files, sheet_names))
+    if not matching:
+        # ``files`` lacks a sheet that is too large or beyond the folder's limits.
+        candidates = (token_path.with_name(name) for name in sheet_names)
+        misfit, why = next(filter(os.path.isfile, candidates), None), None
+        if misfit is None:
+            return RelatedFiles(token_path, token, strays=strays, limits=limits)
+        try:
+            operation_file.parse_operation(read_file(misfit, MAX_FILE_BYTES))
+        except (FileAccessError, TokenFileError) as error:
+            why = error.detail
+        return RelatedFiles(token_path, token, None, misfit.name, why, strays, limits)
+    where, combined, several = _combined(matching, path)
+    sheet = combined.sheet
+    payload, seen, preview = yield from _payload(token_path, sheet, hashed)
+    enclosed = AttachedSheet(where, combined, seen, payload, preview, several)
+    if sheet.is_transaction:
+        enclosed = _with_other_parts(enclosed, token, files)
+        limits = tuple(
+            _folder_limits(token_path, files, sheet_names, MOST_READ_FOR_TRANSACTION)
+        )
+    if sheet.payload and payload is None:
+        limits += tuple(_hashing_limit(token_path, sheet.payload))
+    # This token's own payload is identified only by its digest, not by its size.
+    strays = tuple(name for name in strays if payload is None or name != payload.name)
+    return RelatedFiles(token_path, token, enclosed, strays=strays, limits=limits)
+
+
+def _combined(
+    matching: Sequence[tuple[Path, SignedOperationRequest]], preferred: Path
+) -> tuple[Path, SignedOperationRequest, int]:
+    """Choose one of a token's sheets, and add the signatures from its copies.
+
+    Returns its path, the sheet, and the number of different sheets.
+    """
+    where, first = next((item for item in matching if item[0] == preferred), matching[0])
+    same = [file for _where, file in matching if file.body == first.body]
+    combined = first.signed(*(signature for file in same for signature in file.signatures))
+    if len(combined.signatures) > operation_file.MAX_SIGNATURES // 2:
+        combined = first
+    return where, combined, len({file.body for _where, file in matching})
+
+
+def _with_other_parts(
+    enclosed: AttachedSheet, own: ServiceToken, files: Sequence[Path]
+) -> AttachedSheet:
+    """Attach the tokens in the same folder that belong to the same transaction.
+
+    If there are several tokens for the same part of the transaction, the one issued closest in
+    time to ``own`` is used.
+    """
+    parser = operation_file.SheetParser()
+    sheets_by_token: dict[bytes, list[tuple[Path, SignedOperationRequest]]] = {}
+    tokens: dict[bytes, list[tuple[Path, ServiceToken]]] = {}
+    for path, untrusted in objects(files, MOST_READ_FOR_TRANSACTION):
+        with suppress(TokenFileError):
+            if operation_file.is_sheet(untrusted):
+                file = parser.parse(untrusted)
+                sheets_by_token.setdefault(file.sheet.token, []).append((path, file))
+            elif isinstance(token := parse(untrusted), ServiceToken):
+                digest = hashlib.sha256(token.approval_data).digest()
+                tokens.setdefault(digest, []).append((path, token))
+    sheet, signers = enclosed.file.sheet, _signers(own)
+    own_sheets = sheets_by_token.pop(sheet.token, ())
+    candidates = []
+    for digest, copies in sheets_by_token.items():
+        same = next((item for item in copies if item[1].sheet.is_issued_with(sheet)), None)
+        if same is None or digest not in tokens:
+            continue
+        # Approvers may pass signed files on, so prefer copies that the same people have signed.
+        path, token = min(
+            tokens[digest],
+            key=lambda item: (_signers(item[1]) != signers, len(item[1].approvals), item[0]),
+        )
+        candidates.append(TransactionPart(path, token, *_combined(copies, same[0])))
+    parts: dict[int, TransactionPart] = {}
+    spare = []
+    for part in sorted(candidates, key=lambda it: abs(it.file.sheet.made_at - sheet.made_at)):
+        number = part.file.sheet.part
+        if number in parts or number == sheet.part or not 0 < number <= sheet.parts:
+            spare.append(part)
+        else:
+            parts[number] = part
+    return replace(
+        enclosed,
+        several=len({enclosed.file.body, *(file.body for _where, file in own_sheets)}),
+        other_parts=tuple(parts[number] for number in sorted(parts)),
+        spare_tokens=tuple(spare),
+    )
+
+
+def _signers(token: ServiceToken) -> set[str]:
+    return {approval.username for approval in token.approvals}
+
+
+def _with_request_payload(
+    path: Path, request: ReviewRequest, hashed: _Hashed | None
+) -> Reading:
+    wanted = request.sheet.payload
+    payload, seen, preview = yield from _payload(path, request.sheet, hashed)
+    limits = tuple(_hashing_limit(path, wanted)) if wanted and payload is None else ()
+    enclosed = AttachedSheet(path, request.as_sheet, seen, payload, preview)
+    return RelatedFiles(path, request, enclosed, limits=limits)
+
+
+def _folder_limits(
+    token_path: Path,
+    small_files: Sequence[Path],
+    sheet_names: Sequence[str],
+    most: int = MOST_READ,
+) -> Iterator[Sentence]:
+    """Yield a message for each search limit that caused files to be skipped."""
+    names: list[str] = []
+    with suppress(OSError), os.scandir(token_path.parent) as entries:
+        names = [entry.name for entry in islice(entries, MOST_NAMES)]
+    if len(names) > MOST_FILES:
+        message = say(
+            "The folder has more than {count} entries, and the rest were not searched. Move"
+            " the request into a separate folder."
+        )
+        yield message.put(count=MOST_FILES)
+    size = sum(_size(path) or 0 for path in small_files[:most])
+    if len(small_files) > most or size > MOST_READ_BYTES:
+        message = say(
+            "Some files in the folder were not examined when searching for this token's sheet"
+            " (limit: {count} files or {size} MiB)."
+        )
+        yield message.put(count=most, size=MOST_READ_BYTES // _MIB)
+    sheet_like = (name for name in names if name in sheet_names or name.endswith(SHEET_ENDING))
+    for name in islice(sheet_like, MOST_FILES):
+        if (_size(token_path.with_name(name)) or 0) > MAX_FILE_BYTES:
+            message = say(
+                "{name} was not read because it exceeds the {size} MiB limit for sheets."
+            )
+            yield message.put(name=name, size=MAX_FILE_BYTES // _MIB)
+            break
+
+
+def _most_hashed(size: int) -> int:
+    return max(MOST_HASHED, MOST_HASHED_BYTES // max(size, 1))
+
+
+def _hashing_limit(token_path: Path, payload: SheetPayload) -> Iterator[Sentence]:
+    """Yield a message if the payload search skipped some files of the right size."""
+    most = _most_hashed(payload.size)
+    count = sum(_size(path) == payload.size for path in related_files(token_path))
+    if count > most:
+        message = say(
+            "{count} files have the same size as the payload, but only {most} of them were"
+            " compared with it."
+        )
+        yield message.put(most=most, count=count)
+
+
+def with_payload(related: RelatedFiles, path: Path) -> Reading:
+    """Attach the approver's own copy of the payload, yielding progress while it is read.
+
+    Raises:
+        TokenFileError: The sheet names no payload, or the file's size or SHA-256 differs.
+        FileAccessError: The file cannot be read.
+    """
+    enclosed = related.enclosed
+    expected = enclosed.file.sheet.payload if enclosed else None
+    if enclosed is None or expected is None:
+        raise TokenFileError(
+            say("This request does not specify a payload"),
+            say(
+                "There is no sheet that specifies a payload, so {name} cannot be compared"
+                " with one."
+            ).put(name=path.name),
+            say("Ask the coordinator for the sheet."),
+        )
+    size = _size(path) if path.is_file() else None
+    if size is not None and size != expected.size:
+        detail = say("{name} has {size} bytes, but the sheet names a payload of {count} bytes.")
+        raise _wrong_payload(detail.put(name=path.name, size=size, count=expected.size))
+    preview = yield from _checked_preview(path, enclosed.file.sheet, expected, None)
+    if preview is None:
+        detail = say("The SHA-256 of {name} differs from the one in the sheet.")
+        raise _wrong_payload(detail.put(name=path.name))
+    attached = replace(
+        enclosed,
+        seen=PayloadFacts.SAME,
+        payload=path,
+        picture=preview,
+        compared=None,
+        is_own_copy=True,
+    )
+    strays = tuple(name for name in related.strays if related.path.with_name(name) != path)
+    return replace(related, enclosed=attached, strays=strays)
+
+
+def _wrong_payload(detail: Sentence) -> TokenFileError:
+    return TokenFileError(
+        say("This file is not the payload"),
+        detail,
+        say("Choose another file. If this is the one you expected, reject the request."),
+    )
+
+
+def collect_related_files(path: Path) -> RelatedFiles:
+    """Like :func:`find_related_files`, but without reporting progress."""
+    steps = find_related_files(path)
+    while True:
+        try:
+            next(steps)
+        except StopIteration as end:
+            related: RelatedFiles = end.value
+            return related
+
+
+def _token_of(path: Path) -> Generator[HashingProgress, None, _Meant]:
+    """Return the token in a file, or the token that a sheet or payload belongs to."""
+    size = _size(path)
+    if size is not None and size > MAX_FILE_BYTES:
+        match = yield from _token_of_payload(path, size)
+        if match:
+            return match
+    untrusted = read_file(path, MAX_FILE_BYTES)
+    if request_file.is_request(untrusted) or policy.is_policy(untrusted):
+        return path, parse(untrusted), None
+    if operation_file.is_sheet(untrusted):
+        wanted = operation_file.parse_operation(untrusted).sheet.token
+        if located := _token_with(path, wanted):
+            return *located, None
+        message = say("{name} is an operation sheet, but its token is not in the same folder.")
+        raise TokenFileError(
+            say("The token for this sheet is missing"),
+            message.put(name=path.name),
+            say(
+                "Ask the coordinator for the token, and put it in the same folder as the sheet."
+            ),
+        )
+    try:
+        return path, parse(untrusted), None
+    except TokenFileError:
+        match = yield from _token_of_payload(path, len(untrusted))
+        if match:
+            return match
+        raise
+
+
+def _token_of_payload(path: Path, size: int) -> Generator[HashingProgress, None, _Meant | None]:
+    """Return the token, or else the request, that has this file as its payload, or None."""
+    named = [
+        (where, file)
+        for where, file in _operations(related_files(path, most_bytes=MAX_FILE_BYTES))
+        if file.sheet.payload and file.sheet.payload.size == size
+    ]
+    if not named:
+        return None
+    hashed = yield from _hash(path, size)
+    named.sort(key=lambda item: item[1].sheet.valid_until, reverse=True)
+    named.sort(key=lambda item: (not item[1].sheet.token, len(item[1].signatures)))
+    for where, file in named:
+        sheet = file.sheet
+        if sheet.payload and sheet.payload.sha256 == hashed.digest:
+            if not sheet.token:
+                return where, ReviewRequest(file.body, sheet, file.signatures), hashed
+            if located := _token_with(where, sheet.token):
+                return *located, hashed
+    return None
+
+
+def _token_with(sheet: Path, wanted: bytes) -> tuple[Path, Token] | None:
+    """Search a sheet's folder for the token whose approval data has this SHA-256."""
+    likely_name = f"{sheet.name.removesuffix(SHEET_ENDING)}.json"
+    for path, untrusted in objects(
+        related_files(sheet, likely_name, most_bytes=MAX_FILE_BYTES)
+    ):
+        if operation_file.is_sheet(untrusted):
+            continue
+        with suppress(TokenFileError):
+            token = parse(untrusted)
+            data = token.approval_data if isinstance(token, ServiceToken) else b""
+            if data and hashlib.sha256(data).digest() == wanted:
+                return path, token
+    return None
+
+
+def _payload(
+    token_path: Path, sheet: OperationRequest, hashed: _Hashed | None
+) -> Generator[HashingProgress, None, tuple[Path | None, PayloadFacts, PayloadPreview | None]]:
+    if (wanted := sheet.payload) is None:
+        return None, PayloadFacts.NONE, None
+    likely_names = (wanted.name, portable_file_name(wanted.name))
+    files = related_files(token_path, *likely_names, like=wanted.name)
+    same_size = [path for path in files if _size(path) == wanted.size]
+    if hashed and hashed.digest == wanted.sha256:
+        same_size = [hashed.path]
+    for path in same_size[: _most_hashed(wanted.size)]:
+        with suppress(FileAccessError):
+            preview = yield from _checked_preview(path, sheet, wanted, hashed)
+            if preview:
+                return path, PayloadFacts.SAME, preview
+    named = next((path for path in files if path.name in likely_names), None)
+    if named is None:
+        return None, PayloadFacts.ABSENT, None
+    with suppress(FileAccessError):
+        if is_saved_again(read_file(named, MAX_SAVED_BYTES), wanted.sha256):
+            return None, PayloadFacts.SAVED_AGAIN, None
+    return None, PayloadFacts.OTHER, None
+
+
+def _checked_preview(
+    path: Path, sheet: OperationRequest, wanted: SheetPayload, hashed: _Hashed | None
+) -> Generator[HashingProgress, None, PayloadPreview | None]:
+    """Return a preview of a file if it matches the payload's digest, otherwise None.
+
+    The preview is built from exactly the bytes that were hashed.
+    """
+    if wanted.size <= MAX_DRAWN_BYTES:
+        data = read_file(path, wanted.size)
+        is_same = (len(data), hashlib.sha256(data).digest()) == (wanted.size, wanted.sha256)
+        return preview_for(sheet, data) if is_same else None
+    if hashed is None or hashed.path != path:
+        hashed = yield from _hash(path, wanted.size)
+    is_same = hashed.digest == wanted.sha256
+    return build_large_preview(hashed.head, wanted.size) if is_same else None
+
+
+def _hash(path: Path, size: int) -> Generator[HashingProgress, None, _Hashed]:
+    digest, head, done = hashlib.sha256(), b"", 0
+    for piece in read_in_pieces(path, PIECE_BYTES):
+        head += piece[: HEAD_BYTES - len(head)]
+        digest.update(piece)
+        done += len(piece)
+        yield HashingProgress(path.name, done, max(size, done))
+    return _Hashed(path, digest.digest(), head)
+
+
+def _strays(token_path: Path, others: Sequence[OperationRequest]) -> tuple[str, ...]:
+    """Return the names of the unrelated files in the token's folder.
+
+    A file is unrelated if its type is not recognised and no sheet refers to it.
+    """
+    payloads = [sheet.payload for sheet in others if sheet.payload]
+    named = {
+        name
+        for payload in payloads
+        for name in (payload.name, portable_file_name(payload.name))
+    }
+    sizes = {payload.size for payload in payloads}
+    return tuple(
+        path.name
+        for path in related_files(token_path)[:MOST_READ]
+        if path != token_path
+        and path.name not in named
+        and not path.name.startswith((".", "~"))
+        and _size(path) not in sizes
+        and not _is_known(path)
+    )
+
+
+def _is_known(path: Path) -> bool:
+    try:
+        with os.fdopen(open_regular(path, os.O_RDONLY), "rb") as file:
+            return is_exchange_file(path.name, file.read(HEAD_OF_KNOWN))
+    except OSError:
+        return True
+
+
+def is_exchange_file(name: str, head: bytes) -> bool:
+    """Return whether a file is a ceremony file, key, certificate or signature."""
+    if name.lower().endswith(_ENDINGS):
+        return True
+    known = identify_file(head)
+    return operation_file.is_sheet(head) or (
+        known is not None and known.kind is not FileKind.REQUEST
+    )
+
+
+def _size(path: Path) -> int | None:
+    try:
+        return path.stat().st_size
+    except OSError:
+        return None

@@ -1,0 +1,458 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The checks that compare a token with the approver's earlier decisions, and their facts.
+
+The journal records the signed data, not the file's unverified claims. For each key reference,
+it also records the key's name and cluster, and whether sheets and payloads were supplied.
+Omitting one of these is treated as seriously as falsifying it.
+"""
+
+import hashlib
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from itertools import chain, takewhile
+from pathlib import PurePath
+
+from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
+from approver_gui.flows.approving.history_types import ClusterKey
+from approver_gui.flows.approving.record import (
+    POLICY,
+    KeyUse,
+    OpenedTokens,
+    records_of,
+    values_of,
+)
+from approver_gui.flows.approving.sheet import (
+    AttachedSheet,
+    RelatedFiles,
+    recorded_question,
+)
+from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.signing.checks import (
+    SERVICE_CODES,
+    Finding,
+    Record,
+    digest_matches,
+    doubt,
+    good,
+    note,
+    read_entries,
+    stop,
+    with_earliest_time,
+)
+from approver_gui.signing.token_file import RegistrationToken, ServiceToken
+from approver_gui.text import Sentence, say, utc
+from approver_gui.tokens.codec import Token, digests
+from approver_gui.tokens.content import content_facts
+from approver_gui.tokens.findings import featured
+from approver_gui.tokens.policy import PolicyChange, change_of, outdated
+from approver_gui.tokens.policy_token import PolicyToken
+from approver_gui.tokens.request_file import ReviewRequest
+from approver_gui.tokens.sheet import (
+    SERVICES,
+    OperationRequest,
+    PayloadFacts,
+    approved_before,
+    own_request,
+)
+from approver_gui.tokens.statements import records
+
+MOST_NAMED = 3
+# a folder with more unrelated files than this was not prepared by a coordinator
+MANY_FILES = 20
+LATELY = timedelta(days=1)  # a new token may be a retry of an approval up to this old
+
+
+def asked_facts(token: Token) -> dict[str, Fact]:
+    """Return the fields of a token's signed data that are recorded in the journal.
+
+    If a field differs between the HSM records, every value is included.
+    """
+    if isinstance(token, PolicyToken):
+        return change_facts(change_of(token))
+    if isinstance(token, ReviewRequest):
+        sheet = token.sheet
+        key = {"hsm_key": sheet.key.reference} if sheet.key else {}
+        return {"service": sheet.service, **key, "requester": sheet.requester}
+    decoded: tuple[Record, ...] = ()
+    if isinstance(token, ServiceToken) and digest_matches(token):
+        decoded = with_earliest_time(records(token))
+    elif isinstance(token, RegistrationToken):
+        shown = (entry for entry in read_entries(token) if entry.is_shown)
+        decoded = tuple(record for entry in shown for record in entry.records)
+    values: dict[str, Iterable[str]] = {
+        "service": (
+            SERVICE_CODES.get(r.service_code, f"code {r.service_code}") for r in decoded
+        ),
+        "hsm_key": (f"0x{r.key_handle:x}" for r in decoded if r.key_handle),
+        "requester": (r.requester for r in decoded),
+        "issued_at": (utc(r.issued_at) for r in decoded if r.issued_at),
+    }
+    distinct = {name: tuple(dict.fromkeys(some)) for name, some in values.items()}
+    return {
+        name: items if len(items) > 1 else items[0]
+        for name, items in distinct.items()
+        if any(items)
+    }
+
+
+def change_facts(change: PolicyChange) -> dict[str, Fact]:
+    return {
+        "service": POLICY,
+        "cluster": change.cluster.known_as,
+        "rules_number": change.number,
+        "requester": change.requester,
+        "issued_at": utc(change.made_at),
+    }
+
+
+def check_recent_approvals(
+    journal: Journal,
+    token: Token,
+    now: datetime,
+    operation: Mapping[str, Fact] | None = None,
+    together: Collection[str] = (),
+) -> Iterator[Finding]:
+    """Yield a note if the same request was recently approved with another token.
+
+    An approver who is told that the first token failed, and approves a second one, may have
+    allowed the operation twice. ``together`` has the digests of a transaction's tokens.
+    """
+    asked, this = asked_facts(token), operation or {}
+    asked.pop("issued_at", None)
+    if not isinstance(token, ServiceToken) or "requester" not in asked:
+        return
+
+    def is_another(entry: Entry) -> bool:
+        pairs = ((entry.facts.get(n), this.get(n)) for n in ("payload_digest", "operation"))
+        return next((before != now_ for before, now_ in pairs if before and now_), False)
+
+    known, scope, payload = records_of(journal), _scope(asked), this.get("payload_digest")
+    # An approval of another payload is never the same request.
+    lists = [known.latest_approvals(scope, has_payload=False if payload else None)]
+    lists.append(reversed(known.about_payload(str(payload), Act.TOKEN_SIGNED)))
+    own = {token.digest.hex(), *together}
+    for entry in chain.from_iterable(
+        takewhile(lambda e: now - e.at < LATELY, it) for it in lists
+    ):
+        if (
+            entry.holds(asked)
+            and own.isdisjoint(entry.texts("digests"))
+            and not is_another(entry)
+        ):
+            message = say(
+                "You approved the same request from {requester} at {when}, with another token."
+                " Approving this token allows the operation again."
+            )
+            yield featured(note("T13", message, requester=asked["requester"], when=entry.at))
+            return
+
+
+def _scope(asked: Mapping[str, Fact]) -> str:
+    return "".join(values_of(asked.get("hsm_key") or asked.get("service"))[:1])
+
+
+def check_earlier_entries(journal: Journal, token: Token) -> Iterator[Finding]:
+    """Yield findings about earlier journal entries for any of a token's digests."""
+    is_service = isinstance(token, ServiceToken)
+    known, events = records_of(journal), (Act.TOKEN_SIGNED, Act.TOKEN_REJECTED)
+    about = (known.about_token(digest.hex(), *events) for digest in digests(token))
+    entries = sorted(chain.from_iterable(about), key=lambda entry: entry.number)
+    last = {entry.act: entry for entry in entries}
+    if signed := last.get(Act.TOKEN_SIGNED):
+        message = say("You already signed this file at {when}, with key {key}, as {user}.")
+        if is_service:
+            message = say(
+                "You already approved this request at {when}, with key {key}, as {user}."
+            )
+        key, user = signed.facts.get("key"), signed.facts.get("username")
+        yield doubt("T13", message, when=signed.at, key=key, user=user)
+    if rejected := last.get(Act.TOKEN_REJECTED):
+        message = say("You already rejected this request at {when}: {reason}")
+        yield doubt("T15", message, when=rejected.at, reason=rejected.facts.get("reason"))
+    for number, digest in enumerate(() if is_service else digests(token), 1):
+        if opened_at := journal.summary(OpenedTokens).times.get(digest.hex()):
+            message = say(
+                "Signing this file would approve a request. The digest of entry {number}"
+                " belongs to an approval request that was opened on this computer at"
+                " {when}."
+            )
+            yield stop("T14", message, number=number, when=opened_at)
+
+
+def check_policy_is_current(journal: Journal, token: Token) -> Iterator[Finding]:
+    """Yield a stop if the journal shows that a newer policy was already approved."""
+    if not isinstance(token, PolicyToken):
+        return
+    change = change_of(token)
+    cluster = change_facts(change)["cluster"]
+    later = [
+        (number, entry.at)
+        for entry in records_of(journal).latest_approvals(POLICY)
+        if entry.facts.get("cluster") == cluster
+        if isinstance(number := entry.facts.get("rules_number"), int) and number > change.number
+    ]
+    if later:
+        yield outdated(change, *max(later))
+
+
+def operation_facts(enclosed: AttachedSheet | None) -> dict[str, Fact]:
+    """Return the facts about an operation that the journal records with an approval."""
+    if enclosed is None:
+        return {}
+    sheet = enclosed.file.sheet
+    facts: dict[str, Fact] = {
+        "operation": recorded_question(enclosed),
+        "work": sheet.work,
+        "sheet": hashlib.sha256(enclosed.file.body).hexdigest(),
+        "cluster": sheet.cluster.known_as,
+        "cluster_name": sheet.cluster.name,
+        "hsms": sheet.cluster.hsms,
+        **content_facts(sheet),
+    }
+    if sheet.is_transaction:
+        facts["transaction_network"] = sheet.argument("network")
+    if sheet.reason:
+        facts["requester_reason"] = sheet.reason
+    if sheet.key:
+        facts["key_label"] = sheet.key.label
+        if sheet.key.fingerprint:
+            facts["key_fingerprint"] = sheet.key.fingerprint.hex()
+    if enclosed.picture:
+        facts["payload_kind"] = str(enclosed.picture.kind)
+        facts["payload_facts"] = tuple(map("=".join, enclosed.picture.traits.facts))
+    return facts
+
+
+# --- Comparison with earlier approvals for the key ---
+
+
+def earlier_uses(
+    journal: Journal, token: Token, payloads: EarlierPayloads | None
+) -> tuple[KeyUse, ...]:
+    """Return earlier approvals for the token's key, or for its service if it has none."""
+    asked = asked_facts(token)
+    if not isinstance(token, ServiceToken | ReviewRequest) or not asked:
+        return ()
+    key = asked.get("hsm_key")
+    stored = payloads.approved_for(key) if payloads and isinstance(key, str) else ()
+    uses = [
+        KeyUse(
+            it.at,
+            it.key.cluster,
+            (None, it.key.label),
+            it.key.fingerprint,
+            (),
+            has_payload=True,
+        )
+        for it in stored
+    ]
+    # The journal's entry for the same approval has more detail, so it must sort last.
+    uses += records_of(journal).uses(_scope(asked))
+    return tuple(sorted(uses, key=lambda use: use.at))
+
+
+def _uses_in_cluster(sheet: OperationRequest, earlier: Sequence[KeyUse]) -> list[KeyUse]:
+    """Return the earlier approvals for the sheet's cluster, matched by ID or name."""
+    name, known = sheet.cluster.name, sheet.cluster.known_as
+    return [
+        use for use in earlier if use.cluster == known or use.cluster == use.names[0] == name
+    ]
+
+
+def with_key_name(related: RelatedFiles, earlier: Sequence[KeyUse]) -> RelatedFiles:
+    """Return the related files with the attached sheet's ``key_name`` updated.
+
+    It is set to the sheet's key label if the last approval had the same label, and is empty
+    otherwise.
+    """
+    enclosed = related.enclosed
+    if enclosed is None or enclosed.file.sheet.key is None:
+        return related
+    label = enclosed.file.sheet.key.label
+    last = [use.names[1] for use in _uses_in_cluster(enclosed.file.sheet, earlier)][-1:]
+    name = label if last == [label] else ""
+    if name == enclosed.key_name:
+        return related  # the same object, so that the window does not redraw it
+    return replace(related, enclosed=replace(enclosed, key_name=name))
+
+
+def check_key(enclosed: AttachedSheet | None, earlier: Sequence[KeyUse]) -> Iterator[Finding]:
+    """Yield warnings if the key or cluster has changed since its last approval."""
+    seen = dict.fromkeys(use.cluster for use in earlier)
+    clusters = tuple(cluster for cluster in seen if cluster not in ("", "?"))
+    if enclosed is None or not clusters:
+        return
+    sheet = enclosed.file.sheet
+    here = _uses_in_cluster(sheet, earlier)
+    if not here:
+        message = say(
+            "This sheet names cluster {cluster}, but your earlier approvals for the same key"
+            " or service were for {known}. Ask which cluster is meant, because different"
+            " clusters can use the same key references."
+        )
+        finding = doubt("S12", message, cluster=sheet.cluster.known_as, known=clusters)
+        yield replace(finding, subject="cluster")
+        return
+    doubts = [
+        replace(doubt("S12", message, when=here[-1].at), subject=subject)
+        for subject, message in _changes(sheet, here[-1])
+    ]
+    same = say("The key and cluster have the same names as in your last approval.")
+    yield from doubts or [good("S12", same)]
+
+
+def check_ordinary_signing(
+    related: RelatedFiles, earlier: Sequence[KeyUse], payloads: EarlierPayloads | None
+) -> Iterator[Finding]:
+    """Yield a stop if a key that has signed transactions is used for any other payload.
+
+    The signature could authorise a payment that the approver cannot see.
+    """
+    sheet = related.enclosed.file.sheet if related.enclosed else None
+    asked = asked_facts(related.token)
+    if sheet and sheet.operation == "sign" and sheet.key:
+        key = ClusterKey.of(sheet, sheet.key)
+    elif sheet is None and asked.get("service") == SERVICES["sign"]:
+        key = ClusterKey("", str(asked.get("hsm_key")), "", "")  # It may be in any cluster.
+    else:
+        return
+    used = (
+        ClusterKey(use.cluster, key.reference, "", use.fingerprint, use.names[0] or "")
+        for use in earlier
+        if use.is_transaction
+    )
+    if any(map(key.is_same, used)) or (payloads and payloads.has_transactions(key)):
+        message = say(
+            "You have approved transactions for this key, but this request is not shown as one."
+            " The signature could authorise a payment that you cannot see."
+        )
+        yield stop("X14", message)
+
+
+def _changes(sheet: OperationRequest, last: KeyUse) -> Iterator[tuple[str, Sentence]]:
+    """Yield the subject and message of each change to the key or cluster."""
+    key, (cluster_name, key_name) = sheet.key, last.names
+    names = [(say("cluster"), cluster_name, sheet.cluster.name)]
+    if key:
+        names.append((say("key"), key_name, key.label))
+    for what, old, new in names:
+        if old is not None and old != new:
+            message = say(
+                "The {what} name has changed since your last approval at {when}: it is now"
+                " {now} instead of {before}."
+            )
+            nothing = say("no name")
+            yield (
+                f"{what} name",
+                message.put(what=what, now=new or nothing, before=old or nothing),
+            )
+    fingerprint = key.fingerprint.hex() if key and key.fingerprint else last.fingerprint
+    if last.fingerprint and fingerprint != last.fingerprint:
+        yield (
+            "public key",
+            say(
+                "The public key for this key reference has changed since your last approval at"
+                " {when}."
+            ),
+        )
+    if last.hsms and sheet.cluster.hsms and set(sheet.cluster.hsms).isdisjoint(last.hsms):
+        yield (
+            "HSMs",
+            say("All of the cluster's HSMs have changed since your last approval at {when}."),
+        )
+
+
+def check_missing(related: RelatedFiles, earlier: Sequence[KeyUse]) -> Iterator[Finding]:
+    """Yield findings about a missing sheet or payload, and about unrelated files."""
+    enclosed, is_missing = related.enclosed, False
+    with_sheet = [use for use in earlier if use.cluster]
+    with_payload = [use for use in earlier if use.has_payload]
+    if enclosed is None and not related.misfit and with_sheet:
+        is_missing = True
+        message = say(
+            "This token has no sheet, so the operation cannot be shown. The similar request"
+            " that you approved at {when} had one. Ask the coordinator for the sheet."
+        )
+        yield doubt("S13", message, when=with_sheet[-1].at)
+    elif enclosed and enclosed.seen is PayloadFacts.ABSENT and enclosed.file.sheet.payload:
+        name = enclosed.file.sheet.payload.name
+        if with_payload:
+            is_missing = True
+            message = say(
+                "The payload {name} is missing, so you would be signing blind. It was included"
+                " when you approved for this key at {when}. Ask the coordinator for it."
+            )
+            yield doubt("S13", message, name=name, when=with_payload[-1].at)
+        suffix = PurePath(name).suffix.lower()
+        similar = (
+            stray for stray in related.strays if PurePath(stray).suffix.lower() == suffix
+        )
+        if len(related.strays) <= MANY_FILES and (other := next(similar, None)):
+            message = say(
+                "The payload {name} is missing. The file {other} in the same folder is a"
+                " different file."
+            )
+            yield doubt("S14", message, other=other, name=name)
+            return
+    if related.strays and (is_missing or len(related.strays) <= MANY_FILES):
+        shown, more = related.strays[:MOST_NAMED], len(related.strays) - MOST_NAMED
+        message = say("Unrelated files in the same folder: {files}.")
+        if more > 0:
+            message = say("Unrelated files in the same folder: {files} and {count} more.")
+        yield note("S14", message, files=shown, count=more)
+
+
+def known_operations(
+    journal: Journal, found: RelatedFiles, *, is_reminded: bool = False
+) -> Iterator[Finding]:
+    """Yield notes about earlier approvals that are relevant to this operation.
+
+    ``is_reminded`` means that the approver already sees a review or a comparison.
+    """
+    if not found.enclosed:
+        return
+    sheet, known = found.enclosed.file.sheet, records_of(journal)
+    if known.has_approved_as(sheet.requester):
+        yield own_request(sheet.requester)
+    if not sheet.payload or not sheet.key:
+        return
+    own, key = set(found.all_digests), sheet.key.reference
+
+    def latest(entries: Iterable[Entry]) -> Entry | None:
+        others = (entry for entry in entries if own.isdisjoint(entry.texts("digests")))
+        return next((entry for entry in others if entry.holds({"hsm_key": key})), None)
+
+    if same := latest(known.about_payload(sheet.payload.sha256.hex(), Act.TOKEN_SIGNED)[::-1]):
+        yield approved_before(same.at)
+    elif last := latest(known.latest_approvals(key, has_payload=True)):
+        message = say("Your last approval for this key, at {when}: {operation}")
+        finding = note("S8", message, when=last.at, operation=last.facts.get("operation"))
+        yield finding if is_reminded else featured(finding)
+
+
+def check_history(
+    enclosed: AttachedSheet | None, earlier: Sequence[KeyUse]
+) -> Iterator[Finding]:
+    """Yield the differences from the payloads approved for the same key."""
+    if enclosed is None or enclosed.file.sheet.payload is None:
+        return
+    if comparison := enclosed.compared:
+        yield from (doubt("S10", message) for message in comparison.doubts)
+        yield from (note("S10", message) for message in comparison.notes)
+        is_silent = not (comparison.doubts or comparison.notes or comparison.addresses)
+        if comparison.has_history and is_silent:
+            yield good(
+                "S10",
+                say(
+                    "No warnings resulted from the comparison with your earlier approvals for"
+                    " this key."
+                ),
+            )
+    requester = enclosed.file.sheet.requester
+    requesters = tuple(dict.fromkeys(use.requester for use in earlier if use.requester))
+    if requesters and requester not in requesters:
+        message = say(
+            "{requester} is a new requester for this key. Earlier requesters: {earlier}."
+        )
+        yield note("S10", message, requester=requester, earlier=requesters[-MOST_NAMED:])

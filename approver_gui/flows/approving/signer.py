@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Questions about who is signing: their role, their user name and whether they have a key.
+
+A role that does not match the service produces a question, not a refusal, because the cluster's
+handling of such an approval is undocumented. The cluster lets a requester approve their own
+operation; only the roster's policy can forbid that.
+"""
+
+from collections.abc import Sequence
+from enum import Enum
+
+from approver_gui.errors import (
+    KeyStoreError,
+)
+from approver_gui.keys.store import KeyInfo
+from approver_gui.settings import LastUser
+from approver_gui.signing.checks import service_of
+from approver_gui.signing.token_file import (
+    RegistrationToken,
+    ServiceToken,
+)
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.codec import Token
+from approver_gui.tokens.policy import change_of
+from approver_gui.tokens.policy_token import PolicyToken
+from approver_gui.tokens.request_file import ReviewRequest
+from approver_gui.tokens.statements import records
+from approver_gui.tokens.voters import ADMIN, CRYPTO_USER
+from approver_gui.tokens.voters import role_for as role_of
+
+
+def role_for(token: Token) -> str | None:
+    """Return the role that approves this token, or None if either role may."""
+    if isinstance(token, ReviewRequest):
+        return role_of(token.sheet.service)
+    if not isinstance(token, ServiceToken):
+        return None
+    is_about_key = any(record.key_handle for record in records(token))
+    return role_of(service_of(token)) or (CRYPTO_USER if is_about_key else None)
+
+
+def self_approval_note(token: Token, username: str) -> Sentence | None:
+    """Return a message if the signer is also the requester, otherwise None."""
+    name = username.lower()
+    if isinstance(token, PolicyToken):
+        asked = change_of(token).requester == name
+    elif isinstance(token, ReviewRequest):
+        asked = token.sheet.requester.lower() == name
+    else:
+        asked = isinstance(token, ServiceToken) and any(
+            record.requester.lower() == name for record in records(token)
+        )
+    message = say("You requested this operation yourself, as {user}.").put(user=username)
+    return message if asked else None
+
+
+def question_of_role(
+    wanted: str | None, username: str, role: str, last: LastUser | None = None
+) -> Sentence | None:
+    """Return a warning if the user name or role looks wrong, otherwise None.
+
+    ``wanted`` is the role that the token needs. ``last`` is the user and role that the same key
+    last signed as.
+    """
+    if wanted is None:
+        return None
+    if role != wanted:
+        message = say(
+            "This token needs approvals from crypto users. Your approval as {role} may not"
+            " count."
+        )
+        if wanted == ADMIN:
+            message = say(
+                "This token needs approvals from admins. Your approval as {role} may not count."
+            )
+        return message.put(role=role)
+    if last and last.username == username and last.role != role:
+        message = say(
+            "This token needs approvals from crypto users, but {user} last signed as {role}."
+        )
+        if wanted == ADMIN:
+            message = say(
+                "This token needs approvals from admins, but {user} last signed as {role}."
+            )
+        return message.put(user=username, role=last.role)
+    return None
+
+
+class MissingKey(Enum):
+    """The messages for an approver without a key, one for each kind of key needed."""
+
+    KNOWN_KEY = say(
+        "Your key is not on this computer. The cluster will not accept a new key for this"
+        " token."
+    )
+    ANY_KEY = say("You have no key yet. Generate one and register it with this token.")
+
+
+LACK_WORDS = {lack: lack.value for lack in MissingKey}
+
+
+def missing_key_kind(token: Token) -> MissingKey:
+    """Return the message for an approver who has no key to sign this token with.
+
+    A newly generated key can be used only for a registration token.
+    """
+    is_new = isinstance(token, RegistrationToken)
+    return MissingKey.ANY_KEY if is_new else MissingKey.KNOWN_KEY
+
+
+def require_any_key(token: Token, cards: Sequence[KeyInfo]) -> None:
+    """Raise KeyStoreError if there are no keys, with a hint on how to get one."""
+    if cards:
+        return
+    lack, step = missing_key_kind(token), say("Generate a key: approver-gui keys create NAME")
+    if lack is MissingKey.KNOWN_KEY:
+        step = say("Restore your key from its backup: approver-gui keys restore FILE")
+    raise KeyStoreError(say("No key found on this computer"), lack.value, step)
