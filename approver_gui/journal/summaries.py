@@ -48,6 +48,11 @@ class ForeignChanges:
         self._expected = state
         return self._count
 
+    @property
+    def size(self) -> int:
+        """The file's size when it was last looked at, or -1 if it is not known."""
+        return self._expected[0] if self._expected else -1
+
     def note_own_append(self, descriptor: int) -> None:
         """Accept the file's current state. Call :meth:`count` before appending."""
         if os.utime in os.supports_fd:
@@ -63,7 +68,7 @@ def _state(file: Path | int) -> tuple[int, ...] | None:
         status = os.stat(file)  # noqa: PTH116 - it may be a descriptor
         if status.st_mtime_ns < status.st_ctime_ns:
             times = status.st_mtime_ns, status.st_ctime_ns
-            return status.st_dev, status.st_ino, status.st_size, *times
+            return status.st_size, status.st_dev, status.st_ino, *times
     return None
 
 
@@ -79,11 +84,13 @@ class SummaryReader(Generic[S]):
     def _restart(self) -> None:
         self._summary, self._length, self._digest = self._kind(), 0, hashlib.sha256()
 
-    def read(self, path: Path, changes: int) -> S:
+    def read(self, path: Path, changes: int, size: int) -> S:
         """Add the new entries, or start again if the part already read has changed.
 
-        ``changes`` is the value of :meth:`ForeignChanges.count`.
+        ``changes`` and ``size`` are the current values from :class:`ForeignChanges`.
         """
+        if (changes, size) == (self._changes, self._length):
+            return self._summary
         with reading(path) as file:
             if changes != self._changes and not self._is_unchanged(file):
                 self._restart()

@@ -10,6 +10,7 @@ import hashlib
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
+from functools import lru_cache
 from itertools import chain, takewhile
 from pathlib import PurePath
 
@@ -68,6 +69,11 @@ def asked_facts(token: Token) -> dict[str, Fact]:
 
     If a field differs between the HSM records, every value is included.
     """
+    return dict(_asked_facts(token))
+
+
+@lru_cache(maxsize=8)  # Most checks need them.
+def _asked_facts(token: Token) -> dict[str, Fact]:
     if isinstance(token, PolicyToken):
         return change_facts(change_of(token))
     if isinstance(token, ReviewRequest):
