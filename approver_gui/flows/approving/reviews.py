@@ -324,8 +324,9 @@ def _check_repeats(
         for entry in record.receipts
         if not is_own_approved or own_digests.isdisjoint(entry.texts("digests"))
     ]
+    # Each further approval or receipt is a new warning.
+    subject = f"{len(approvals)} approvals, {len(receipts)} receipts"
     if receipts:
-        check_id, last = "V5", receipts[-1]
         message = say(
             "A receipt that you recorded at {when} shows that this operation was executed."
             " Approving this token allows it a second time."
@@ -335,8 +336,8 @@ def _check_repeats(
                 "A receipt that you recorded at {when} shows that this operation was executed."
                 " This request asks for it a second time."
             )
+        yield replace(doubt("V5", message, when=receipts[-1].at), subject=subject)
     elif approvals:
-        check_id, last = REPEAT, approvals[-1]
         message = say(
             "You already approved this request at {when}, with another token. This computer"
             " cannot tell whether that token was used. If it was, this token allows the"
@@ -348,11 +349,7 @@ def _check_repeats(
                 " cannot tell whether it was used. If it was, this request asks for the"
                 " operation a second time."
             )
-    else:
-        return
-    # Each further approval or receipt is a new warning.
-    subject = f"{len(approvals)} approvals, {len(receipts)} receipts"
-    yield replace(doubt(check_id, message, when=last.at), subject=subject)
+        yield replace(doubt("V3", message, when=approvals[-1].at), subject=subject)
 
 
 def _check_rejections(
