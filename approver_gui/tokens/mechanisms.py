@@ -111,7 +111,8 @@ def _size_problem(
     if sent_as != AS_DATA and mechanism.ready is None:
         message = say("{mechanism} signs the file itself, not a digest of it.")
         return message.put(mechanism=mechanism.words)
-    if sent_as == AS_DATA and size > mechanism.most_bytes:
+    # With the other mechanisms, signing the digest of large data gives the same signature.
+    if mechanism.ready is None and size > mechanism.most_bytes:
         message = say(
             "The payload has {size} bytes, but the cluster accepts at most {most} for"
             " {mechanism}."

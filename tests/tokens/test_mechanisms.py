@@ -32,8 +32,6 @@ def marks(values, size):
         (("ed25519", "sha512", "data sent as digest", ""), 16_001),
         (("ed25519", "sha512", "digest", ""), 64),
         (("ed25519", "sha256", "data", ""), 10),
-        (("ecdsa", "sha256", "data", ""), 65_537),
-        (("ml-dsa", "shake256", "data", ""), 65_537),
         (("ml-dsa", "sha256", "data", ""), 10),
         (("ecdsa", "shake256", "data", ""), 10),
         (("ecdsa", "sha1", "data", ""), 10),
@@ -49,6 +47,12 @@ def marks(values, size):
 )
 def test_sheet_is_a_stop_if_the_cluster_cannot_execute_it(values, size):
     assert marks(values, size) == ["stop", "stop"]
+
+
+@pytest.mark.parametrize("mechanism", [it for it in Mechanism if it is not Mechanism.ED25519])
+def test_large_data_is_not_a_stop_if_its_digest_can_be_signed_instead(mechanism):
+    values = (mechanism.value, mechanism.hashes[0].value, "data", "")
+    assert marks(values, mechanism.most_bytes + 1) == ["good", "good"]
 
 
 @pytest.mark.parametrize("mechanism", Mechanism)

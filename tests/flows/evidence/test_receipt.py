@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.asymmetric.padding import PKCS1v15
-from cryptography.hazmat.primitives.hashes import SHA512
+from cryptography.hazmat.primitives.hashes import SHA256, SHA512
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from approver_gui.errors import TokenFileError
@@ -137,6 +137,40 @@ def test_rsa_pkcs_or_ed25519_signature_of_raw_data_verifies_only_with_the_payloa
     receipt = ReceiptFile(new_sheet, RECEIPT.token, RECEIPT.done_at, "", *signed)
     assert judged(receipt)["Q4"] == "good"
     assert judged(receipt, payload=None)["Q4"] == "doubt"
+
+
+@pytest.mark.parametrize(
+    ("algorithm", "without_payload"), [(SHA256(), "good"), (SHA512(), "doubt")]
+)
+def test_signature_of_data_over_the_size_limit_is_verified_by_its_digest(
+    algorithm, without_payload
+):
+    data, private = b"x" * 70_000, a_key("owner")
+    pem = private.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
+    named = {
+        "mechanism": "rsa-pkcs",
+        "hash": algorithm.name,
+        "sent_as": "data",
+        "salt_bytes": "",
+    }
+    sheet = replace(
+        RECEIPT.sheet.sheet,
+        arguments=tuple(named.items()),
+        key=replace(RECEIPT.sheet.sheet.key, fingerprint=key_fingerprint(pem)),
+        payload=SheetPayload("notes.txt", len(data), hashlib.sha256(data).digest()),
+    )
+
+    def marks(signed):
+        signature = private.sign(signed, PKCS1v15(), algorithm)
+        result = signature, pem, hashlib.new(algorithm.name, signed).digest()
+        receipt = ReceiptFile(new(sheet), RECEIPT.token, RECEIPT.done_at, "", *result)
+        return [
+            judged(receipt, payload=it)["Q4"] for it in (hash_payload([data], receipt), None)
+        ]
+
+    assert marks(data) == ["good", without_payload]
+    for part in (b"", data[:65_536]):
+        assert marks(part) == ["stop", "stop" if without_payload == "good" else "doubt"]
 
 
 @pytest.mark.parametrize("piece_bytes", [1000, 1 << 20])
