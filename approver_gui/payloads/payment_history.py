@@ -279,7 +279,15 @@ def combine_payments(histories: Iterable[PaymentHistory]) -> PaymentHistory:
         unlabelled = history.unlabelled or {}
         recurring = [digest for digest in unlabelled if digest in references]
         repeats = Counter(unlabelled[digest] for digest in recurring)
+        replaced = {
+            key
+            for name, _keys in history.names.items() - names.items()
+            for key in names.get(name, "").split()
+        }
         names.update(history.names)
+        if replaced:  # An account that no payee uses any more is no longer trusted.
+            for key in replaced.difference(" ".join(names.values()).split()):
+                accounts.pop(key, None)
         references.update(history.references)
         references.update(dict.fromkeys(recurring, _RECURS))
         known = {

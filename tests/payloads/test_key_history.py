@@ -3,6 +3,7 @@
 
 import hashlib
 import json
+import random
 from base64 import urlsafe_b64encode
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
@@ -13,6 +14,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from approver_gui.incoming import records
+from approver_gui.payloads import key_history
 from approver_gui.payloads.key_history import KeyHistory, compare_payload, record_payload
 from approver_gui.payloads.payment_history import MAX_PAYEES
 from approver_gui.payloads.preview import (
@@ -305,7 +307,49 @@ def test_payees_are_still_compared_if_the_history_exceeds_its_payee_limit():
     large = preview_of(ComparableFacts("csv", payees=tuple(payees)))
     result = findings(large, file(pay(payee=Payee("P1", "LT1"))))
     assert "account of P1 has changed" in str(result.warnings[0])
-    assert any("keeps only the last 50000" in str(note) for note in result.notes)
+    assert any("50000 payees from one file" in str(note) for note in result.notes)
+
+
+def random_payload(chance):
+    if chance.random() < 0.2:
+        host = chance.choice(("a.example.org", "b.example.org", "other.test"))
+        is_ca, days = chance.random() < 0.3, chance.choice((90, 3650, 11000))
+        return certificate(names=(host,), is_ca=is_ca, days=days, usages=SERVER[: days % 3])
+    payments = (
+        pay(
+            chance.choice(("20", "2000", "2100", "20000")),
+            chance.choice((ANNA, BEN, Payee(ANNA.name, "LT1"), Payee("Cy", "LT2"))),
+            reference=chance.choice(
+                ("Salary", "77120", "77121", "Invoice 4711", "Invoice 4712")
+            ),
+            routing=chance.choice(((), ((BIC, "BKAUATWW"),), ((BIC, "REVOLT21"),))),
+            own_account=chance.choice(("DE001", "DE002")),
+            currency=chance.choice(("EUR", "EUR", "CHF")),
+        )
+        for _ in range(chance.randint(1, 3))
+    )
+    return file(*payments, kind=chance.choice(("pain.001", "csv")))
+
+
+@pytest.mark.parametrize("seed", range(40))
+def test_combined_histories_give_the_same_findings_as_recording_each_in_turn(seed):
+    chance, salt = random.Random(seed), bytes(16)
+    previews = [random_payload(chance) for _ in range(chance.randint(2, 12))]
+    each = [
+        key_history.history_of(preview, salt, START + timedelta(day))
+        for day, preview in enumerate(previews)
+    ]
+    split, today = chance.randrange(len(each)), START + timedelta(len(each))
+    at_once = key_history.combine(each, salt)
+    in_two_steps = [key_history.combine(each[:split], salt), *each[split:]]
+    assert key_history.combine(in_two_steps, salt) == at_once
+    recorded = history_of(*previews)
+    for later in (random_payload(chance) for _ in range(10)):
+        actual, expected = (
+            compare_payload(later, b"new", [history], (), today)
+            for history in (at_once, recorded)
+        )
+        assert (actual.warnings, actual.notes) == (expected.warnings, expected.notes)
 
 
 def test_history_stores_no_names_accounts_or_references():
