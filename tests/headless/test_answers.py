@@ -16,6 +16,7 @@ EXECUTE = (
 )
 FAILING = {
     "inspect missing.json": "inspect",
+    "reject missing.json --reason forged --key k --as user1": "reject",
     "merge a.json b.json --roster c.json --out d.json": "merge",
     "tally a.json b.json --roster c.json": "tally",
     EXECUTE: "execute",

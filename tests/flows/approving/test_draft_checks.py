@@ -17,7 +17,7 @@ from approver_gui.payloads.readers import build_preview
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.flows.approving.operation import AT_ANY_RATE, Request, a_sheet, key_token, open_next
-from tests.flows.approving.test_earlier_payloads import history_file
+from tests.flows.approving.test_earlier_payloads import DATA, older_history_file
 from tests.flows.approving.test_reviews import send_request
 from tests.pki.test_drafts import CA, FINGERPRINT, STRANGER, certificate, crl, csr
 
@@ -114,7 +114,7 @@ def test_every_name_and_constraint_has_its_own_row():
 
 CRLS = {
     "next": (crl(3, [10, 11, 12]), []),
-    "the same again": (crl(2, [10, 11]), []),
+    "the same operation again": (crl(2, [10, 11]), ["K4 note"]),
     "dropped": (crl(3, [10, 12]), ["K4 doubt"]),
     "dropped, issuer in upper case": (crl(3, [10], "ROOT"), ["K4 doubt"]),
     "removed": (crl(3, [10, 11], reason=x509.ReasonFlags.remove_from_crl), ["K4 doubt"]),
@@ -156,11 +156,23 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     assert str(summary.detail).startswith("CRL number 2 \u00b7 next update 2026-01-31")
 
 
-def test_revocations_are_compared_if_an_older_version_wrote_the_history(approver):
+def test_same_crl_from_another_requester_raises_no_concern(approver):
     approve(approver, crl(2, [10, 11]))
-    path = history_file(approver)
+    assert concerns(open_draft(approver, crl(2, [10, 11]), requester_role="admin")) == {}
+
+
+def test_coordinator_preview_warns_of_a_reason_with_look_alike_letters():
+    sheet = a_sheet(key_token(), b"Notes\n", reason="S\u0430laries for March")
+    payload = of_data("notes.txt", b"Notes\n", Mechanism.ECDSA, Hash.SHA256)
+    findings = preview_draft(OperationDraft(sheet, payload)).findings
+    assert [f.check_id for f in findings if f.verdict is not Verdict.GOOD] == ["S11"]
+
+
+def test_revocations_are_compared_if_an_older_version_wrote_the_history(approver):
+    path = older_history_file(approver, (DATA / "released-crl-history-0.2.0.json").read_bytes())
+    assert [*concerns(open_draft(approver, crl(2, [10])))] == ["K4 doubt", "K5 doubt"]
     stored = json.loads(path.read_text())
-    del stored["crls"]
+    del stored["crls"]  # as in the versions before 0.2.0
     path.write_text(json.dumps(stored))
     assert [*concerns(open_draft(approver, crl(3, [10])))] == ["K4 doubt", "K5 note"]
     assert [*concerns(open_draft(approver, crl(3, [10, 11])))] == ["K5 note"]

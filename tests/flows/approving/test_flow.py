@@ -157,7 +157,7 @@ def test_reopening_a_signed_token_warns_with_the_time_of_the_latest_approval(app
     )
     own = "The approval listed as user1 was made with your own key user1."
     assert words_of(approver.open(signed.token), "T11") == own
-    approver.approve(signed.opened, replace(ACKNOWLEDGED, username="user2"))
+    approver.approve(opened, replace(ACKNOWLEDGED, username="user2"))
     again = words_of(approver.restart().open(approver.lay()), "T13")
     assert "2026-03-14T12:01:40Z, with key user1, as user2" in again
 
@@ -277,6 +277,9 @@ def test_verdict_is_recomputed_at_signing_time(approver):
     assert opened.verdict is Verdict.GOOD
     with pytest.raises(RefusedError, match="acknowledgement"):
         approver.flow.sign(opened, USER1)
+    with pytest.raises(RefusedError, match="new warning"):
+        approver.flow.sign(opened, ACKNOWLEDGED)
+    opened = approver.flow.refresh(opened)
     assert approver.flow.sign(opened, ACKNOWLEDGED).opened.verdict is Verdict.DOUBT
     assert "T6 doubt" in approver.entries()[2].facts["findings"]
     with pytest.raises(RefusedError, match="acknowledgement"):

@@ -4,7 +4,6 @@
 They cover the comparison with earlier payloads, skipped checks and exceeded limits.
 """
 
-import json
 from dataclasses import replace
 from pathlib import Path
 
@@ -22,6 +21,7 @@ from approver_gui.payloads.preview import MAX_DRAWN_BYTES, MOST_COMPARED
 from approver_gui.tokens.sheet import PayloadFacts, SheetCluster, SheetKey
 from tests.flows.approving.operation import (
     AT_ANY_RATE,
+    FEBRUARY,
     MARCH,
     PAYLOAD,
     WAY,
@@ -77,7 +77,7 @@ def test_differences_from_the_last_approved_payload_are_the_first_finding(approv
 
 def test_new_requester_is_a_note(approver):
     token = key_token(requester="user8")
-    request = replace(MARCH, token=token, sheet={"requester": "user8"}, earlier=(MARCH,))
+    request = replace(MARCH, token=token, sheet={"requester": "user8"}, earlier=(FEBRUARY,))
     opened = request.opened(approver)
     assert "user8 is a new requester" in texts(opened, "S10", "note")
     assert not texts(opened, "S10", "doubt")
@@ -235,10 +235,6 @@ def test_payload_is_reported_as_not_compared_if_an_older_history_lacks_the_detai
         assert "not compared" in texts(opened, "S10", "note")
 
 
-def test_history_entries_keep_the_fields_that_older_versions_require(
-    approver, released_history
-):
-    (fields,) = {tuple(entry) for entry in json.loads(RELEASED.read_bytes())["payloads"]}
+def test_history_of_an_older_version_is_never_written(approver, released_history):
     approver.approve(open_next(approver, Request(SWAPPED)), AT_ANY_RATE)
-    stored = json.loads(released_history.read_bytes())
-    assert {tuple(entry) for entry in stored["payloads"]} == {fields}
+    assert released_history.read_bytes() == RELEASED.read_bytes()

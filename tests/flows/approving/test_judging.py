@@ -24,6 +24,7 @@ from tests.builders import (
 )
 from tests.flows.approving.operation import (
     AT_ANY_RATE,
+    FEBRUARY,
     HONEST,
     LIES,
     MARCH,
@@ -31,11 +32,13 @@ from tests.flows.approving.operation import (
     SALARIES,
     Request,
     alone,
+    february,
     lay,
     march,
     open_next,
 )
 from tests.flows.harness import USER1
+from tests.payloads.real_life import EVERY
 
 
 @pytest.mark.parametrize("lie", LIES)
@@ -48,6 +51,12 @@ def test_falsified_request_fails_only_the_expected_check(approver, lie):
 @pytest.mark.parametrize("request_", HONEST.values(), ids=HONEST)
 def test_honest_request_has_no_warnings_or_stops(approver, request_: Request):
     assert against(request_.opened(approver, USER1)) == {}
+
+
+@pytest.mark.parametrize("name", EVERY)
+def test_honest_request_that_is_repeated_warns_only_of_the_earlier_approval(approver, name):
+    request = Request(EVERY[name], name)
+    assert [*against(replace(request, earlier=(request,)).opened(approver, USER1))] == ["V3"]
 
 
 def against(opened: TokenOpened) -> dict[str, str]:
@@ -67,26 +76,26 @@ def test_approval_question_shows_the_key_label_only_after_an_earlier_approval(ap
 
 def test_changed_key_label_is_a_warning_until_approved(approver):
     approver.approve(open_next(approver), AT_ANY_RATE)
-    renamed = march(key=SheetKey("0x220d", "test-key"))
+    renamed = february(key=SheetKey("0x220d", "test-key"))
     opened = open_next(approver, renamed)
     assert "test-key instead of release-key" in against(opened)["S12"]
     assert str(opened.question).endswith("with key 0x220d?")
     with pytest.raises(RefusedError):
         approver.approve(opened)
     approver.approve(opened, AT_ANY_RATE)
-    assert against(open_next(approver, renamed)) == {}
+    assert [*against(open_next(approver, renamed))] == ["V3"]
 
 
 @pytest.mark.parametrize("has_id", [True, False])
 def test_cluster_is_matched_by_name_until_its_id_is_known(approver, has_id):
     by_name, by_id = march(cluster=SheetCluster("Payments")), march()
     first, then = (by_id, by_name) if has_id else (by_name, by_id)
-    approver.approve(open_next(approver, first), AT_ANY_RATE)
+    approver.approve(open_next(approver, february(**first.sheet)), AT_ANY_RATE)
     assert list(against(open_next(approver, then))) == ["S12"] * has_id
 
 
 def test_key_history_is_kept_when_the_journal_is_archived(approver):
-    approver.approve(open_next(approver), AT_ANY_RATE)
+    approver.approve(open_next(approver, FEBRUARY), AT_ANY_RATE)
     approver.journal.set_aside()
     assert str(open_next(approver).question).endswith("with key 0x220d (release-key)?")
     assert list(against(open_next(approver, march(key=SheetKey("0x220d", "test-key"))))) == [

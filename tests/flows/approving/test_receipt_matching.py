@@ -75,7 +75,9 @@ def with_other_sheet(receipt):
 )
 def test_changed_receipt_does_not_clear_the_approval(approver, change, expected):
     match = receive(approver, change(approve(approver)))
-    assert (problems(match), match.recorded_at) == (expected, None)
+    is_noted = "stop" not in expected.values()
+    assert (problems(match), bool(match.recorded_at)) == (expected, is_noted)
+    assert len(approver.journal.find("receipt_noted")) == is_noted
     assert len(pending(approver)) == 1
 
 

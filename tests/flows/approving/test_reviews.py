@@ -238,9 +238,8 @@ def test_altered_copy_of_the_payload_is_not_shown(approver):
     (copy,) = (approver.folder / "reviewed").iterdir()
     copy.write_bytes(HONEST.replace(b"1", b"2"))
     opened = open_token(approver)
-    assert (opened.enclosed.picture, marks(opened, "S3")) == (None, ["note"])
-    confirmed = approver.flow.require(opened, USER1, UnseenConsent.WITHHELD)
-    assert confirmed.is_confirmation
+    assert (opened.enclosed.picture, warnings(opened)) == (None, {"S13"})
+    assert not opened.is_confirmation
 
 
 def test_failure_to_keep_the_payload_is_reported(approver):
@@ -361,9 +360,11 @@ def test_several_requests_are_accepted_with_one_passphrase_and_a_refused_one_is_
 def test_token_that_repeats_a_payment_is_not_confirmed_with_the_batch(approver):
     files = payments(SUPPLIERS[:1]), payments(SUPPLIERS[1:]), HONEST
     for data in files:
-        accept(approver, data)
+        accept(approver, data, ACKNOWLEDGED)
     tokens = [open_token(approver, data) for data in files]
-    assert confirmable_together(tokens) == tuple(tokens[:2])
+    # The last file was accepted despite the repetition; the others were reviewed before it.
+    assert [warnings(opened) for opened in tokens] == [{"S10"}, {"S10"}, set()]
+    assert confirmable_together(tokens) == (tokens[2],)
 
 
 def test_comparison_digest_is_the_hash_of_the_request_the_sheet_or_a_sheetless_token(approver):

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the checks X1, X13 and X14 on an approver's computer."""
 
-import json
 from dataclasses import replace
 from datetime import timedelta
 
@@ -207,12 +206,12 @@ def test_history_stores_address_hashes_only_after_a_transaction_is_approved(appr
     token = key_token()
     ordinary = lay(approver.stick, token, a_sheet(token, key=TREASURY))
     approver.approve(approver.flow.open(ordinary), AT_ANY_RATE)
-    (file,) = (p for p in approver.folder.glob("*/*.json") if "key_sha256" in p.read_text())
+    (file,) = approver.folder.glob("history/*.jsonl")
     assert "addresses" not in file.read_text()
     opened = open_new(approver, ether())
     assert (opened.enclosed.compared.has_history, problems(opened)["X13"]) == (True, "doubt")
     approver.approve(opened, AT_ANY_RATE)
-    stored = json.dumps(json.loads(file.read_text())).lower()
+    stored = file.read_text().lower()
     assert "addresses" in stored
     assert PAYEE[2:] not in stored
 

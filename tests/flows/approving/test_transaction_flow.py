@@ -109,7 +109,8 @@ def test_reopened_transaction_is_reported_only_as_already_approved(approver, is_
     for path in paths:
         findings = approver.flow.open(path).findings
         assert [(f.check_id, f.mark) for f in findings if f.mark != "good"] == [
-            ("T13", "doubt")
+            ("T13", "doubt"),
+            ("X13", "note"),  # the new payee that was accepted with the approval
         ]
 
 

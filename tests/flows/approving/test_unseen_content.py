@@ -37,7 +37,9 @@ def test_journal_records_that_content_was_unseen(approver, unseen):
 
 def test_local_payload_copy_is_still_compared_with_the_history_after_a_refresh(approver):
     approver.approve(
-        approver.flow.open(lay_payload(approver.stick / "1", "a.csv", PAYLOAD, hsms=2))
+        approver.flow.open(
+            lay_payload(approver.stick / "1", "a.csv", PAYLOAD + b"Firm 3;1.00\n", hsms=2)
+        )
     )
     (folder := approver.stick / "2").mkdir()
     (copy := approver.folder / "copy.csv").write_bytes(PAYLOAD)

@@ -19,16 +19,18 @@ def _payload(name: str) -> bytes:
     return f"Release notes for {name}\n".encode()
 
 
-def _sheet(stage: Stage, token: ServiceToken, name: str, life: timedelta) -> OperationRequest:
-    data, now = _payload(name), stage.clock.now
+def _sheet(
+    stage: Stage, token: ServiceToken, name: str, life: timedelta, data: bytes = b""
+) -> OperationRequest:
+    data, now = data or _payload(name), stage.clock.now
     payload = SheetPayload(f"{name}.txt", len(data), hashlib.sha256(data).digest())
     return replace(a_sheet(token), payload=payload, made_at=now, valid_until=now + life)
 
 
-def send_request(stage: Stage, name: str) -> Path:
+def send_request(stage: Stage, name: str, data: bytes = b"") -> Path:
     """Write a request to sign ``NAME.txt``, together with that payload."""
-    (stage.stick / f"{name}.txt").write_bytes(_payload(name))
-    request = request_file.new(_sheet(stage, key_token(), name, timedelta(days=7)))
+    (stage.stick / f"{name}.txt").write_bytes(data or _payload(name))
+    request = request_file.new(_sheet(stage, key_token(), name, timedelta(days=7), data))
     return stage.lay(request_file.dump(request), f"{name}.request.json")
 
 

@@ -1,12 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the list of requests, batches and confirmations in the approver's window."""
 
-from PySide6.QtWidgets import QMessageBox
+import pytest
+from PySide6.QtWidgets import QMessageBox, QPlainTextEdit
 
 from approver_gui.codes.series import split
 from approver_gui.flows.approving.flow import NoToken, TokenSaved, TokenSigned
 from approver_gui.flows.code_exchange import content_of, pack_files
-from approver_gui.ui.approver.approve_dialogs import RejectDialog, SignAllDialog
+from approver_gui.ui.approver.approve_dialogs import (
+    OldScansDialog,
+    RejectDialog,
+    SignAllDialog,
+    WithdrawAcceptanceDialog,
+)
 from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.codes import ReadCodeDialog
 from tests.builders import a_file
@@ -182,3 +188,50 @@ def test_approved_token_is_still_listed_as_approved_after_it_is_opened_again(app
     approver.take(token)
     approver.click(approver.page.queue.back)
     assert listed(approver.page) == [("march.txt", "Approved")]
+
+
+def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver):
+    review(approver, "march")
+    page = approver.page
+    for is_confirmed in (False, True):
+        approver.bot.waitUntil(lambda: len(listed(page)) == 1)
+        approver.click(page.blank.requests.rows[0].open)
+        dialog = approver.dialog(WithdrawAcceptanceDialog)
+        if is_confirmed:
+            approver.click(dialog.primary)
+        else:
+            dialog.reject()
+        approver.settle()
+        assert ("acceptance_withdrawn" in approver.acts()) is is_confirmed
+    assert "You withdrew your acceptance of march.txt" in told(page)
+    assert "Accepted, waiting for the token" not in dict(listed(page)).values()
+    approver.take(send_token(approver, "march"))
+    assert not page.state.is_confirmation
+
+
+@pytest.mark.parametrize("replaces", [False, True])
+def test_corrected_request_replaces_the_waiting_one_only_if_the_box_is_ticked(
+    approver, replaces
+):
+    review(approver, "march")
+    approver.take(send_request(approver, "march", b"Corrected release notes\n"))
+    dialog = approver.ask_to_approve()
+    assert (dialog.replaces.isVisible(), dialog.replaces.isChecked()) == (True, False)
+    dialog.replaces.setChecked(replaces)
+    dialog.passphrase.setText(PASSPHRASE)
+    approver.click(dialog.primary)
+    assert isinstance(approver.page.state, TokenSaved)
+    assert len(approver.context.approving.awaiting_token()) == (1 if replaces else 2)
+
+
+def test_scans_of_an_older_version_are_listed_and_deleted_on_request(stage):
+    (old := stage.places.received_folder / "old" / "salaries.csv").parent.mkdir(parents=True)
+    old.write_bytes(b"name;amount\n")
+    blank = stage.open_window().page.blank
+    stage.bot.waitUntil(blank.old_scans.isVisible)
+    stage.click(blank.list_old_scans)
+    dialog = stage.dialog(OldScansDialog)
+    assert (dialog.findChild(QPlainTextEdit).toPlainText(), old.exists()) == (str(old), True)
+    stage.click(dialog.primary)
+    stage.bot.waitUntil(blank.old_scans.isHidden)
+    assert not old.parent.exists()

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that the commands act on everything that is known about an operation."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.flows.receipt import dump
+from approver_gui.journal import Act
+from approver_gui.tokens import request_file
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.operation_file import parse_operation
+from tests.flows.approving.operation import SALARIES, a_sheet, key_token
+from tests.flows.approving.receipts import a_receipt, write_request
+from tests.headless.codes import DONE, REFUSED
+from tests.keys.stand_ins import PASSPHRASE
+
+WHO = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
+
+
+@pytest.fixture
+def sign(keyed):
+    def signing(path, *options, typed=(PASSPHRASE,)):
+        out = path.with_name("signed.json")
+        return keyed.run("sign", path, *WHO, "--out", out, *options, typed=typed)
+
+    return signing
+
+
+def write_review_request(folder, data):
+    folder.mkdir()
+    sheet = a_sheet(key_token(), data)
+    sheet = replace(sheet, valid_until=sheet.made_at + timedelta(days=7))
+    (folder / SALARIES).write_bytes(data)
+    (path := folder / "a.request.json").write_bytes(request_file.dump(request_file.new(sheet)))
+    return path
+
+
+def test_replace_withdraws_the_waiting_acceptance_or_says_that_there_is_none(
+    sign, keyed, tmp_path
+):
+    first = sign(write_review_request(tmp_path / "1", b"First\n"), "--replace")
+    assert (first.code, "no waiting acceptance" in first.err) == (DONE, True)
+    second = sign(write_review_request(tmp_path / "2", b"Second\n"), "--replace")
+    assert (second.code, "Withdrew your acceptance" in second.out) == (DONE, True)
+    assert sign(write_review_request(tmp_path / "3", b"Third\n")).code == DONE
+    assert keyed.acts().count(Act.ACCEPTANCE_WITHDRAWN) == 1
+
+
+def test_acknowledgement_does_not_cover_a_warning_that_appears_at_the_prompt(
+    sign, keyed, tmp_path
+):
+    first, second = (write_request(tmp_path / str(hsms), hsms=hsms) for hsms in (1, 2))
+
+    def passphrase():
+        assert sign(first).code == DONE
+        yield PASSPHRASE
+
+    ended = sign(second, "--acknowledge", "Checked by telephone", typed=passphrase())
+    assert (ended.code, "new warning" in ended.err) == (REFUSED, True)
+    assert not second.with_name("signed.json").exists()
+    assert keyed.acts().count(Act.TOKEN_SIGNED) == 1
+
+
+def test_receipt_for_another_token_is_noted_but_leaves_the_approval_pending(
+    sign, keyed, tmp_path
+):
+    own, other, later = (write_request(tmp_path / str(hsms), hsms=hsms) for hsms in (1, 2, 3))
+    assert sign(own).code == DONE
+    pending = keyed.run("journal", "pending", "--json").json["pending"]
+    sheet = parse_operation(other.with_name("request.sheet.json").read_bytes())
+    path = tmp_path / "receipt.json"
+    path.write_bytes(dump(a_receipt(parse(other.read_bytes()), sheet)))
+    for _ in range(2):
+        assert keyed.run("inspect", path, "--record").code == REFUSED
+    assert keyed.acts().count(Act.RECEIPT_NOTED) == len(pending) == 1
+    assert keyed.run("journal", "pending", "--json").json["pending"] == pending
+    ended = sign(later, typed=())
+    assert (ended.code, "V5" in ended.out) == (REFUSED, True)
