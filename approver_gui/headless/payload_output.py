@@ -52,6 +52,8 @@ class PayloadPrinter:
         """Print the differences from the last approved payload of the same kind."""
         last, changes = comparison.last, comparison.found
         rows = [("No history", "no similar payload has been approved for this key")]
+        if comparison.has_own_entry:
+            rows = [("No history", "no other operation for this key had a similar payload")]
         if last:
             rows = [
                 (

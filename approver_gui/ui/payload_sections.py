@@ -350,6 +350,10 @@ def comparison_words(compared: Comparison) -> str:
     If there is no such payload, the message says so.
     """
     last = compared.last
+    if last is None and compared.has_own_entry:
+        return tr(
+            "Nothing to compare with. No other operation for this key had a similar payload."
+        )
     if last is None:
         return tr(
             "Nothing to compare with. No similar payload has been approved for this key on"

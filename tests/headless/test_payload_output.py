@@ -8,7 +8,7 @@ import pytest
 from approver_gui.headless.payload_output import MAX_CHANGES, MAX_ROWS, MAX_VALUE_CHARACTERS
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from tests.builders import a_file
-from tests.flows.approving.operation import PAYLOAD, USER, key_token, lay, lay_payload
+from tests.flows.approving.operation import PAYLOAD, USER, a_sheet, key_token, lay, lay_payload
 from tests.headless.codes import DONE, FILE
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.numbered import numbered_payments
@@ -149,10 +149,10 @@ def test_payload_given_to_sign_is_recognised_as_identical_by_a_later_inspect(
     options = ("--payload", copy, "--out", tmp_path / "signed.json")
     result = keyed.run("sign", token_without_payload, *SIGNER, *options, typed=(PASSPHRASE,))
     assert "Firm 2" in result.out
-    assert (
-        "identical, byte for byte"
-        in keyed.run("inspect", token_without_payload, *options[:2]).out
-    )
+    (folder := tmp_path / "other").mkdir()
+    token = key_token(requester="user8")
+    other = lay(folder, token, a_sheet(token, requester="user8"), payload=None)
+    assert "identical, byte for byte" in keyed.run("inspect", other, *options[:2]).out
 
 
 def test_list_of_payload_changes_is_truncated_unless_the_all_option_is_given(keyed, tmp_path):

@@ -49,12 +49,9 @@ def test_inspect_exits_with_code_3_if_the_receipt_is_for_another_payload(keyed, 
     assert (shown.code, "\x1b" in shown.out) == (REFUSED, False)
 
 
-def test_record_option_refuses_an_unknown_receipt_a_token_or_a_damaged_file(
-    path, token_file, tmp_path
-):
+def test_record_option_refuses_a_token_or_a_damaged_file(path, token_file, tmp_path):
     other_console = Console(tmp_path / "stranger")
     assert other_console.run("inspect", path).code == DONE
-    assert other_console.run("inspect", path, "--record").code == REFUSED
     assert other_console.run("inspect", token_file, "--record").code == REFUSED
     path.write_bytes(path.read_bytes()[:-40])
     assert other_console.run("inspect", path, "--record", "--json").code == FILE

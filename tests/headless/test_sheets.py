@@ -43,7 +43,7 @@ def test_sign_signs_the_sheet_as_well_as_the_token(keyed, laid, tmp_path):
     assert ended.code == DONE, ended.err
     assert "out.sheet.json" in ended.out
     assert len(parse_operation((tmp_path / "out.sheet.json").read_bytes()).signatures) == 1
-    assert "the file is identical, byte for byte" in keyed.run("inspect", laid).out
+    assert "no other operation for this key" in keyed.run("inspect", laid).out
     data = laid.with_name(SALARIES).read_bytes().replace(b"204.50", b"904.50")
     path = lay_payload(tmp_path / "next", "april.csv", data)
     assert "1,204.50 -> 1,904.50" in keyed.run("inspect", path).out
