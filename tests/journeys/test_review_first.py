@@ -289,7 +289,8 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
     coordinator, invite, transfer
 ):
     people = [invite(name) for name in USERS[1:]]
-    coordinator.send_for_review(first=payments(SUPPLIERS[:2]), second=payments(SUPPLIERS[2:]))
+    second = payments([(*SUPPLIERS[0][:4], "Invoice 2026-119")])  # no new payee to warn of
+    coordinator.send_for_review(first=payments(SUPPLIERS[:2]), second=second)
     view, request_words = coordinator.view, {}
     for index, name in enumerate(("first.xml", "second.xml")):
         view.which.activated.emit(index)
@@ -341,6 +342,7 @@ def test_signed_rejection_of_a_request_reaches_the_coordinator(coordinator, invi
         scan_rejection(person, coordinator)
     else:
         drop_on(coordinator.page, person.stage.stick)
+        coordinator.settle()
     coordinator.restart()
     assert_rejected(coordinator)
 
