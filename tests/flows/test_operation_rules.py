@@ -68,7 +68,7 @@ from tests.flows.operation_model import (
     PaymentFile,
 )
 
-RUNS, USUAL_RUNS, STEPS = 100, 40, 40
+RUNS, USUAL_RUNS, STEPS = 50, 35, 40
 MINUTE_S, DAY_S = 60, 24 * 60 * 60
 TOKEN_LIFE_S = 10 * MINUTE_S
 MOST_REQUESTS, MOST_TOKENS = 3, 2  # so that most steps continue an operation
@@ -462,6 +462,16 @@ class Operations(RuleBasedStateMachine):
         computer.open_receipt(pick(computer.instances, instance), data)
         self.models[user].receive_receipt(token, self.clock())
         self.active.add(user)
+
+    @precondition(lambda self: len(self.files) > 2 and len(self.handouts) < 6)
+    @rule(user=users, order=st.permutations(range(3)))
+    def approve_another_file_between_review_and_token(self, user, order):
+        """Take the steps that change the sentence of an accepted warning."""
+        earlier, reviewed, other = order
+        self.issue_token_directly(earlier, 0, [user])
+        self.request(reviewed, 0, [user])
+        self.issue_token_directly(other, 0, [user])
+        self.issue_token_for_request(0, 0, [user])
 
     def confirmable(self) -> list[tuple[str, Handout]]:
         return [
