@@ -3,13 +3,14 @@
 
 import time
 from argparse import Namespace
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from approver_gui.errors import ApproverError, FileAccessError
+from approver_gui.errors import ApproverError, FileAccessError, JournalError
 from approver_gui.flows.ceremony import batch, objections, outputs, returned_files, signatures
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExecute
 from approver_gui.flows.ceremony.checks import cautions, needed
@@ -24,6 +25,7 @@ from approver_gui.headless.signals import SignalHandler
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.port import HsmSession
 from approver_gui.journal import Journal
+from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
 from approver_gui.tokens.approval_count import FileFinding
@@ -74,6 +76,7 @@ class ApprovalSession:
         self._unrelated_files: list[str] = []
         self._watched: dict[Path, WatchedFolder] = {}  # kept so that no file is read twice
         self._reported: set[RejectionFile] = set()
+        self._damaged: set[Path] = set()  # the unreadable rejections that were reported
         # why an approved ceremony has not been executed, by ceremony ID
         self._obstacles: dict[str, ApproverError] = {}
         # absent from older callers
@@ -85,6 +88,42 @@ class ApprovalSession:
     def _executions(self) -> tuple[batch.Deed, ...]:
         state = self._flow.state
         return (*state.ceremonies, *state.runs)
+
+    @contextmanager
+    def reading_rejections(self, roster: Roster) -> Iterator[None]:
+        """Record the rejections in the command's folders before a block and, again, after it.
+
+        One that arrives just before the command ends then still applies to the next token.
+        """
+
+        def read() -> None:
+            given = filter(Path.is_dir, (self._arguments.watch, self._arguments.out_token))
+            returned_files.record_rejections_in(self._flow.rejections, tuple(given), roster)
+            self._read_unwatched(roster)
+
+        read()
+        try:
+            yield
+        finally:
+            try:
+                read()
+            except (JournalError, FileAccessError) as error:
+                self._remark(
+                    f"Late rejections were not recorded. {error.title}: {error.detail}"
+                )
+
+    def _read_unwatched(self, roster: Roster) -> tuple[Path, ...]:
+        """Record rejections in subfolders, and next to the request or token.
+
+        Returns the files that are named like a rejection but cannot be read.
+        """
+        arguments = self._arguments
+        given = filter(None, (getattr(arguments, "request", None), arguments.out_token))
+        others = (path if path.is_dir() else path.parent for path in given)
+        watched = (arguments.watch.absolute(), *self._watched)
+        return returned_files.record_named_rejections(
+            self._flow.rejections, watched, map(Path.absolute, others), roster
+        )
 
     def _acknowledge(self, ceremony: Ceremony) -> objections.Acknowledgement:
         """Print a ceremony's objections before it is executed, and acknowledge them."""
@@ -166,6 +205,14 @@ class ApprovalSession:
                 self._remark(f"  {safe_text(name)}: {error.detail} {error.hint}")
             self._add(files)
             obstacle = obstacle or returned_files.unread_error(folder.watch)
+        roster = self._flow.require_login().roster
+        damaged = self._read_unwatched(roster)
+        if damaged and roster.policy.rejection_blocks and not self._reason:
+            obstacle = obstacle or returned_files.damaged_rejection_error(damaged)
+        for path in damaged:
+            if path not in self._damaged and path.parent not in self._watched:
+                self._damaged.add(path)
+                self._report(Verdict.DOUBT, str(path), returned_files.DAMAGED_REPLY)
         self._report_rejections()
         if obstacle is None:  # An unread approval may end a rejection.
             self._cancel_blocked()

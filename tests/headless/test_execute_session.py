@@ -170,3 +170,43 @@ def test_missing_stored_payload_is_restored_from_a_renamed_file(terminal):
     (terminal.stick / "payment.json").rename(terminal.stick / "renamed.bin")
     options = ("--request", request, "--out", terminal.out)
     assert terminal.run(*options, meanwhile=[both(terminal)]).code == DONE
+
+
+@pytest.mark.parametrize("place", ["stick/user1", "."])
+def test_rejection_in_a_subfolder_or_next_to_the_token_is_found(terminal, place):
+    def put():
+        folder = terminal.stick / "user1" if place != "." else terminal.folder
+        folder.mkdir(exist_ok=True)
+        _file, data = rejected(parse((terminal.folder / "token.json").read_bytes()), "user1")
+        (folder / "token.user1.rejected.json").write_bytes(data)
+        both(terminal)()
+
+    block_rejections(terminal)
+    ended = terminal.sign("--json", meanwhile=[put])
+    assert (ended.code, terminal.desk.asked_for(Sign)) == (REFUSED, 0)
+
+
+def test_rejection_that_arrives_as_the_command_is_interrupted_applies_to_the_next_token(
+    terminal,
+):
+    def reject_and_interrupt():
+        reject(terminal)()
+        raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        terminal.sign(meanwhile=[reject_and_interrupt])
+    for path in terminal.stick.glob("*"):
+        path.unlink()
+    terminal.next_token()
+    assert len(terminal.sign("--json", meanwhile=[both(terminal)]).json["rejections"]) == 1
+
+
+def test_damaged_rejection_blocks_execution_if_rejections_do(terminal):
+    def put():
+        (terminal.stick / "token.user1.rejected.json").write_bytes(b'{"payload": "ey')
+        both(terminal)()
+
+    block_rejections(terminal)
+    ended = terminal.sign("--wait", "60", meanwhile=[put])
+    assert (ended.code, terminal.desk.asked_for(Sign)) == (REFUSED, 0)
+    assert "may be a rejection" in ended.err

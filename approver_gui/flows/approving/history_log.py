@@ -15,7 +15,7 @@ import errno
 import json
 import os
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
@@ -162,13 +162,19 @@ class KeyEntries:
         self.last_approved: dict[ClusterKey, HistoryEntry] = {}  # for each identity
         self._settled: tuple[list[HistoryEntry], list[KeyHistory]] = [], []
 
-    def live(self, now: datetime, without: str) -> list[HistoryEntry]:
-        """Return the entries that have not expired, except that of the content ``without``."""
-        own = self.entries.get(without)
+    def live(self, now: datetime, own: str, replaced: Collection[str]) -> list[HistoryEntry]:
+        """Return the entries that have not expired, except that of the content ``own``.
+
+        The contents in ``replaced`` are also left out, unless they were approved.
+        """
         return [
             entry
-            for entry in self.entries.values()
-            if entry is not own and (entry.heading.until is None or now < entry.heading.until)
+            for content, entry in self.entries.items()
+            if content != own
+            and (
+                (until := entry.heading.until) is None
+                or (now < until and content not in replaced)
+            )
         ]
 
     def combined(self, entries: list[HistoryEntry], salt: bytes) -> KeyHistory:

@@ -12,15 +12,18 @@
 4. Nothing is executed while a watched folder has unread files.
 """
 
+import os
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
-from approver_gui.errors import RefusedError, TokenFileError
+from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
 from approver_gui.flows.approving.token_queue import with_batch_folders
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
@@ -33,6 +36,7 @@ from approver_gui.flows.ceremony.request_replies import (
 )
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import AddedReplies, NamedFile, ReviewRequests
+from approver_gui.flows.files import read_file
 from approver_gui.flows.watched_folder import MAX_NAMES, FileKinds, FolderContent, scan_folder
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
@@ -42,10 +46,17 @@ from approver_gui.tokens.codec import parse, service_digest
 from approver_gui.tokens.file_matching import MAX_NAMED, is_token_like, token_of
 from approver_gui.tokens.operation_file import dump, is_sheet, parse_operation
 from approver_gui.tokens.policy import is_policy
-from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
+from approver_gui.tokens.rejection import (
+    MAX_FILE_BYTES,
+    RejectionFile,
+    is_rejection,
+    parse_rejection,
+)
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, is_request
 
 _REPLY_ENDINGS = (REQUEST_ENDING, ".rejected.json")
+_REJECTION_NAME = re.compile(r"\.rejected\b.*\.json$", re.IGNORECASE)
+_MOST_SUBFOLDERS = 200
 
 
 class ReturnedFile(NamedTuple):
@@ -148,8 +159,12 @@ class _FileRouter:
             outcome = self._rejections.add_returned(reply, roster)
         ceremony = self._reviewed.get(replied_digest(reply)) if reply else None
         ceremony = ceremony or _ceremony_of(file, self._live, target)
-        # The files of a batch have no single ceremony that could report a damaged one.
-        if target is None and (ceremony or not file.is_found) and (why := _parse_problem(file)):
+        if reply is None and _REJECTION_NAME.search(file.name):
+            delivery.notices.append(FileNotice(file, Verdict.DOUBT, DAMAGED_REPLY))
+        elif (
+            target is None and (ceremony or not file.is_found) and (why := _parse_problem(file))
+        ):
+            # The files of a batch have no single ceremony that could report a damaged one.
             delivery.notices.append(FileNotice(file, Verdict.DOUBT, why))
         elif ceremony:
             is_own = file.is_found and _is_handed_out(ceremony, file.data)
@@ -260,12 +275,51 @@ def record_rejections(
     return tuple(unverified)
 
 
-def record_rejections_in(flow: CoordinateFlow, folders: Sequence[Path]) -> None:
+def record_rejections_in(
+    store: RejectionStore, folders: Sequence[Path], roster: Roster
+) -> None:
     """Record the rejections in these folders and in the batch folders inside them."""
     for folder in dict.fromkeys(with_batch_folders(folders)):
         scan = scan_folder(FolderContent(folder, wanted=FileKinds.REPLIES), read_all=True)
-        files = ((path.name, data) for path, data in scan.fresh)
-        record_rejections(flow.rejections, files, flow.require_login().roster)
+        record_rejections(store, ((path.name, data) for path, data in scan.fresh), roster)
+
+
+def record_named_rejections(
+    store: RejectionStore, watched: Iterable[Path], others: Iterable[Path], roster: Roster
+) -> tuple[Path, ...]:
+    """Record the files that are named like a rejection, and return the unreadable ones.
+
+    This finds rejections in places that are not watched: in the direct subfolders of
+    ``watched``, and in ``others``, such as the folder of the request or token.
+    """
+    folders, damaged = dict.fromkeys((*(watched := tuple(watched)), *others)), []
+    for folder in watched:
+        inner = (folder / name for name in _names_in(folder))
+        folders |= dict.fromkeys(islice(filter(os.path.isdir, inner), _MOST_SUBFOLDERS))
+    for folder in folders:
+        for name in filter(_REJECTION_NAME.search, _names_in(folder)):
+            try:
+                file = parse_rejection(read_file(folder / name, MAX_FILE_BYTES))
+            except (FileAccessError, TokenFileError):
+                damaged.append(folder / name)
+            else:
+                store.add_returned(file, roster)
+    return tuple(damaged)
+
+
+def _names_in(folder: Path) -> list[str]:
+    with suppress(OSError):
+        return sorted(name for name in os.listdir(folder) if name[0] != ".")[:MAX_NAMES]  # noqa: PTH208
+    return []
+
+
+def damaged_rejection_error(paths: Sequence[Path]) -> RefusedError:
+    """Return the error for files that are named like a rejection but cannot be read."""
+    return RefusedError(
+        say("A rejection cannot be read"),
+        say("{files} may be a rejection, but the file is damaged.").put(files=str(paths[0])),
+        say("Ask the approver to send it again, and remove the damaged file."),
+    )
 
 
 # --- Reading before signing ---
@@ -309,11 +363,19 @@ class FinalReader:
             raise _unread_error(say("Files are still being added."))
         if self._watch is None:
             return
+        store, roster, folders = (
+            flow.rejections,
+            flow.require_login().roster,
+            [self._watch.folder],
+        )
         if not self._has_read:  # The import of a file may have been cancelled.
-            record_rejections_in(flow, [self._watch.folder])
+            record_rejections_in(store, folders, roster)
+        unreadable = record_named_rejections(store, folders, (), roster)
         self._watch, fresh, _is_there = scan_folder(self._watch, read_all=True)
         files, self._has_read = [(path.name, data) for path, data in fresh], True
-        record_rejections(flow.rejections, files, flow.require_login().roster)
+        record_rejections(store, files, roster)
         damaged = (name for name, data in files if is_damaged_reply(name, data))
         if error := unread_error(self._watch, damaged):
             raise error
+        if unreadable and roster.policy.rejection_blocks:
+            raise damaged_rejection_error(unreadable)

@@ -103,7 +103,21 @@ class DecisionSteps:
             defer=self._defer if opened.is_request and self._page.is_batch(opened) else None,
         )
         self._asked.finished.connect(partial(self._on_answered, self._asked))
+        self._asked.replaces.toggled.connect(partial(self._on_replace_toggled, opened))
         self._asked.open()
+
+    def _on_replace_toggled(self, opened: TokenOpened, is_checked: bool) -> None:
+        def show(checked: TokenOpened) -> None:
+            if (
+                isinstance(shown := self._page.state, TokenOpened)
+                and shown.path == checked.path
+            ):
+                self._page.show_state(checked)
+            self.update_dialog(checked)
+
+        self._run(
+            partial(self._flow.replacing, opened, replaces=is_checked), show, self._page.fail
+        )
 
     def _defer(self, dialog: "ApproveDialog", item: PendingSignature) -> None:
         dialog.succeed()
@@ -217,7 +231,6 @@ class DecisionSteps:
                 out=request.path,
                 unseen=request.unseen,
                 note=request.note,
-                replaces=request.replaces,
             ),
             signed,
             failed,
