@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.errors import FileAccessError
+from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.receipt import parse as parse_receipt
 from approver_gui.flows.watched_folder import MAX_FILES_A_LOOK
 from approver_gui.hsm.requests import GenerateToken, Sign
@@ -207,6 +207,6 @@ def test_damaged_rejection_blocks_execution_if_rejections_do(terminal):
         both(terminal)()
 
     block_rejections(terminal)
-    ended = terminal.sign("--wait", "60", meanwhile=[put])
-    assert (ended.code, terminal.desk.asked_for(Sign)) == (REFUSED, 0)
-    assert "may be a rejection" in ended.err
+    with pytest.raises(RefusedError, match="may be a rejection"):
+        terminal.sign("--wait", "60", meanwhile=[put])
+    assert terminal.desk.asked_for(Sign) == 0

@@ -115,9 +115,8 @@ class DecisionSteps:
                 self._page.show_state(checked)
             self.update_dialog(checked)
 
-        self._run(
-            partial(self._flow.replacing, opened, replaces=is_checked), show, self._page.fail
-        )
+        check = partial(self._flow.refresh, opened.replacing(replaces=is_checked))
+        self._run(check, show, self._page.fail)
 
     def _defer(self, dialog: "ApproveDialog", item: PendingSignature) -> None:
         dialog.succeed()

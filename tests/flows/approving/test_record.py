@@ -265,12 +265,17 @@ def test_corrected_request_replaces_the_waiting_one_only_if_asked(approver, repl
     accept(approver)
     corrected = open_request(approver, INVOICE)
     assert len(corrected.replaceable) == 1
-    approver.flow.approve(
-        corrected, ACKNOWLEDGED, secret(), keep_unlocked=False, replaces=replaces
-    )
+    approver.approve(corrected.replacing(replaces=replaces), ACKNOWLEDGED)
     assert len(approver.flow.awaiting_token()) == (1 if replaces else 2)
     assert (open_token(approver).review is None) is replaces
     assert open_token(approver, INVOICE).is_confirmation
+
+
+def test_correction_is_not_compared_with_the_request_that_it_replaces(approver):
+    accept(approver, INVOICE)
+    corrected = open_request(approver, INVOICE + b"\n")
+    assert corrected.verdict is Verdict.DOUBT
+    assert approver.flow.refresh(corrected.replacing()).verdict is Verdict.GOOD
 
 
 def test_request_for_another_key_or_after_an_approval_replaces_nothing(approver):
