@@ -19,6 +19,7 @@ Any warning that the model does not allow is a false alarm, and fails the test t
 
 from collections import Counter
 from dataclasses import dataclass
+from itertools import permutations
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import ClassVar
@@ -585,3 +586,14 @@ def test_operation_rules_apply_in_random_sequences(cases):
     print(Operations.seen)  # noqa: T201
     for event in ("executed", "confirmed", "second signature", "history", "rejected"):
         assert Operations.seen[event], Operations.seen
+
+
+@pytest.mark.linux_only("the coordinator requires Linux")
+@pytest.mark.parametrize("order", list(permutations(range(3))), ids=str)
+def test_accepted_warning_stays_accepted_when_its_sentence_changes(order):
+    machine = Operations()
+    try:
+        machine.set_up("two new payees, then one", rejection_blocks=False)
+        machine.approve_another_file_between_review_and_token("user1", order)
+    finally:
+        machine.teardown()
