@@ -101,6 +101,14 @@ class SummaryReader(Generic[S]):
                     break
         return self._summary
 
+    def append(self, line: bytes, entry: Entry, changes: int, size: int) -> None:
+        """Add an entry that was just written to a file of this size, unless one was missed."""
+        if (changes, size) == (self._changes, self._length):
+            if entry.act in self._kind.ACTS:
+                self._summary.add(entry)
+            self._length += len(line)
+            self._digest.update(line)
+
     def _is_unchanged(self, file: BinaryIO) -> bool:
         digest, remaining = hashlib.sha256(), self._length
         while block := file.read(min(remaining, _BLOCK_BYTES)):

@@ -99,7 +99,7 @@ def with_earliest_time(records: Sequence[Record]) -> tuple[Record, ...]:
     If the times are more than a minute apart, the records are returned unchanged.
     """
     times = [record.issued_s for record in records]
-    if not times or max(times) - min(times) > MAX_RECORD_SPREAD_S:
+    if not times or not 0 < max(times) - min(times) <= MAX_RECORD_SPREAD_S:
         return tuple(records)
     return tuple(replace(record, issued_s=min(times)) for record in records)
 
