@@ -7,6 +7,7 @@ from itertools import zip_longest
 
 from approver_gui.payloads import amounts
 from approver_gui.payloads.display import grouped_account, grouped_address
+from approver_gui.payloads.formats import format_of
 from approver_gui.payloads.payment_history import LastAmount
 from approver_gui.payloads.preview import (
     MOST_NAMED,
@@ -21,7 +22,6 @@ from approver_gui.text import Figures, Sentence, say
 
 _SHORT_LIST = 10
 """A table with up to this many rows is shown together with the other sections."""
-_ALWAYS_LISTS = ("csv", "crl")
 RowMarks = dict[int, list[RowMark]]
 """The marks of each payment, by payment number."""
 
@@ -69,7 +69,7 @@ class MainList:
 
     def _choose_table(self, preview: PayloadPreview) -> None:
         longest = max(preview.parts, key=lambda section: len(section.lines), default=None)
-        shortest = 0 if preview.traits.kind in _ALWAYS_LISTS else _SHORT_LIST
+        shortest = 0 if format_of(preview).is_list else _SHORT_LIST
         if longest is None or len(longest.lines) <= shortest or not longest.columns:
             return
         self.sections = [longest]

@@ -1,18 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Chooses the reader for a payload and runs the checks that apply to every format.
 
-All readers are listed in ``_READERS``, and the first one that returns a preview is used. Each
-reader imports its module only if the payload may have its format, which keeps start-up fast.
+The readers are listed in ``formats.FORMATS``.
 """
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
-from functools import cached_property
+from collections.abc import Iterator
+from dataclasses import replace
 from itertools import chain
 
-from approver_gui.incoming.file_types import SEQUENCE
 from approver_gui.incoming.text import plain_bytes
 from approver_gui.payloads import payments, plain_text
+from approver_gui.payloads.formats import PEM_START, READERS, PayloadSource, format_of
 from approver_gui.payloads.preview import (
     HEAD_BYTES,
     MAX_DRAWN_BYTES,
@@ -32,69 +30,8 @@ from approver_gui.payloads.preview import (
 from approver_gui.text import Sentence, grouped_hex, misleading, say
 
 _SHOWN_BYTES = 64
-_PEM = "-----BEGIN "
 _LAST_LATIN_LETTER = "\u024f"
 _MIB = 1024 * 1024
-
-_MAGIC: tuple[tuple[bytes, Sentence], ...] = (
-    (b"%PDF-", say("PDF document")),
-    (b"\xed\xab\xee\xdb", say("RPM package")),
-    (b"\x8e\xad\xe8\x01", say("header of an RPM package")),
-    (b"!<arch>\n", say("Debian package or archive")),
-    (b"PK\x03\x04", say("ZIP archive or ZIP-based document")),
-    (b"\x7fELF", say("Linux program")),
-    (b"MZ", say("Windows program")),
-    (b"\x1f\x8b", say("gzip archive")),
-    (b"\xfd7zXZ\0", say("xz archive")),
-    (b"\x28\xb5\x2f\xfd", say("Zstandard archive")),
-    (b"\x89PNG\r\n", say("PNG image")),
-    (b"\xff\xd8\xff", say("JPEG image")),
-    (b"\xd0\x0d\xfe\xed", say("device tree or FIT firmware image")),
-    (b"\x27\x05\x19\x56", say("U-Boot firmware image")),
-)
-"""The file type for each magic number, used if no reader can show the content."""
-
-
-@dataclass
-class _Source:
-    """A payload, or the first ``HEAD_BYTES`` of one that is too large to read."""
-
-    data: bytes
-    size: int
-
-    @property
-    def is_whole(self) -> bool:
-        return len(self.data) == self.size
-
-    @cached_property
-    def magic(self) -> tuple[bytes, Sentence | None]:
-        for start, kind in _MAGIC:
-            # Text can begin with "MZ" too, but a program's header contains zero bytes.
-            if self.data.startswith(start) and (start != b"MZ" or b"\0" in self.data[:64]):
-                return start, kind
-        return b"", None
-
-    @cached_property
-    def decoded(self) -> plain_text.DecodedText | None:
-        return None if self.magic[0] else plain_text.decode(self.data, is_whole=self.is_whole)
-
-    @cached_property
-    def text(self) -> str:
-        """The text with CRLF replaced by LF, or "" if the payload is not text."""
-        return self.decoded.text.replace("\r\n", "\n") if self.decoded else ""
-
-    @property
-    def whole_data(self) -> bytes:
-        """The payload's bytes, or empty bytes if the payload is too large."""
-        return self.data if self.is_whole else b""
-
-    @property
-    def whole_text(self) -> str:
-        """All the text, or "" if the payload is too large or is not text."""
-        return self.text if self.is_whole else ""
-
-
-_Reader = Callable[[_Source], PayloadPreview | None]
 
 
 def build_preview(untrusted: bytes) -> PayloadPreview:
@@ -111,9 +48,9 @@ def build_preview(untrusted: bytes) -> PayloadPreview:
 
 def build_large_preview(head: bytes, size: int) -> PayloadPreview:
     """Preview a payload of ``size`` bytes from its first bytes."""
-    source = _Source(head, size)
+    source = PayloadSource(head, size)
     unreadable: UnreadablePayloadError | None = None
-    for read in _READERS:
+    for read in READERS:
         try:
             preview = read(source)
         except UnreadablePayloadError as error:
@@ -124,77 +61,7 @@ def build_large_preview(head: bytes, size: int) -> PayloadPreview:
     return _checked(_opaque(source), source, unreadable)
 
 
-# --- Readers ---
-
-
-def _software(source: _Source) -> PayloadPreview | None:
-    if source.text:
-        return None
-    from approver_gui.payloads.firmware_images import firmware
-    from approver_gui.payloads.software import package
-
-    return package(source.data, source.size) or firmware(source.data, source.size)
-
-
-def _certificate(source: _Source) -> PayloadPreview | None:
-    data = source.whole_data
-    if not data or (data[0] != SEQUENCE and _PEM.encode() not in plain_bytes(data)):
-        return None
-    from approver_gui.payloads.x509 import certificate
-
-    return certificate(data)
-
-
-def _signed_data(source: _Source) -> PayloadPreview | None:
-    # CMS attributes are a DER SET, and an RRSIG's data begins with a record type below 256.
-    if not source.whole_data.startswith((b"\x31", b"\0")):
-        return None
-    from approver_gui.payloads.signed_data import attributes, signed_keys
-
-    return attributes(source.data) or signed_keys(source.data)
-
-
-def _xml(source: _Source) -> PayloadPreview | None:
-    if "<" not in source.whole_text:
-        return None
-    from approver_gui.payloads.xml_documents import read_xml
-
-    return read_xml(source.text)
-
-
-def _json(source: _Source) -> PayloadPreview | None:
-    # A web token can be followed by bytes that are not text.
-    text = source.whole_text
-    if not text and not source.whole_data.startswith(b"e"):
-        return None
-    from approver_gui.payloads.json_documents import read_json, read_jwt
-
-    return (
-        (read_json(text) or read_jwt(text)) if text else read_jwt(source.data.decode("latin-1"))
-    )
-
-
-def _zone_file(source: _Source) -> PayloadPreview | None:
-    if "DNSKEY" not in source.whole_text.upper():
-        return None
-    from approver_gui.payloads.signed_data import zone_keys
-
-    return zone_keys(source.text)
-
-
-def _csv(source: _Source) -> PayloadPreview | None:
-    if not source.whole_text:
-        return None
-    from approver_gui.payloads.csv_tables import read_csv
-
-    return read_csv(source.text)
-
-
-def _plain_text(source: _Source) -> PayloadPreview | None:
-    return plain_text.read_plain_text(source.text) if source.whole_text else None
-
-
-def _opaque(source: _Source) -> PayloadPreview:
+def _opaque(source: PayloadSource) -> PayloadPreview:
     start, kind = source.magic
     first = PreviewSection(
         say("First bytes"),
@@ -212,29 +79,17 @@ def _opaque(source: _Source) -> PayloadPreview:
     )
 
 
-_READERS: tuple[_Reader, ...] = (
-    _software,
-    _certificate,
-    _signed_data,
-    _xml,
-    _json,
-    _zone_file,
-    _csv,
-    _plain_text,
-)
-
-
 # --- Checks for every format ---
 
 
-def _with_certificates(preview: PayloadPreview, source: _Source) -> PayloadPreview:
+def _with_certificates(preview: PayloadPreview, source: PayloadSource) -> PayloadPreview:
     """Add the PEM certificates that appear inside text, a table, JSON or XML."""
-    if preview.traits.kind not in ("text", "csv", "json", "xml") or _PEM not in source.text:
+    if not format_of(preview).has_free_text or PEM_START not in source.text:
         return preview
     from approver_gui.payloads.x509 import certificates_in
 
     texts = (*(part.text for part in preview.parts), *_displayed_fields(preview))
-    values = [text for text in texts if _PEM in text]
+    values = [text for text in texts if PEM_START in text]
     try:
         inner = certificates_in("\n".join(values))
     except UnreadablePayloadError as error:
@@ -268,7 +123,7 @@ def _displayed_fields(preview: PayloadPreview) -> list[str]:
 
 
 def _checked(
-    preview: PayloadPreview, source: _Source, unreadable: UnreadablePayloadError | None
+    preview: PayloadPreview, source: PayloadSource, unreadable: UnreadablePayloadError | None
 ) -> PayloadPreview:
     """Add the common checks and the raw content, and turn failed checks into warnings."""
     checks = [*preview.checks]
@@ -311,7 +166,7 @@ def _checked(
     )
 
 
-def _damaged_text(source: _Source) -> str:
+def _damaged_text(source: PayloadSource) -> str:
     """Return the text of a payload that would be text except for a few control bytes.
 
     Returns an empty string for any other payload. Programs and archives are excluded, because
@@ -330,10 +185,10 @@ def _format_not_checked(error: UnreadablePayloadError) -> tuple[PayloadCheck, ..
 
 
 def _line_endings(preview: PayloadPreview, text: str) -> tuple[Sentence, ...]:
-    kind = preview.traits.kind
-    # XML and JSON define what a carriage return means. A table may end every line with one.
-    is_defined = kind in ("xml", "json", "pain.001", "pain.008")
-    if is_defined or (kind == "csv" and "\n" not in text.rstrip("\r\n")):
+    row = format_of(preview)
+    if row.defines_carriage_return or (
+        row.allows_carriage_returns and "\n" not in text.rstrip("\r\n")
+    ):
         return ()
     return plain_text.lone_carriage_return(text)
 

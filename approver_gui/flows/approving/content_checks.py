@@ -14,6 +14,7 @@ from approver_gui.flows.approving.sheet import (
 from approver_gui.flows.approving.transaction_checks import (
     check_transaction,
 )
+from approver_gui.payloads.formats import format_of
 from approver_gui.payloads.preview import (
     MAX_DRAWN_BYTES,
     CheckOutcome,
@@ -34,7 +35,6 @@ from approver_gui.tokens.sheet import (
     check_operation,
 )
 
-_BINARY = ("magic ", "rpm", "u-boot", "fit")  # payload kinds that are not text or documents
 _KINDS = {
     **dict.fromkeys((".pdf",), b"%PDF"),
     **dict.fromkeys((".png",), b"\x89PNG"),
@@ -103,7 +103,7 @@ def _passed_checks(preview: PayloadPreview) -> Sentence | None:
 def _matches_extension(payload: SheetPayload, preview: PayloadPreview) -> bool:
     """Return whether a payload's content is consistent with its file extension."""
     kind, magic = preview.traits.kind, _KINDS.get(PurePath(payload.name).suffix.lower())
-    if magic is None or not kind.startswith(_BINARY):
+    if magic is None or not format_of(preview).is_binary:
         return True  # a document's digest is signed under the document's name
     if magic:
         return kind.startswith(f"magic {magic.hex()}")
