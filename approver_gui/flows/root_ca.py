@@ -227,6 +227,11 @@ def _defaults(folder: Path) -> tuple[str, str]:
     return key, url
 
 
+def key_reference_in(folder: Path) -> str:
+    """Return the key reference of a CA's latest order, or "" if there is none."""
+    return _defaults(folder)[0]
+
+
 def remembered_key(ca: CaFolder, cluster_state: ClusterState) -> KeyName | None:
     """Return the key of the CA's latest order, or None if the cluster does not list it."""
     key = cluster_state.key(KeyName(ca.key_reference)) if ca.key_reference else None

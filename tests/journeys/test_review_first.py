@@ -93,6 +93,7 @@ class Coordinator:
             path.write_bytes(data)
         self.stage.controller.new_operation()
         form = self.stage.controller.operation
+        form.sign.key.setCurrentIndex(0)
         form.take_files(paths)
         self.settle()
         self.press(form.review)

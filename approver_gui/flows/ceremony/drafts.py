@@ -12,10 +12,16 @@ from approver_gui.flows.approving.content_checks import check_content
 from approver_gui.flows.approving.overview import OperationOverview, overview
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.ceremony.key_purposes import (
+    KeyPurposes,
+    payload_purpose,
+    purpose_warning,
+)
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import Payload
 from approver_gui.flows.ceremony.sheets import SheetPurpose, draft_sheet
 from approver_gui.flows.ceremony.transactions import SignTransaction
+from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Finding, Verdict, note
 from approver_gui.text import say
 from approver_gui.tokens.operation_file import new
@@ -31,6 +37,7 @@ class OperationDraft:
 
     sheet: OperationRequest
     payload: Payload | None = field(compare=False)  # the sheet contains its digest
+    key_purposes: frozenset[Purpose] = frozenset()  # those that the key has been used for
 
     @property
     def name(self) -> str:
@@ -55,7 +62,12 @@ class DraftPreview:
         return tuple(finding for finding in self.findings if finding.verdict != Verdict.GOOD)
 
 
-def draft_of(operation: Operation, state: LoggedIn, purpose: SheetPurpose) -> OperationDraft:
+def draft_of(
+    operation: Operation,
+    state: LoggedIn,
+    purpose: SheetPurpose,
+    keys: KeyPurposes | None = None,
+) -> OperationDraft:
     """Return an operation's draft. Raises RefusedError if it does not fit on a sheet."""
     sheet = draft_sheet(
         operation,
@@ -71,7 +83,8 @@ def draft_of(operation: Operation, state: LoggedIn, purpose: SheetPurpose) -> Op
         known = (bytes.fromhex(s.sha256) for s in seen_keys if s.reference == key.reference)
         sheet = replace(sheet, key=replace(key, fingerprint=next(known, None)))
     payload = operation.payload if isinstance(operation, SignPayload) else None
-    return OperationDraft(sheet, payload)
+    purposes = keys.of(operation.key) if keys and operation.key else frozenset()
+    return OperationDraft(sheet, payload, purposes)
 
 
 def preview_draft(draft: OperationDraft) -> DraftPreview:
@@ -88,4 +101,7 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
             " verdict Stop unless this draft is for the signing key itself."
         )
         findings = tuple(note("K2", message) if f.check_id == "K2" else f for f in findings)
+    purpose = payload_purpose(draft.payload) if draft.payload else None
+    if warning := purpose_warning(draft.key_purposes, purpose):
+        findings = (Finding("S10", Verdict.DOUBT, warning), *findings)
     return DraftPreview(enclosed, overview(enclosed), findings)

@@ -31,6 +31,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
 from approver_gui.flows.ceremony.checks import needed, require_allowed
 from approver_gui.flows.ceremony.collecting import not_done
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.key_purposes import purpose_facts
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import KeyName, Operation, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, payload_of, read_source
@@ -217,6 +218,7 @@ class ReviewRequests:
                 needed=purpose.needed,
                 reason=reason,
                 open_until=utc(stored.sheet.valid_until),
+                **purpose_facts(operation),
             )
             source = operation.payload.source if isinstance(operation, SignPayload) else None
             self.rejections.keep(RejectedFile(stored.request))

@@ -7,15 +7,20 @@ This module imports ``coins``, so it is itself imported on first use.
 from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QWidget
 
+from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import key_addresses
 from approver_gui.errors import ApproverError
+from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.cluster_state import KeyName
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.operation_forms import cosigner_advice
 from approver_gui.ui.coordinator.transaction_form import NetworkChoice
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.layouts import clear, hbox, vbox
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import fixed_font, tr, translate
 from approver_gui.ui.widgets import Label, button, copy_text, text_view
+from approver_gui.ui.worker import Failed
 
 LINES, PADDING_PX = 2, 24
 
@@ -36,14 +41,23 @@ class CopyableValue(QWidget):
 
 
 class AddressDialog(TaskDialog):
-    """A dialog that shows a public key and its addresses on the chosen network."""
+    """A dialog that shows a public key and its addresses on the chosen network.
+
+    For a new key, it shows the main Bitcoin and Ethereum addresses until a network is chosen.
+    """
 
     def __init__(
-        self, key: KeyName, public_key: bytes, parent: QWidget, *, is_embedded: bool = False
+        self,
+        key: KeyName,
+        public_key: bytes,
+        parent: QWidget,
+        *,
+        is_embedded: bool = False,
+        is_new: bool = False,
     ) -> None:
         title = tr("Addresses of {key}").format(key=translate(key.words()))
         super().__init__(title, tr("Close"), parent)
-        self._public_key = public_key
+        self._public_key, self._is_new = public_key, is_new
         self.cancel.hide()
         if is_embedded:
             warning = tr(
@@ -51,12 +65,7 @@ class AddressDialog(TaskDialog):
                 " which is not an HSM. A practice cluster is deleted on exit."
             )
             self.put_above(MessagePanel("doubt", words=warning))
-        self.note(
-            tr(
-                "The key cannot be exported from AWS, and its owner can delete it. Use it as"
-                " one of several signers of a multisig wallet or a Safe account."
-            )
-        )
+        self.note(cosigner_advice())
         self.network = NetworkChoice()
         self.captioned(tr("Network"), self.network, self.network.list)
         self.network.changed.connect(self._render)
@@ -66,14 +75,19 @@ class AddressDialog(TaskDialog):
         self._render()
 
     def _render(self) -> None:
-        addresses, network = {}, self.network.name()
+        values, network = [], self.network.name()
         self.trouble.show_trouble(None)
         try:
-            addresses = key_addresses(self._public_key, network) if network else {}
+            if network:
+                addresses = key_addresses(self._public_key, network)
+                values = [(_caption(form), address) for form, address in addresses.items()]
+            elif self._is_new and not self.network.list.thing():
+                bitcoin = key_addresses(self._public_key, "bitcoin")["p2wpkh"]
+                ethereum = key_addresses(self._public_key, "eip155:1")["account"]
+                values = [(tr("Bitcoin address"), bitcoin), (tr("Ethereum address"), ethereum)]
         except ApproverError as error:  # the extra that provides the hash functions is missing
             self.trouble.show_trouble(error)
         clear(self._rows)
-        values = [(_caption(form), address) for form, address in addresses.items()]
         values.append((tr("Compressed public key"), self._public_key.hex()))
         self.values = [CopyableValue(*value) for value in values]
         for row in self.values:
@@ -81,6 +95,23 @@ class AddressDialog(TaskDialog):
 
     def act(self) -> None:
         self.succeed()
+
+
+def show_addresses(
+    context: CoordinatorContext,
+    key: KeyName,
+    parent: QWidget,
+    failed: Failed,
+    *,
+    is_new: bool = False,
+) -> None:
+    """Export a key's public key from the cluster, then open the dialog with its addresses."""
+    is_embedded = isinstance(context.connection, Embedded)
+
+    def show(public_key: bytes) -> None:
+        AddressDialog(key, public_key, parent, is_embedded=is_embedded, is_new=is_new).open()
+
+    context.do(lambda flow: public_key_of(flow.export_public_key(key)), show, failed)
 
 
 def _caption(form: str) -> str:

@@ -46,7 +46,9 @@ class OrderDialog(TaskDialog):
     ) -> None:
         super().__init__(question, tr("Continue to preview"), parent)
         self._context, self._ca = context, ca
-        self.key = self.field(tr("Cluster key"), KeyChoice(lambda key: not is_secp256k1(key)))
+        self.key = self.field(
+            tr("Cluster key"), KeyChoice(lambda key: not is_secp256k1(key), has_default=False)
+        )
         if isinstance(state := context.state, LoggedIn):
             self.key.offer_keys(state.survey.keys, manage=False)
             self.key.choose(root_ca.remembered_key(ca, state.survey))

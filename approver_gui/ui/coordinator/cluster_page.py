@@ -18,7 +18,6 @@ from approver_gui.flows.ceremony.checks import (
     is_extractable_quorum_key,
     overview,
 )
-from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.cluster_identity import (
     MAX_NAME_CHARACTERS,
     USUAL_COLOUR,
@@ -473,24 +472,15 @@ class ClusterPage(Page):
 
     def show_addresses(self) -> None:
         """Show the Bitcoin and Ethereum addresses of the selected key."""
-        from approver_gui.coins.secp256k1 import public_key_of  # noqa: PLC0415
-        from approver_gui.ui.coordinator.address_dialog import AddressDialog  # noqa: PLC0415
+        from approver_gui.ui.coordinator.address_dialog import show_addresses  # noqa: PLC0415
 
         key = self.keys.view.current()
         if key is None or not is_secp256k1(key) or number_of(key) is None:
             self.said.emit(tr("Select a key of the type ec-secp256k1 in the list first."))
             self.keys.view.setFocus()
             return
-        name = KeyName(key.reference, key.label)
-        is_embedded = isinstance(self.context.connection, Embedded)
         self.trouble.show_trouble(None)
-        self.context.do(
-            lambda flow: public_key_of(flow.export_public_key(name)),
-            lambda public_key: AddressDialog(
-                name, public_key, self, is_embedded=is_embedded
-            ).open(),
-            self.trouble.fail,
-        )
+        show_addresses(self.context, KeyName(key.reference, key.label), self, self.trouble.fail)
 
     def delete_tokens(self) -> None:
         if is_admin(self.context.state):

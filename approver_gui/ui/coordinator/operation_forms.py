@@ -41,6 +41,7 @@ from approver_gui.ui.coordinator.fields import NewHsmPasswordField
 from approver_gui.ui.dialogs import SecretField
 from approver_gui.ui.fields import CheckBox, CheckList, ComboBox, SearchableComboBox
 from approver_gui.ui.page_stack import scaled
+from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import FormRows, Label, W
 
@@ -100,16 +101,31 @@ def is_secp256k1(key: Key) -> bool:
     return key.key_type == "ec" and kind_of("ec", dict(key.attributes)) is KeyKind.K256
 
 
+def cosigner_advice() -> str:
+    return tr(
+        "Use this key only as one cosigner of a multisig wallet or a Safe account. It cannot be"
+        " exported from AWS, and its owner can delete it."
+    )
+
+
 def may_sign_transactions(key: Key) -> bool:
     """Return whether a key is an EC key whose curve is secp256k1 or is not reported."""
     return key.key_type == "ec" and kind_of("ec", dict(key.attributes)) in (KeyKind.K256, None)
 
 
 class KeyChoice(SearchableComboBox):
-    """A list of the private keys that are owned by or shared with the user."""
+    """A list of the private keys that are owned by or shared with the user.
 
-    def __init__(self, is_offered: Callable[[Key], bool] = lambda _key: True) -> None:
+    Unless ``has_default`` is true, the first key is not selected automatically.
+    """
+
+    def __init__(
+        self, is_offered: Callable[[Key], bool] = lambda _key: True, *, has_default: bool = True
+    ) -> None:
         super().__init__()
+        if not has_default:  # Qt selects no item in a list that has a placeholder.
+            self.setPlaceholderText(tr("Choose a key"))
+        self.names: tuple[KeyName, ...] = ()
         self._is_offered = is_offered
         self._seen: Sequence[Key] | None = None
 
@@ -128,7 +144,6 @@ class KeyChoice(SearchableComboBox):
             if key.key_class == KeyClass.PRIVATE and number_of(key) is not None
             if self._is_offered(key)
         ]
-        # A transaction key must not be the default for signing ordinary files.
         offered_keys.sort(key=lambda key: (is_secp256k1(key), key.label))
         private = [
             (key.manage_quorum if manage else key.use_quorum, KeyName(key.reference, key.label))
@@ -142,6 +157,7 @@ class KeyChoice(SearchableComboBox):
             offered.append(
                 (name, template.format(label=name.label, key=name.short, count=needed))
             )
+        self.names = tuple(name for name, _label in offered)
         self.offer(offered)
         longest = max((label for _name, label in offered), key=len, default="")
         width = self.fontMetrics().horizontalAdvance(longest) + scaled(AROUND_PX)
@@ -150,6 +166,15 @@ class KeyChoice(SearchableComboBox):
     def name(self) -> KeyName | None:
         chosen = self.thing()
         return chosen if isinstance(chosen, KeyName) else None
+
+    def select(self, name: KeyName | None) -> None:
+        """Select a key, or no key if ``name`` is None or is not listed."""
+        self.setCurrentIndex(self.names.index(name) if name in self.names else -1)
+
+    def lacks(self, nothing: str) -> str:
+        if self.names and not self.currentText().strip():
+            return tr("Choose the key.")
+        return super().lacks(nothing)
 
     def lacks_key(self) -> str:
         return self.lacks(tr("The cluster reports no private keys for this user."))
@@ -457,6 +482,13 @@ class NewKeyForm(OperationForm):
         self.protected.setChecked(True)
         self.protected.toggled.connect(lambda _on: self.changed.emit())
         self.form.addRow(self.protected)
+        self.wallet_advice = MessagePanel("note", words=cosigner_advice())
+        self.form.insertRow(2, self.wallet_advice)
+        self.kind.currentTextChanged.connect(lambda _text: self._on_kind())
+        self._on_kind()
+
+    def _on_kind(self) -> None:
+        self.form.setRowVisible(self.wallet_advice, self.kind.thing() is KeyKind.K256)
 
     def show_state(self, state: LoggedIn) -> None:
         self.offer(state.survey, [state.who.username], _crypto_users(state))

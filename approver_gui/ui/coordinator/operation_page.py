@@ -30,7 +30,8 @@ from approver_gui.flows.ceremony.review_requests import (
 )
 from approver_gui.flows.ceremony.sheets import SheetPurpose
 from approver_gui.flows.ceremony.transactions import transaction_of
-from approver_gui.hsm.types import Role
+from approver_gui.flows.cluster_state import KeyName, number_of
+from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.signing.approval import is_reason
 from approver_gui.signing.checks import TOKEN_LIFE
 from approver_gui.signing.messages import Secret
@@ -40,6 +41,7 @@ from approver_gui.ui.coordinator.approver_preview import ApproverPreview
 from approver_gui.ui.coordinator.ceremony_parts import Footer
 from approver_gui.ui.coordinator.ceremony_view import words_for
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.default_key import DefaultKey
 from approver_gui.ui.coordinator.mtls_forms import (
     DeregisterAnchorForm,
     EnforcementForm,
@@ -55,6 +57,7 @@ from approver_gui.ui.coordinator.operation_forms import (
     QuorumForm,
     RemoveMfaForm,
     ShareForm,
+    is_secp256k1,
 )
 from approver_gui.ui.coordinator.signing_form import SignForm
 from approver_gui.ui.coordinator.transaction_form import ConfirmStopDialog, TransactionForm
@@ -439,6 +442,7 @@ class OperationPage(FileDropPage):
 
     def _begin(self, step: Callable[[CoordinateFlow], object], begun: SignalInstance) -> None:
         form = self._form()
+        known_keys = self._transaction_keys() if form is self.new_key else set()
         self._is_requesting = True
         self.anew.hide()
         self.trouble.show_trouble(None)
@@ -450,8 +454,27 @@ class OperationPage(FileDropPage):
             self.panel.reason.clear()
             self._render()
             begun.emit(what)
+            created = self._transaction_keys() - known_keys if form is self.new_key else ()
+            for key in created:
+                self._show_addresses(key)
 
         self._context.do(step, done, self._fail)
+
+    def _transaction_keys(self) -> set[KeyName]:
+        state = self._context.state
+        keys = state.survey.keys if isinstance(state, LoggedIn) else ()
+        return {
+            KeyName(key.reference, key.label)
+            for key in keys
+            if key.key_class == KeyClass.PRIVATE and is_secp256k1(key)
+            if number_of(key) is not None
+        }
+
+    def _show_addresses(self, key: KeyName) -> None:
+        from approver_gui.ui.coordinator.address_dialog import show_addresses  # noqa: PLC0415
+
+        context = self._context
+        show_addresses(context, key, self.window(), context.trouble.emit, is_new=True)
 
     def _on_trust_new_key(self) -> None:
         """Trust the selected key's current public key from now on."""
@@ -501,8 +524,11 @@ class OperationPage(FileDropPage):
         # In a small window, the preview and its stops are below the visible area.
         stops = len(self.transaction.stops()) if self._form() is self.transaction else 0
         note = tr("Stops: {count}").format(count=stops) if stops and not missing else missing
+        role, default_key = "muted" if note == missing else "stop", self._default_key()
+        if not note and default_key and default_key.warnings:
+            note, role = tr("This key has another purpose."), "doubt"
         self.missing.show_text(tr("Waiting for a response...") if self._is_requesting else note)
-        set_property(self.missing, "role", "muted" if note == missing else "stop")
+        set_property(self.missing, "role", role)
         can_ask = preview is not None and preview.refusal is None and not missing
         self.ask.setEnabled(can_ask and not self._is_requesting)
         for choice in (self.kind, self._forms):
@@ -562,12 +588,21 @@ class OperationPage(FileDropPage):
             is_transaction = self._form() is self.transaction
             if is_transaction:  # Every part has the same content.
                 operations = operations[:1]
+            default_key = self._default_key()
             if preview.refusal or not (preview.needed or is_transaction):
+                warnings = default_key.warnings if default_key else ()
+                preview = replace(preview, cautions=(*warnings, *preview.cautions))
                 return (translate(preview.refusal.hint) if preview.refusal else ""), preview, ()
             purpose = SheetPurpose(self._reason_for_preview(), preview.needed or LEAST_M)
-            return "", preview, tuple(draft_of(item, state, purpose) for item in operations)
+            keys = default_key.keys if default_key else None
+            drafts = (draft_of(item, state, purpose, keys) for item in operations)
+            return "", preview, tuple(drafts)
         except RefusedError as error:
             return translate(error.detail), None, ()
+
+    def _default_key(self) -> DefaultKey | None:
+        form = self._form()
+        return form.default_key if isinstance(form, SignForm | TransactionForm) else None
 
     def _reason_for_preview(self) -> str:
         reason = self.panel.reason.text()

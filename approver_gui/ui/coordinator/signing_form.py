@@ -19,6 +19,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.artefacts import draft_algorithm, is_draft, read_certificate
 from approver_gui.flows.ceremony.batch import BatchFile, ChosenFiles, files_in, read_chosen_file
 from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.ceremony.key_purposes import file_purpose
 from approver_gui.flows.ceremony.operations import (
     Payload,
     SignPayload,
@@ -34,11 +35,13 @@ from approver_gui.hsm.types import (
     Hash,
     Mechanism,
 )
+from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import grouped, grouped_hex
 from approver_gui.ui.blocks import Disclosure, icon_button
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.default_key import DefaultKey
 from approver_gui.ui.coordinator.operation_forms import KeyChoice, OperationForm, is_secp256k1
 from approver_gui.ui.dialogs import ask_file, ask_files, ask_folder
 from approver_gui.ui.fields import ComboBox
@@ -176,7 +179,10 @@ class SignForm(OperationForm):
         self._algorithm: tuple[Mechanism, Hash] | None = None  # as named by the draft
         self._asked, self._reading = 0, False
         self._offered: object = None  # the signing options listed for the selected key
-        self.key = self.field(tr("Key"), KeyChoice())
+        self.key = self.field(tr("Key"), KeyChoice(has_default=False))
+        self.default_key = DefaultKey(self.key, context)
+        self.default_key.changed.connect(self._on_output)
+        self._sources: tuple[FileSource, ...] = ()  # those that the default key is for
         self.file = ElidedLabel(tr("No file selected"))
         self.choose = icon_button("file", tr("Choose files..."), self._on_choose)
         self.choose_folder = button(tr("Choose folder..."), self._on_choose_folder)
@@ -230,7 +236,7 @@ class SignForm(OperationForm):
 
     def show_state(self, state: LoggedIn) -> None:
         self._state = state
-        self.key.offer_keys(state.survey.keys, manage=False)
+        self.default_key.show_state(state)
         self._offer_mechanisms()
 
     def _on_key(self) -> None:
@@ -318,7 +324,7 @@ class SignForm(OperationForm):
     def take_draft(self, draft: "PreparedDraft") -> None:
         """Select a draft with its key and certificate, replacing any other input."""
         self.clear()
-        self.key.choose(draft.key)
+        self.default_key.reset(draft.key, only_for=Purpose.CERTIFICATES)
         self._set_certificate(draft.certificate_name, draft.certificate)
         self.files.read([draft.path], self._payload_factory(), {draft.path: draft.source})
 
@@ -354,7 +360,19 @@ class SignForm(OperationForm):
         self.certificate.show_text(name or tr("No file selected"))
         self._on_read()
 
+    def _follow_files(self) -> None:
+        """Look up the default key, unless the files are the same as before."""
+        sources = tuple(file.source for file in self.files.picks if file.source)
+        if self.files.is_reading or [*map(id, sources)] == [*map(id, self._sources)]:
+            return
+        self._sources = sources
+        if sources:
+            self.default_key.look_up(lambda: [*map(file_purpose, sources)])
+        else:
+            self.default_key.forget_files()
+
     def _on_read(self) -> None:
+        self._follow_files()
         first = self.files.picks[0].source if self.files.picks else None
         if (
             first
@@ -450,18 +468,18 @@ class SignForm(OperationForm):
 
     def missing(self) -> str:
         done, count = len(self.files.picks), len(self.files.paths)
-        if lacking := self.key.lacks_key():
-            return lacking
-        if self._reading or done < count == 1:
+        if not self.key.names:
+            return self.key.lacks_key()
+        if self._reading or self.default_key.is_busy or done < count == 1:
             return tr("Reading the file...")
         if done < count:
             return tr("Reading the files: {done} of {all}...").format(done=done, all=count)
+        if (self._sources or self.key.currentText()) and (lacking := self.key.lacks_key()):
+            return lacking
         if self.output.form() is OutputForm.CMS and not self._certificate:
             return tr("Choose the key's certificate. It must be included in a CMS signature.")
-        if self.wishes():
-            return ""
         none = tr("None of these files can be signed.")
-        return none if count > 1 else tr("Choose the file to sign.")
+        return "" if self.wishes() else none if count > 1 else tr("Choose the file to sign.")
 
     def wish(self, password: Secret) -> SignPayload:
         return self.wishes()[0].wish
@@ -482,7 +500,7 @@ class SignForm(OperationForm):
         """Restore the key, mechanism and format of an earlier operation, but no files."""
         self.clear()
         payload = before.payload
-        self.key.choose(before.key)
+        self.default_key.reset(before.key)
         self.mechanism.choose(payload.mechanism)
         self.hash.choose(payload.hash_function)
         self.output.choose(before.output)
@@ -505,6 +523,7 @@ class SignForm(OperationForm):
             self.output.choose(OutputForm.BASE64)
         self._inspected, self._is_draft, self._algorithm = None, False, None
         self._set_certificate("", b"")
+        self.default_key.reset()
 
 
 def _prepare_order(path: Path, now: datetime) -> "PreparedDraft":

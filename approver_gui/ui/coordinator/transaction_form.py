@@ -24,15 +24,18 @@ from approver_gui.flows.ceremony.transactions import (
     transaction_operations,
 )
 from approver_gui.hsm.answers import Key
+from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import grouped, say
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.blocks import icon_button
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.default_key import DefaultKey
 from approver_gui.ui.coordinator.operation_forms import (
     KeyChoice,
     OperationForm,
+    is_secp256k1,
     may_sign_transactions,
 )
 from approver_gui.ui.dialogs import TaskDialog, ask_file
@@ -116,7 +119,9 @@ class TransactionForm(OperationForm):
         self._inputs: object = None  # those of the latest job; earlier results are dropped
         self._is_busy = False
         self._operations: tuple[SignTransaction, ...] = ()
-        self.key = self.field(tr("Key"), KeyChoice(may_sign_transactions))
+        self.key = self.field(tr("Key"), KeyChoice(may_sign_transactions, has_default=False))
+        self.default_key = DefaultKey(self.key, context)
+        self.default_key.changed.connect(self.changed)
         self.file = ElidedLabel(tr("No file selected"))
         self.choose = icon_button("file", tr("Choose file..."), self._on_choose)
         self.form.captioned(tr("File"), self.choose, hbox(self.choose, self.file, grows=1))
@@ -129,7 +134,14 @@ class TransactionForm(OperationForm):
 
     def show_state(self, state: LoggedIn) -> None:
         self._state = state
-        self.key.offer_keys(state.survey.keys, manage=False)
+        self.default_key.show_state(state)
+        wallets = [
+            name
+            for name in self.key.names
+            if (key := state.survey.key(name)) and is_secp256k1(key)
+        ]
+        if len(wallets) == 1 and self.key.name() is None:  # its curve implies its purpose
+            self.default_key.reset(wallets[0])
         self._update()
 
     def _on_choose(self) -> None:
@@ -138,6 +150,7 @@ class TransactionForm(OperationForm):
 
     def take(self, path: Path) -> None:
         self._path, self._source = path, None
+        self.default_key.look_up(lambda: [Purpose.TRANSACTIONS])
         self.retry()
 
     def take_all(self, paths: Sequence[Path]) -> None:
@@ -233,12 +246,12 @@ class TransactionForm(OperationForm):
 
     def missing(self) -> str:
         no_key = tr("Transactions need a key of the type ec-secp256k1. Generate one first.")
+        if self._path is None and self.key.names:
+            return tr("Choose the file to sign.")
+        if self.key.names and (self._is_busy or self.default_key.is_busy):
+            return tr("Reading the file...")
         if lacking := self.key.lacks(no_key):
             return lacking
-        if self._path is None:
-            return tr("Choose the file to sign.")
-        if self._is_busy:
-            return tr("Reading the file...")
         if self._source and (lacking := self.network.lacks()):
             return lacking
         return "" if self._operations else tr("Choose another file, key or network.")

@@ -29,6 +29,7 @@ class Table(CoordinatorEnv):
         """Choose a file on the New operation page and request the token."""
         self.stage.controller.new_operation()
         (path := self.stage.folder / name).write_bytes(data)
+        self.wishes.sign.key.setCurrentIndex(0)
         self.wishes.sign.take(path)
         self.stage.settle()
         assert self.wishes.ask.text() == "Request token"

@@ -47,6 +47,7 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     controller.connecting.login.password.setText(PASSWORD)
     coordinator.click(controller.connecting.log_in)
     (payment := coordinator.folder / "payment.json").write_bytes(REQUESTED)
+    controller.operation.sign.key.setCurrentIndex(0)
     controller.operation.sign.take(payment)
     coordinator.settle()
     coordinator.click(controller.operation.ask)

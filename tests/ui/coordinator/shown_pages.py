@@ -81,8 +81,10 @@ class OperationPageDriver:
         self.page.begun.connect(self.begun.append)
 
     def take(self, data: bytes, name: str = "payment-0042.json") -> None:
+        """Select a file and, if no key is preselected, the first key."""
         self.page.sign.take(self.stage.lay(data, name))
         self.stage.settle()
+        self.stage.choose_key(self.page.sign)
 
     def ask(self) -> None:
         assert self.page.ask.isEnabled(), self.page.missing.text()

@@ -19,6 +19,7 @@ def test_preview_shows_payload_warnings_before_sending(operation_ui):
 def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):
     page, preview = operation_ui.page, operation_ui.page.approver_preview
     files = [coordinator_ui.lay(b"{}", "a.json"), coordinator_ui.lay(AMBIGUOUS, "b.json")]
+    page.sign.key.setCurrentIndex(0)
     page.sign.take_all(files)
     coordinator_ui.settle()
     assert [preview.file.itemIcon(index).isNull() for index in (0, 1)] == [True, False]
@@ -57,6 +58,7 @@ def test_review_button_is_hidden_if_the_operation_needs_no_approvals(operation_u
 def test_request_is_stored_without_a_token_and_shown_after_the_next_login(seated):
     controller = seated.controller
     page = controller.operation
+    page.sign.key.setCurrentIndex(0)
     page.sign.take(seated.lay(b'{"pay": 42}', "pay.json"))
     seated.settle()
     page.panel.reason.setText("March salaries")

@@ -109,6 +109,7 @@ def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     other = public_key(stage.context.flow.ask, stage.a_signing("free-key"), stage.state.survey)
     stage.backstage.troubles[ExportPublicKey] = answering(lambda _pem: other)
     stage.controller.new_operation()
+    page.sign.key.setCurrentIndex(0)
     page.sign.take(stage.lay(b"data", "a.json"))
     stage.settle()
     stage.press(page.ask)

@@ -34,7 +34,7 @@ def choose_key(sign, label: str) -> None:
 def test_file_is_read_once_and_that_copy_is_signed(operation_ui, coordinator_ui):
     page = operation_ui.page
     assert page.kind.currentText() == "Sign a file"
-    assert "2 approvals" in page.sign.key.currentText()
+    assert "2 approvals" in page.sign.key.itemText(0)
     assert page.missing.text() == "Choose the file to sign."
     assert not any(widget.isVisible() for widget in (page.panel, page.back))
     operation_ui.take(b'{"pay": 42}')
@@ -116,6 +116,7 @@ def test_precomputed_digest_is_signed_unchanged_and_wrong_size_is_refused(
 
 def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui):
     page, sign = operation_ui.page, operation_ui.page.sign
+    sign.key.setCurrentIndex(0)
     sign.take(coordinator_ui.stick / "gone.json")
     coordinator_ui.settle()
     assert "Cannot read the file" in told(page.trouble)
@@ -132,6 +133,7 @@ def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui
 
 def test_files_can_be_chosen_by_dialog_or_dropped(operation_ui, coordinator_ui):
     coordinator_ui.choose(coordinator_ui.lay(b"data", "chosen.json"))
+    operation_ui.page.sign.key.setCurrentIndex(0)
     operation_ui.page.sign.choose.click()
     assert "chosen.json" in operation_ui.panel
     coordinator_ui.choose()
@@ -159,6 +161,7 @@ def test_several_files_are_signed_as_a_batch(operation_ui, coordinator_ui):
     for name, data in (("a.json", b"1"), ("b.json", b"2"), ("empty.json", b"")):
         (folder / name).write_bytes(data)
     coordinator_ui.choose(folder)
+    sign.key.setCurrentIndex(0)
     sign.choose_folder.click()
     assert page.missing.text() == "Reading the file..."
     coordinator_ui.settle()
@@ -285,6 +288,7 @@ def test_summary_and_button_are_visible_on_small_screen(coordinator_ui):
     coordinator_ui.controller.new_operation()
     page.start()
     assert page.focusWidget() is page.kind
+    page.sign.key.setCurrentIndex(0)
     page.sign.take(coordinator_ui.lay(b"data", "payment-0042.json"))
     coordinator_ui.settle()
     coordinator_ui.window.resize(800, 560)
