@@ -39,7 +39,7 @@ _MAGIC: tuple[tuple[bytes, Sentence], ...] = (
 
 
 @dataclass
-class PayloadSource:
+class RawPayload:
     """A payload, or the first ``HEAD_BYTES`` of one that is too large to read."""
 
     data: bytes
@@ -87,7 +87,7 @@ class Purpose(StrEnum):
     ANY = "any"
 
 
-Reader = Callable[[PayloadSource], PayloadPreview | None]
+Reader = Callable[[RawPayload], PayloadPreview | None]
 """Returns None for a payload of another format, and may raise ``UnreadablePayloadError``."""
 
 
@@ -115,7 +115,7 @@ class PayloadFormat:
 # --- Readers ---
 
 
-def _software(source: PayloadSource) -> PayloadPreview | None:
+def _software(source: RawPayload) -> PayloadPreview | None:
     if source.text:
         return None
     from approver_gui.payloads.firmware_images import firmware
@@ -124,7 +124,7 @@ def _software(source: PayloadSource) -> PayloadPreview | None:
     return package(source.data, source.size) or firmware(source.data, source.size)
 
 
-def _certificate(source: PayloadSource) -> PayloadPreview | None:
+def _certificate(source: RawPayload) -> PayloadPreview | None:
     data = source.whole_data
     if not data or (data[0] != SEQUENCE and PEM_START.encode() not in plain_bytes(data)):
         return None
@@ -133,7 +133,7 @@ def _certificate(source: PayloadSource) -> PayloadPreview | None:
     return certificate(data)
 
 
-def _signed_data(source: PayloadSource) -> PayloadPreview | None:
+def _signed_data(source: RawPayload) -> PayloadPreview | None:
     # CMS attributes are a DER SET, and an RRSIG's data begins with a record type below 256.
     if not source.whole_data.startswith((b"\x31", b"\0")):
         return None
@@ -142,7 +142,7 @@ def _signed_data(source: PayloadSource) -> PayloadPreview | None:
     return attributes(source.data) or signed_keys(source.data)
 
 
-def _xml(source: PayloadSource) -> PayloadPreview | None:
+def _xml(source: RawPayload) -> PayloadPreview | None:
     if "<" not in source.whole_text:
         return None
     from approver_gui.payloads.xml_documents import read_xml
@@ -150,7 +150,7 @@ def _xml(source: PayloadSource) -> PayloadPreview | None:
     return read_xml(source.text)
 
 
-def _json(source: PayloadSource) -> PayloadPreview | None:
+def _json(source: RawPayload) -> PayloadPreview | None:
     # A web token can be followed by bytes that are not text.
     text = source.whole_text
     if not text and not source.whole_data.startswith(b"e"):
@@ -162,7 +162,7 @@ def _json(source: PayloadSource) -> PayloadPreview | None:
     )
 
 
-def _zone_file(source: PayloadSource) -> PayloadPreview | None:
+def _zone_file(source: RawPayload) -> PayloadPreview | None:
     if "DNSKEY" not in source.whole_text.upper():
         return None
     from approver_gui.payloads.signed_data import zone_keys
@@ -170,7 +170,7 @@ def _zone_file(source: PayloadSource) -> PayloadPreview | None:
     return zone_keys(source.text)
 
 
-def _csv(source: PayloadSource) -> PayloadPreview | None:
+def _csv(source: RawPayload) -> PayloadPreview | None:
     if not source.whole_text:
         return None
     from approver_gui.payloads.csv_tables import read_csv
@@ -178,7 +178,7 @@ def _csv(source: PayloadSource) -> PayloadPreview | None:
     return read_csv(source.text)
 
 
-def _plain_text(source: PayloadSource) -> PayloadPreview | None:
+def _plain_text(source: RawPayload) -> PayloadPreview | None:
     return plain_text.read_plain_text(source.text) if source.whole_text else None
 
 
@@ -261,7 +261,8 @@ def family_of(preview: PayloadPreview) -> str:
         return OPAQUE
     if traits.payments or traits.payees:
         return PAYMENTS
-    return CERTIFICATES if traits.certificates else format_of(preview).family
+    row = format_of(preview)
+    return CERTIFICATES if traits.certificates and not row.extends_trust else row.family
 
 
 def purpose_of(preview: PayloadPreview) -> Purpose:

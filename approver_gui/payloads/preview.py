@@ -194,6 +194,19 @@ class CertificateFacts:
     # The subtrees of its Name Constraints, each as the type of name and the name.
     permitted: tuple[tuple[str, str], ...] = ()
     excluded: tuple[tuple[str, str], ...] = ()
+    name: str = ""  # the subject's common name, or the first Subject Alternative Name
+    key_sha256: str = ""  # of the public key, in hex
+    sha256: str = ""  # of the part that the signature covers, in hex
+    issuer: str = ""  # as in ``CrlFacts``; empty for a CSR
+    serial: str = ""  # in hex; empty for a CSR
+
+
+class RevokedEntry(NamedTuple):
+    """One entry of a CRL."""
+
+    serial: str  # in hex
+    at: datetime | None
+    reason: str  # such as "keyCompromise", or "-" if there is none
 
 
 @dataclass(frozen=True, slots=True)
@@ -203,6 +216,9 @@ class CrlFacts:
     issuer: str  # RFC 4514, without regard to case or spacing
     number: int | None
     serials: frozenset[str] = field(repr=False)  # of the revoked certificates, in hex
+    entries: tuple[RevokedEntry, ...] = field(default=(), repr=False)
+    scope: str = ""  # identifies the certificates that it covers; empty for a complete CRL
+    name: str = ""  # the issuer's common name
 
 
 @dataclass(frozen=True, slots=True)
@@ -254,6 +270,7 @@ class ComparableFacts:
     payees: tuple[Payee, ...] = field(default=(), repr=False)  # each distinct payee once
     payments: tuple[Payment, ...] = field(default=(), repr=False)
     certificates: tuple[CertificateFacts, ...] = field(default=(), repr=False)
+    crls: tuple[CrlFacts, ...] = field(default=(), repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -283,6 +300,8 @@ class PayloadPreview:
     has_unread_payments: bool = False
     draft: DraftFacts | None = None  # set for an unsigned certificate, CSR or CRL
     transaction: TransactionFacts | None = None
+    # whether content that is compared with the history was decoded from base64 or hex
+    has_decoded_values: bool = False
 
     @property
     def unchecked(self) -> tuple[PayloadCheck, ...]:

@@ -10,7 +10,7 @@ from itertools import chain
 
 from approver_gui.incoming.text import plain_bytes
 from approver_gui.payloads import payments, plain_text
-from approver_gui.payloads.formats import PEM_START, READERS, PayloadSource, format_of
+from approver_gui.payloads.formats import PEM_START, READERS, RawPayload, format_of
 from approver_gui.payloads.preview import (
     HEAD_BYTES,
     MAX_DRAWN_BYTES,
@@ -48,7 +48,17 @@ def build_preview(untrusted: bytes) -> PayloadPreview:
 
 def build_large_preview(head: bytes, size: int) -> PayloadPreview:
     """Preview a payload of ``size`` bytes from its first bytes."""
-    source = PayloadSource(head, size)
+    source = RawPayload(head, size)
+    preview = _read(source)
+    if format_of(preview).has_free_text:
+        from approver_gui.payloads.decoded_previews import with_decoded_values
+
+        preview = with_decoded_values(preview, lambda data: _read(RawPayload(data, len(data))))
+    return _checked(preview, source)
+
+
+def _read(source: RawPayload) -> PayloadPreview:
+    """Preview a payload or a decoded value with the first reader that recognises it."""
     unreadable: UnreadablePayloadError | None = None
     for read in READERS:
         try:
@@ -57,11 +67,11 @@ def build_large_preview(head: bytes, size: int) -> PayloadPreview:
             unreadable = unreadable or error
             continue
         if preview:
-            return _checked(_with_certificates(preview, source), source, unreadable)
-    return _checked(_opaque(source), source, unreadable)
+            return _with_source_checks(_with_certificates(preview, source), source, unreadable)
+    return _with_source_checks(_opaque(source), source, unreadable)
 
 
-def _opaque(source: PayloadSource) -> PayloadPreview:
+def _opaque(source: RawPayload) -> PayloadPreview:
     start, kind = source.magic
     first = PreviewSection(
         say("First bytes"),
@@ -82,7 +92,7 @@ def _opaque(source: PayloadSource) -> PayloadPreview:
 # --- Checks for every format ---
 
 
-def _with_certificates(preview: PayloadPreview, source: PayloadSource) -> PayloadPreview:
+def _with_certificates(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
     """Add the PEM certificates that appear inside text, a table, JSON or XML."""
     if not format_of(preview).has_free_text or PEM_START not in source.text:
         return preview
@@ -109,7 +119,11 @@ def _with_certificates(preview: PayloadPreview, source: PayloadSource) -> Payloa
         ),
         doubts=(*preview.doubts, *(doubt for block in inner for doubt in block.doubts)),
         checks=(*preview.checks, *(check for block in inner for check in block.checks)),
-        traits=replace(preview.traits, certificates=certificates),
+        traits=replace(
+            preview.traits,
+            certificates=certificates,
+            crls=tuple(crl for block in inner for crl in block.traits.crls),
+        ),
     )
 
 
@@ -122,10 +136,10 @@ def _displayed_fields(preview: PayloadPreview) -> list[str]:
     return [*untrusted_texts(tuple(cells))]
 
 
-def _checked(
-    preview: PayloadPreview, source: PayloadSource, unreadable: UnreadablePayloadError | None
+def _with_source_checks(
+    preview: PayloadPreview, source: RawPayload, unreadable: UnreadablePayloadError | None
 ) -> PayloadPreview:
-    """Add the common checks and the raw content, and turn failed checks into warnings."""
+    """Add the findings about the size, the encoding and the content that no reader found."""
     checks = [*preview.checks]
     if unreadable:
         checks += _format_not_checked(unreadable)
@@ -135,9 +149,7 @@ def _checked(
         )
         checks += not_checked("size", message.put(limit=MAX_DRAWN_BYTES // _MIB))
     looks_like_payments = preview.looks_like_payments or bool(preview.traits.payees)
-    if preview.traits.payments:
-        checks += payments.check_duplicates(preview.traits.payments)
-    elif not looks_like_payments:
+    if not (preview.traits.payments or looks_like_payments):
         text = source.text or _damaged_text(source)
         looks_like_payments = payments.resembles_payments(text)
         if looks_like_payments or (source.text and payments.has_account_numbers(text)):
@@ -147,26 +159,41 @@ def _checked(
             )
             checks += not_checked("payments", message)
     doubts, notes = preview.doubts, preview.notes
+    if preview.is_understood and source.decoded:
+        doubts += (*source.decoded.doubts, *_line_endings(preview, source.decoded.text))
+        notes += source.decoded.notes
+    return replace(
+        preview,
+        doubts=doubts,
+        notes=notes,
+        checks=tuple(checks),
+        looks_like_payments=looks_like_payments,
+    )
+
+
+def _checked(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
+    """Check the whole content, add the raw content, and turn failed checks into warnings."""
+    checks = [*preview.checks]
+    if preview.traits.payments:
+        checks += payments.check_duplicates(preview.traits.payments)
     if preview.is_understood:
         checks += _check_text(preview)
-        if source.decoded:
-            doubts += (*source.decoded.doubts, *_line_endings(preview, source.decoded.text))
-            notes += source.decoded.notes
-    calm = {CheckOutcome.PASSED, *([] if looks_like_payments else [CheckOutcome.NOT_CHECKED])}
+    calm = {
+        CheckOutcome.PASSED,
+        *([] if preview.looks_like_payments else [CheckOutcome.NOT_CHECKED]),
+    }
     failed = (check.words for check in checks if check.outcome not in calm)
     return replace(
         preview,
-        doubts=capped(dict.fromkeys((*doubts, *failed))),
-        notes=notes,
+        doubts=capped(dict.fromkeys((*preview.doubts, *failed))),
         checks=tuple(dict.fromkeys(checks)),
-        looks_like_payments=looks_like_payments,
         size=source.size,
         raw=source.data,
         raw_text=source.decoded.text if source.text and source.decoded else None,
     )
 
 
-def _damaged_text(source: PayloadSource) -> str:
+def _damaged_text(source: RawPayload) -> str:
     """Return the text of a payload that would be text except for a few control bytes.
 
     Returns an empty string for any other payload. Programs and archives are excluded, because

@@ -181,15 +181,17 @@ def _had(earlier: Sequence[tuple[bytes, set[str]]], right: str) -> bool:
     return any(salted_hash(salt, right) in hashes for salt, hashes in earlier)
 
 
+def subject_id(subject: str) -> str:
+    """Return the name under which the history has a certificate's subject."""
+    # The order of the attributes varies between a CSR and its certificate.
+    parts = sorted(part.strip() for part in same_name(subject).split(","))
+    return f"x509 {','.join(parts)}"
+
+
 def _grants(traits: ComparableFacts) -> Iterator[_Grant]:
     for certificate in traits.certificates:
         if subject := certificate.subject or next(iter(certificate.names), ""):
-            # The order of the attributes varies between a CSR and its certificate.
-            parts = sorted(part.strip() for part in same_name(subject).split(","))
-            yield (
-                f"x509 {','.join(parts)}",
-                list(_certificate_rights(certificate, cut(subject))),
-            )
+            yield subject_id(subject), list(_certificate_rights(certificate, cut(subject)))
     facts = dict(traits.facts)
     if traits.kind == "rpm" and "name" in facts:
         message = say(

@@ -38,6 +38,7 @@ from approver_gui.payloads.preview import (
     Item,
     PayloadPreview,
     PreviewSection,
+    RevokedEntry,
     UnreadablePayloadError,
     Value,
     comparable_name,
@@ -134,7 +135,12 @@ def certificate(untrusted: bytes) -> PayloadPreview | None:
         notes=tuple(dict.fromkeys(note for block in previews for note in block.notes)),
         doubts=tuple(doubt for block in previews for doubt in block.doubts),
         checks=tuple(check for block in previews for check in block.checks),
-        traits=replace(previews[0].traits, kind="certificates", certificates=certificates),
+        traits=replace(
+            previews[0].traits,
+            kind="certificates",
+            certificates=certificates,
+            crls=tuple(crl for block in previews for crl in block.traits.crls),
+        ),
         draft=next((block.draft for block in previews if block.draft), None),
     )
 
@@ -410,10 +416,12 @@ def _read_certificate(
     rows: list[_Row] = [(say("Subject"), _claim_name(subject))]
     facts = [("subject", cut(distinguished_name(subject, is_dotted=True)))]
     days = start = end = None
+    issuer_name = serial = ""
     for issuer in issuers:
         start = _claim_first_time(body.select("validity", "notBefore"))
         end = _claim_first_time(body.select("validity", "notAfter"))
-        until = _time_cell(end)
+        until, serial = _time_cell(end), _claim_serial(body.select("serialNumber"))
+        issuer_name = comparable_name(distinguished_name(issuer, is_dotted=True))
         facts.append(("issuer", cut(distinguished_name(issuer, is_dotted=True))))
         if start and end:
             days = round((end - start).total_seconds() / _SECONDS_PER_DAY)
@@ -423,14 +431,22 @@ def _read_certificate(
             (say("Issuer"), _claim_name(issuer)),
             (say("Not Before"), _time_cell(start)),
             (say("Not After"), until),
-            (say("Serial number"), _claim_serial(body.select("serialNumber"))),
+            (say("Serial number"), serial),
         ]
     rows += _key_rows(key_info, key)
     facts.append(("key", f"{key.kind} {key.identifier.hex()[:16]}"))
     facts += x509_extensions.extension_facts(extensions)
 
     granted = _certificate_facts(subject, extensions, days)
-    owner: Value = cut(_common_name(subject) or next(iter(granted.names), "")) or say("no one")
+    granted = replace(
+        granted,
+        name=cut(_common_name(subject) or next(iter(granted.names), "")),
+        key_sha256=hashlib.sha256(key_info.encoded).hexdigest(),
+        sha256=hashlib.sha256(body.encoded).hexdigest(),
+        issuer=issuer_name,
+        serial=serial,
+    )
+    owner: Value = granted.name or say("no one")
     is_self_issued = any(issuer.content == subject.content for issuer in issuers)
     is_root = is_in_bundle and is_self_issued and len(algorithms) > 1
     usages = values_of(extensions, "extKeyUsage")
@@ -517,7 +533,9 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
     for name, label in (("thisUpdate", say("This Update")), ("nextUpdate", say("Next Update"))):
         rows += [(label, _time_cell(claim_time(node))) for node in body.select(name)]
     entries = body.select("revokedCertificates", "entry")
-    lines = [_entry_cells(entry) for entry in entries]
+    revoked = tuple(map(_read_entry, entries))
+    lines = [(serial, _time_cell(at), reason) for serial, at, reason in revoked]
+    crl = _crl_facts(issuer, extensions, revoked)
     table = record_table(
         say("Revoked"),
         (say("Serial number"), say("Revoked at"), say("Reason")),
@@ -540,34 +558,40 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
         (*([table] if lines else []), *_sections(rows, extensions)),
         notes=tuple(_scope_notes(extensions, lines)),
         traits=ComparableFacts(
-            "crl", tuple(facts), compared(Item("", line[0], place) for line in lines)
+            "crl",
+            tuple(facts),
+            compared(Item("", line[0], place) for line in lines),
+            crls=(crl,),
         ),
         doubts=_nul_in_names([issuer], extensions),
         checks=checks,
-        draft=DraftFacts(cut(owner), start, end, crl=_crl_facts(issuer, extensions, lines)),
+        draft=DraftFacts(cut(owner), start, end, crl=crl),
     )
 
 
 def _crl_facts(
-    issuer: DerNode,
-    extensions: Sequence[X509Extension],
-    lines: Sequence[tuple[str, Value, str]],
+    issuer: DerNode, extensions: Sequence[X509Extension], entries: tuple[RevokedEntry, ...]
 ) -> CrlFacts:
+    scope = [it.octets.hex() for it in extensions if it.name == "issuingDistributionPoint"]
+    scope += ["delta" for it in extensions if it.name == "deltaCRLIndicator"]
     encoded = (value.content for value in values_of(extensions, "cRLNumber"))
     numbers = (int.from_bytes(n, signed=True) for n in encoded if len(n) <= _MAX_NUMBER_BYTES)
     return CrlFacts(
         comparable_name(distinguished_name(issuer, is_dotted=True)),
         next(numbers, None),
-        frozenset(serial for serial, _time, reason in lines if "removeFromCRL" not in reason),
+        frozenset(serial for serial, _time, reason in entries if "removeFromCRL" not in reason),
+        entries,
+        " ".join(scope),
+        cut(_common_name(issuer)),
     )
 
 
-def _entry_cells(entry: DerNode) -> tuple[str, Value, str]:
+def _read_entry(entry: DerNode) -> RevokedEntry:
     extensions = read_extensions(entry.select("crlEntryExtensions", "extension"))
     codes = [value.claim() for value in values_of(extensions, "reasonCode")]
-    return (
+    return RevokedEntry(
         _claim_serial(entry.select("userCertificate")),
-        _time_cell(_claim_first_time(entry.select("revocationDate"))),
+        _claim_first_time(entry.select("revocationDate")),
         ", ".join(x509_extensions.REASONS.get(code, code) for code in codes) or "-",
     )
 
