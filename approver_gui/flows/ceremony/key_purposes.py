@@ -66,7 +66,7 @@ def purpose_facts(operation: object) -> dict[str, Fact]:
 
 
 @dataclass(frozen=True, slots=True)
-class KeyUse:
+class SigningUse:
     """A request to sign with a key."""
 
     cluster: str  # "" if the entry does not name its cluster
@@ -85,7 +85,9 @@ class _KeyUseIndex:
     )
 
     def __init__(self) -> None:
-        self.uses: dict[str, KeyUse] = {}  # by the start of the seal, which is a ceremony's ID
+        self.uses: dict[
+            str, SigningUse
+        ] = {}  # by the start of the seal, which is a ceremony's ID
 
     def add(self, entry: Entry) -> None:
         if entry.act == Act.EXECUTION_DONE:
@@ -94,7 +96,7 @@ class _KeyUseIndex:
             return
         key, purpose = number_in(entry.text("key")), _recorded_purpose(entry)
         if key is not None and purpose:
-            self.uses[entry.seal[:ID_DIGITS]] = KeyUse(entry.text(CLUSTER), key, purpose)
+            self.uses[entry.seal[:ID_DIGITS]] = SigningUse(entry.text(CLUSTER), key, purpose)
 
 
 def _recorded_purpose(entry: Entry) -> Purpose | None:

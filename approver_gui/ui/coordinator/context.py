@@ -149,6 +149,14 @@ class CoordinatorContext(WindowContext):
 
         return ToolSetup(begin, recognition.journal, self.clock, self.keeper, recognition)
 
+    def ca_keys(self) -> list[str]:
+        """Read the key references from the remembered CA folders. Safe in any thread."""
+        if not (folders := self.settings.ca_folders):
+            return []
+        from approver_gui.flows.root_ca import key_reference_in
+
+        return [key_reference_in(Path(folder)) for folder in folders]
+
     def save_transcript(self, path: Path) -> None:
         """Save the last session's input and output to a new file, for support."""
         message = tr("The transcript was saved to {path}").format(path=path)

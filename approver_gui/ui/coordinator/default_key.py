@@ -4,7 +4,6 @@
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
-from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
 
@@ -74,12 +73,11 @@ class DefaultKey(QObject):
         """Find the purposes of the files and keys in the background, then select a key."""
         context, state = self._context, self._context.state
         cluster = state.face if isinstance(state, LoggedIn) else None
-        folders = context.settings.ca_folders
 
         def find() -> tuple[Sequence[Purpose | None], KeyPurposes]:
             purposes = find_purposes()
             with suppress(JournalError):  # The journal's error is shown when a request fails.
-                return purposes, read_key_purposes(context.journal, cluster, _ca_keys(folders))
+                return purposes, read_key_purposes(context.journal, cluster, context.ca_keys())
             return purposes, KeyPurposes()
 
         self._pending = find
@@ -117,11 +115,3 @@ class DefaultKey(QObject):
 
     def _on_chosen(self) -> None:
         self._is_chosen |= not self._is_selecting
-
-
-def _ca_keys(folders: Sequence[str]) -> list[str]:
-    if not folders:
-        return []
-    from approver_gui.flows.root_ca import key_reference_in  # noqa: PLC0415  # loads pki
-
-    return [key_reference_in(Path(folder)) for folder in folders]

@@ -254,6 +254,7 @@ class OperationPage(FileDropPage):
     begun = Signal(str)  # ID of the ceremony or direct operation
     many_begun = Signal(object)  # a Batch whose first file has been requested
     review_created = Signal(object)  # the new StoredRequest of each operation
+    transaction_key_created = Signal(object)  # the KeyName of a new secp256k1 key
     left = Signal()  # the user left without starting an operation
 
     def __init__(
@@ -456,7 +457,7 @@ class OperationPage(FileDropPage):
             begun.emit(what)
             created = self._transaction_keys() - known_keys if form is self.new_key else ()
             for key in created:
-                self._show_addresses(key)
+                self.transaction_key_created.emit(key)
 
         self._context.do(step, done, self._fail)
 
@@ -469,12 +470,6 @@ class OperationPage(FileDropPage):
             if key.key_class == KeyClass.PRIVATE and is_secp256k1(key)
             if number_of(key) is not None
         }
-
-    def _show_addresses(self, key: KeyName) -> None:
-        from approver_gui.ui.coordinator.address_dialog import show_addresses  # noqa: PLC0415
-
-        context = self._context
-        show_addresses(context, key, self.window(), context.trouble.emit, is_new=True)
 
     def _on_trust_new_key(self) -> None:
         """Trust the selected key's current public key from now on."""

@@ -8,6 +8,7 @@ from approver_gui.coins.transactions import key_addresses
 from approver_gui.flows.ceremony.operations import KeyKind, MakeKey, NewKeyConfig
 from approver_gui.journal import Act
 from approver_gui.ui.coordinator.address_dialog import AddressDialog
+from approver_gui.ui.coordinator.operation_page import OperationPage
 from tests.payloads.numbered import numbered_payments
 from tests.ui.findings import told
 
@@ -46,12 +47,13 @@ def test_key_of_the_last_payment_file_is_preselected_after_a_restart(seated, pag
     seated.settle()
     assert not page.approver_preview.preview.warnings
     seated.press(page.review)
-    seated.do(lambda flow: flow.close())
-    seated.open_window().log_in()
-    form = seated.controller.operation.sign
-    take(seated, ("february.xml", SALARIES), ("march.xml", SALARIES + b" "))
+    form = seated.show(OperationPage(seated.context)).sign  # knows only the journal
+    files = [seated.lay(SALARIES, "february.xml"), seated.lay(SALARIES + b" ", "march.xml")]
+    form.take_all(files)
+    seated.settle()
     assert form.key.name().label == "pay"
-    take(seated, ("february.xml", SALARIES), ("notes.txt", b"Release notes"))
+    form.take_all([*files, seated.lay(b"Release notes", "notes.txt")])
+    seated.settle()
     assert form.key.name() is None
 
 
@@ -80,6 +82,7 @@ def test_new_transaction_key_shows_the_advice_and_its_addresses(seated):
     assert not page.new_key.wallet_advice.isVisible()
     page.new_key.kind.choose(KeyKind.K256)
     page.new_key.label.setText("treasury")
+    page.new_key.shares.tick("user2")
     assert page.new_key.wallet_advice.isVisible()
     seated.press(page.ask)
     dialog, exported = seated.dialog(AddressDialog), []
