@@ -27,7 +27,7 @@ from approver_gui.incoming.json_text import strict_json
 from approver_gui.journal import Entry, Journal
 from approver_gui.journal.acts import Act
 from approver_gui.keys.store import KeyInfo
-from approver_gui.payloads import csv_tables, iso20022, json_documents
+from approver_gui.payloads import comparing, csv_tables, iso20022, json_documents
 from approver_gui.payloads.payment_columns import Row, find_columns
 from approver_gui.payloads.payment_lists import (
     Context,
@@ -386,3 +386,19 @@ class PendingApprovals(OperationRecords):
 
     def result(self) -> tuple[PendingApproval, ...]:
         return self.pending()
+
+
+def without(kept: comparing.StoredFacts, payees: Sequence[Payee]) -> comparing.StoredFacts:
+    """Return an earlier payload's stored facts without the given payees.
+
+    ``payees`` are those of a newly approved payload.
+    """
+    known = comparing._payees_of(kept)  # noqa: SLF001
+    name_hashes = comparing._name_hashes  # noqa: SLF001
+    paid = (
+        {number for payee in payees for number in name_hashes(payee.name, kept.salt)}
+        if known
+        else ()
+    )
+    left = {name: numbers for name, numbers in known.items() if name not in paid}
+    return replace(kept, payees=left) if len(left) < len(known) else kept

@@ -14,7 +14,7 @@ import base64
 import hashlib
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from enum import Enum
 from functools import cache
 from typing import Annotated
@@ -31,6 +31,7 @@ from approver_gui.payloads.preview import (
     about_rows,
     cut,
     standing_for,
+    urgent,
 )
 from approver_gui.text import Figures, Sentence, in_latin, same_name, say, skeleton
 
@@ -289,11 +290,11 @@ class PayeeState(Enum):
     KNOWN = None
     OTHER_ACCOUNT = (
         say(
-            "The account of {name} has changed since your last approval. New account:"
-            " {account}. Verify it with the payee, using contact details that you already"
-            " have. Do not rely on the coordinator."
+            "The account of {name} has changed since the last file in your history. New"
+            " account: {account}. Verify it with the payee, using contact details that you"
+            " already have. Do not rely on the coordinator."
         ),
-        say("More payees whose account has changed since your last approval: {count}."),
+        say("More payees whose account has changed: {count}."),
     )
     LOOKS_KNOWN = (
         say(
@@ -314,7 +315,7 @@ class PayeeState(Enum):
 
 _ROW_LABELS = {
     PayeeState.OTHER_ACCOUNT: say("Account changed"),
-    PayeeState.LOOKS_KNOWN: say("Look-alike name"),
+    PayeeState.LOOKS_KNOWN: say("Similar name"),
     PayeeState.NEW: say("New payee"),
 }
 
@@ -467,21 +468,6 @@ def remembered(
     return dict(latest)
 
 
-def without(kept: StoredFacts, payees: Sequence[Payee]) -> StoredFacts:
-    """Return an earlier payload's stored facts without the given payees.
-
-    ``payees`` are those of a newly approved payload.
-    """
-    known = _payees_of(kept)
-    paid = (
-        {number for payee in payees for number in _name_hashes(payee.name, kept.salt)}
-        if known
-        else ()
-    )
-    left = {name: numbers for name, numbers in known.items() if name not in paid}
-    return replace(kept, payees=left) if len(left) < len(known) else kept
-
-
 def named(traits: ComparableFacts) -> tuple[Payee, ...]:
     """Return a payload's payees.
 
@@ -529,6 +515,9 @@ def payee_warnings(
             about_rows(message.put(**value), _ROW_LABELS[state], (numbers or {}).get(payee, ()))
             for payee, value in zip(group, values, strict=True)
         ]
+        if state is not PayeeState.NEW:
+            pairs = zip(warnings, values, strict=True)
+            warnings = [urgent(it, _ROW_LABELS[state], value["name"]) for it, value in pairs]
         rest = warnings[MOST_NAMED:]
         if state is PayeeState.NEW and len(group) > 1:
             names = [say("{name} ({account})").put(**value) for value in values[:MOST_NAMED]]

@@ -22,14 +22,13 @@ from approver_gui.payloads.comparing import (
     salted_hash,
 )
 from approver_gui.payloads.payment_history import (
-    TRANSFER,
     LastAmounts,
     PaymentHistory,
     combine_payments,
-    compact,
-    compare_payments,
     record_payments,
 )
+from approver_gui.payloads.payment_rules import PaymentOptions, compare_payments
+from approver_gui.payloads.payment_runs import TRANSFER, RunDetails, compact
 from approver_gui.payloads.preview import CheckOutcome, Coverage, PayloadPreview, capped
 from approver_gui.text import Sentence, say
 
@@ -78,10 +77,16 @@ class HistoryFindings:
     notes: tuple[Sentence, ...]
     known_payees: frozenset[tuple[str, str]]  # the names and accounts paid before
     last_amounts: LastAmounts | None = field(default=None, repr=False)
+    within_limit: Sentence | None = None  # the note about new payees within the limit
+    details: RunDetails | None = None  # to be stored with the payload's payments
 
 
 def record_payload(
-    history: KeyHistory, preview: PayloadPreview, sha256: bytes, today: date
+    history: KeyHistory,
+    preview: PayloadPreview,
+    sha256: bytes,
+    today: date,
+    details: RunDetails | None = None,
 ) -> KeyHistory:
     """Return the history with an approved payload added."""
     salt, traits, family = history.salt, preview.traits, _family(preview)
@@ -98,15 +103,19 @@ def record_payload(
         history.families | {family},
         history.checks | checks,
         tuple(digests)[-_MOST_DIGESTS:],
-        record_payments(history.payments, salt, traits, today, is_repeat=is_repeat),
+        record_payments(
+            history.payments, salt, traits, today, is_repeat=is_repeat, details=details
+        ),
         trust_history.record_subjects(history.subjects, salt, traits),
         comparing.with_addresses(history.addresses or {}, salt, preview.transaction) or None,
     )
 
 
-def history_of(preview: PayloadPreview, salt: bytes, today: date) -> KeyHistory:
+def history_of(
+    preview: PayloadPreview, salt: bytes, today: date, details: RunDetails | None = None
+) -> KeyHistory:
     """Return the history of one operation's payload."""
-    history = record_payload(KeyHistory(salt), preview, b"", today)
+    history = record_payload(KeyHistory(salt), preview, b"", today, details)
     names = comparing.remembered(comparing.named(preview.traits), salt)
     return replace(history, digests=(), names=names)
 
@@ -221,14 +230,13 @@ def compare_payload(
     payloads: Sequence[StoredFacts],
     today: date,
     *,
-    is_first: bool = False,
+    options: PaymentOptions | None = None,
 ) -> HistoryFindings:
     """Compare a payload with a key's histories and its stored payloads.
 
-    ``histories`` must start with the most recent one. ``is_first`` means that the payload was
-    the first of its type when it was accepted, so it is not reported as new now.
+    ``histories`` must start with the most recent one.
     """
-    traits = preview.traits
+    traits, options = preview.traits, options or PaymentOptions()
     names = [
         StoredFacts("", 0, b"", {}, it.salt, None, it.names) for it in histories if it.names
     ]
@@ -239,7 +247,7 @@ def compare_payload(
         older_payees,
         today,
         is_repeat=any(history.has_approved(sha256) for history in histories),
-        is_first=is_first,
+        options=options,
     )
     warnings, notes = trust_history.compare_subjects(
         traits, [(history.salt, history.subjects) for history in histories]
@@ -247,13 +255,15 @@ def compare_payload(
     if not traits.payees and comparing.named(traits):
         warnings += comparing.judged(traits, older_payees())[0]
     families = {family for history in histories for family in history.families}
-    for finding, is_warning in () if is_first else _change_of_kind(preview, families):
+    for finding, is_warning in () if options.is_first else _change_of_kind(preview, families):
         (warnings if is_warning else notes).append(finding)
     return HistoryFindings(
         capped((*payments.warnings, *warnings)),
         capped((*payments.notes, *notes), say("More notes like these: {count}.")),
         payments.known,
         payments.last_amounts,
+        payments.within_limit,
+        payments.details,
     )
 
 

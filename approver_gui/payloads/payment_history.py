@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Compares payments with those approved earlier for the same key, in any file format.
+"""The payments of one key's history, and the checks of accounts and references against it.
 
-Names, accounts, routing fields and references are stored only as salted hashes. Amounts are
-stored under the hash of the payee's account.
+Names, accounts, routing fields and references are stored only as salted hashes.
+``payment_rules`` compares the payees and amounts.
 """
 
 import re
@@ -12,8 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from functools import cache, lru_cache
-from itertools import islice
+from functools import cache
 from typing import Annotated, NamedTuple
 
 from approver_gui.incoming.records import Omitted
@@ -21,8 +20,21 @@ from approver_gui.payloads.comparing import (
     EarlierPayees,
     PayeeState,
     StringMap,
-    payee_warnings,
     salted_hash,
+)
+from approver_gui.payloads.payment_runs import (
+    DEBIT,
+    LEGAL_FORMS,
+    TRANSFER,
+    PayeePayments,
+    PaymentRun,
+    RunDetails,
+    account_of,
+    compact,
+    due_day,
+    may_be_same_series,
+    payments_of,
+    series_of,
 )
 from approver_gui.payloads.payments import format_sums
 from approver_gui.payloads.preview import (
@@ -32,31 +44,25 @@ from approver_gui.payloads.preview import (
     Payment,
     about_rows,
     cut,
+    urgent,
 )
-from approver_gui.payloads.references import ReferenceKind, identifiers
+from approver_gui.payloads.references import ReferenceKind, identifiers, invoice_digits
 from approver_gui.text import Sentence, same_name, say
 
 MAX_PAYEES, MAX_REFERENCES = 50_000, 100_000
-"""The maximum numbers of payees and references stored for one key.
-
-The least recently paid are dropped first.
-"""
+"""The maximum numbers of payments that are stored from one file, and for one key."""
 AMOUNTS_KEPT = 6
 """The number of totals stored for each account and currency."""
 HIGH_FACTOR, HIGH_INCREASE, ALWAYS_HIGH_FACTOR = 3, 1000, 10
-"""The thresholds for an unusually high total.
+"""The thresholds for a variance to be a warning for a key without a profile.
 
-A total is unusual if it is at least three times the highest earlier total and at least 1,000
+A total is far higher if it is at least three times the highest earlier total and at least 1,000
 higher, or if it is at least ten times that total.
 """
-TRANSFER, DEBIT = "T", "D"
 _MONTHLY_DAYS = 25
-# After this many look-alike checks, further payees are simply reported as new.
-_MOST_LOOKS = 500
 _RECURS = "*"
-_SYMBOLS = {"\u20ac": "EUR", "\u00a3": "GBP", "$": "$", "US$": "USD"}
-_PUNCTUATION = re.compile(r"[\W_]+")
-_CODE = re.compile("[A-Z]{3}")
+_HAD_SUFFIX = "0 suffix"  # stored for the digits of an invoice number without their suffix
+_MOST_NAME_WORDS = 8
 _BIC = re.compile("[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
 _BANK_FIELD = re.compile(r"^(?:cdtr|dbtr)agt|bic|swift|bank|blz|sort|routing|aba|clearing")
 _THIRD_PARTY = re.compile("intrmy|interm|corresp|ultmt|ultimate|zwischen")
@@ -69,8 +75,8 @@ _STORED_REFERENCE = re.compile(r"\*|[0-9]{1,7} \S+")
 class PaymentHistory:
     """The payments approved for one key. Each mapping lists its oldest entry first."""
 
-    # for each payee name: the accounts in the last file that paid this payee, separated by
-    # spaces
+    # for each exact name: the accounts in the last file that paid it, separated by spaces.
+    # Only versions up to 0.2.0 wrote this, instead of ``runs``.
     names: StringMap = field(default_factory=dict)
     accounts: StringMap = field(default_factory=dict)  # see ``_Account``
     # for each account and reference identifier: the day and the amount, or "*" if the reference
@@ -85,11 +91,14 @@ class PaymentHistory:
     is_truncated: bool = False
     # for each unlabelled reference, its account; needed only to combine histories
     unlabelled: Annotated[StringMap | None, Omitted(None)] = None
+    runs: Annotated[tuple[PaymentRun, ...] | None, Omitted(None)] = None
 
     def is_valid(self) -> bool:
         """Return whether the records that were loaded from a file can be parsed."""
-        return all(map(_STORED_ACCOUNT.fullmatch, self.accounts.values())) and all(
-            map(_STORED_REFERENCE.fullmatch, self.references.values())
+        return (
+            all(map(_STORED_ACCOUNT.fullmatch, self.accounts.values()))
+            and all(map(_STORED_REFERENCE.fullmatch, set(self.references.values())))
+            and all(run.is_valid() for run in self.runs or ())
         )
 
 
@@ -108,62 +117,20 @@ Salted = tuple[bytes, PaymentHistory]
 
 
 class LastAmount(NamedTuple):
-    """An account's total in this file and in the last approved file that paid it.
+    """A payee's total in this file, and in the last file of the same kind that paid them.
 
-    Both totals have the same currency and direction.
+    All totals have the same currency and direction.
     """
 
     before: Decimal
     now: Decimal
     payments: int = 1  # the number of payments that add up to ``now``
+    usual: Decimal | None = None
+    paid_on: date | None = None  # None if the last file had no date
 
 
 LastAmounts = Mapping[int, LastAmount]
 """The comparable totals by payment number."""
-
-
-@dataclass(frozen=True, slots=True)
-class PaymentFindings:
-    """The result of comparing a file's payments with the history."""
-
-    warnings: tuple[Sentence, ...] = ()
-    notes: tuple[Sentence, ...] = ()
-    known: frozenset[tuple[str, str]] = frozenset()  # the names and accounts paid before
-    last_amounts: LastAmounts | None = None  # None if no earlier payments are recorded
-
-
-def payments_of(traits: ComparableFacts) -> Sequence[Payment]:
-    """Return a payload's payments. Payees listed without amounts count as payments too."""
-    return traits.payments or [
-        Payment(number, payee, None) for number, payee in enumerate(traits.payees, 1)
-    ]
-
-
-# --- Normalising ---
-
-
-def compact(text: str) -> str:
-    """Return an account or a code in upper case, without spaces and punctuation."""
-    return (text if text.isalnum() else _PUNCTUATION.sub("", text)).upper()
-
-
-def _account_of(payee: Payee) -> str:
-    if payee.route:
-        return f"{compact(payee.account)} {compact(payee.route)}"
-    return compact(payee.account) or f"none {same_name(payee.name)}"
-
-
-@lru_cache(maxsize=256)
-def currency_code(currency: str) -> str:
-    """Return the ISO 4217 code, "$" for any dollar, or "" if the currency is not known."""
-    return _SYMBOLS.get(currency) or (code if _CODE.fullmatch(code := currency.upper()) else "")
-
-
-def may_be_same_currency(first: str, second: str) -> bool:
-    """Return whether two results of ``currency_code`` can mean the same currency."""
-    if first == second or not first or not second:
-        return True
-    return "$" in (first, second) and max(first, second).endswith(("D", "MXN"))
 
 
 def _routing_tag(salt: bytes, routing_field: Field) -> str:
@@ -178,17 +145,17 @@ def _routing_tag(salt: bytes, routing_field: Field) -> str:
 def _by_account(payments: Iterable[Payment]) -> dict[str, list[Payment]]:
     groups: dict[str, list[Payment]] = {}
     for payment in payments:
-        groups.setdefault(_account_of(payment.payee), []).append(payment)
+        groups.setdefault(account_of(payment.payee), []).append(payment)
     return groups
 
 
-def _totals(payments: Iterable[Payment]) -> dict[tuple[str, str], Decimal]:
-    """Return the total for each direction and currency. Amounts may be negative."""
-    totals: dict[tuple[str, str], Decimal] = {}
+def _totals(payments: Iterable[Payment]) -> dict[str, Decimal]:
+    """Return the total for each series, in which credit notes count as positive."""
+    totals: dict[str, Decimal] = {}
     for payment in payments:
         if payment.amount:
-            key = DEBIT if payment.is_debit else TRANSFER, currency_code(payment.currency)
-            totals[key] = totals.get(key, 0) + abs(payment.amount)
+            series = series_of(payment)
+            totals[series] = totals.get(series, 0) + abs(payment.amount)
     return totals
 
 
@@ -216,78 +183,56 @@ def record_payments(
     today: date,
     *,
     is_repeat: bool,
+    details: RunDetails | None = None,
 ) -> PaymentHistory:
-    """Return the history with an approved file's payments added.
-
-    ``is_repeat`` is true if the same file was approved before.
-    """
-    payments = payments_of(traits)
-    if not payments:
+    """Return the history with a file's payments added, unless it ``is_repeat``."""
+    every = payments_of(traits)
+    if is_repeat or not every:
         return history
-    accounts, references = dict(history.accounts), dict(history.references)
-    paid: dict[str, dict[str, None]] = {}
-    unlabelled: dict[str, str] = {}
+    payments = every[-MAX_PAYEES:]
+    accounts, references, unlabelled = {}, {}, {}
     for account, group in _by_account(payments).items():
-        key = salted_hash(salt, account)
+        key, own = salted_hash(salt, account), set()
         for payment in group:
-            name = same_name(payment.payee.name) or account
-            paid.setdefault(salted_hash(salt, name), {})[key] = None
-        stored = accounts.pop(key, None)
-        before = _Account(*stored.split("|")) if stored else _Account()
-        if is_repeat and stored:
-            accounts[key] = stored
-            continue
-        count = int(before.references)
+            for digest, is_whole in _invoice_hashes(salt, account, payment):
+                references[digest] = _RECURS if is_whole else _HAD_SUFFIX
         for kind, digest, payment in _references(salt, account, group):
-            was_paid = references.pop(digest, None) is not None
-            count += kind is ReferenceKind.UNLABELLED and not was_paid
-            recurs = kind is ReferenceKind.UNLABELLED and digest in history.references
+            references[digest] = f"{_day(payment, today)} {_amount_text(payment)}"
             if kind is ReferenceKind.UNLABELLED:
                 unlabelled[digest] = key
-            entry = f"{_day(payment, today)} {_amount_text(payment)}"
-            references[digest] = _RECURS if recurs else entry
+                own.add(digest)
         tags = {_routing_tag(salt, item) for payment in group for item in payment.routing}
-        routing, totals = (
-            _with_routing(before.routing, tags),
-            _with_totals(before.totals, group),
-        )
-        accounts[key] = f"{traits.kind}|{min(count, 9)}|{routing}|{totals}"
-    names = {name: keys for name, keys in history.names.items() if name not in paid}
-    names.update((name, " ".join(keys)) for name, keys in paid.items())
-    is_truncated = len(names) > MAX_PAYEES or len(references) > MAX_REFERENCES
-    names = _latest(names, MAX_PAYEES)
-    in_use = {key for keys in names.values() for key in keys.split()}
+        totals = "".join(f"{series}:{total:f} " for series, total in _totals(group).items())
+        accounts[key] = f"{traits.kind}|{min(len(own), 9)}|{' '.join(sorted(tags))}|{totals}"
     own_accounts = {compact(payment.own_account) for payment in payments} - {""}
-    return replace(
-        history,
-        names=names,
-        accounts={key: stored for key, stored in accounts.items() if key in in_use},
-        references=_latest(references, MAX_REFERENCES),
-        own_accounts=history.own_accounts | {salted_hash(salt, own) for own in own_accounts},
-        directions=history.directions | _directions(payments),
-        unrecorded=history.unrecorded - {traits.kind},
-        is_truncated=history.is_truncated or is_truncated,
+    details = details or RunDetails(due_day(payments) or today.toordinal())
+    added = PaymentHistory(
+        accounts=accounts,
+        references=references,
+        own_accounts=frozenset(salted_hash(salt, own) for own in own_accounts),
+        directions=frozenset(_directions(payments)),
+        is_truncated=len(payments) < len(every),
         unlabelled=unlabelled or None,
+        runs=(PaymentRun.of(payments, salt, details),),
+    )
+    if history == PaymentHistory():
+        return added
+    return replace(
+        combine_payments((history, added)),
+        names=history.names,
+        unrecorded=history.unrecorded - {traits.kind},
+        has_older_payees=history.has_older_payees,
     )
 
 
 def combine_payments(histories: Iterable[PaymentHistory]) -> PaymentHistory:
-    """Combine histories that have the same salt, given oldest first."""
-    names, accounts, references = dict[str, str](), dict[str, str](), dict[str, str]()
+    """Combine histories of this version that have the same salt, given oldest first."""
+    accounts, references, runs = dict[str, str](), dict[str, str](), list[PaymentRun]()
     own_accounts, directions, is_truncated = set[str](), set[str](), False
     for history in histories:
         unlabelled = history.unlabelled or {}
         recurring = [digest for digest in unlabelled if digest in references]
         repeats = Counter(unlabelled[digest] for digest in recurring)
-        replaced = {
-            key
-            for name, _keys in history.names.items() - names.items()
-            for key in names.get(name, "").split()
-        }
-        names.update(history.names)
-        if replaced:  # An account that no payee uses any more is no longer trusted.
-            for key in replaced.difference(" ".join(names.values()).split()):
-                accounts.pop(key, None)
         references.update(history.references)
         references.update(dict.fromkeys(recurring, _RECURS))
         known = {
@@ -296,16 +241,17 @@ def combine_payments(histories: Iterable[PaymentHistory]) -> PaymentHistory:
         }
         accounts.update(history.accounts)
         accounts.update(known)
+        runs += history.runs or ()
         own_accounts |= history.own_accounts
         directions |= history.directions
         is_truncated |= history.is_truncated
     return PaymentHistory(
-        names,
-        accounts,
-        references,
-        frozenset(own_accounts),
-        frozenset(directions),
+        accounts=accounts,
+        references=references,
+        own_accounts=frozenset(own_accounts),
+        directions=frozenset(directions),
         is_truncated=is_truncated,
+        runs=tuple(runs) or None,
     )
 
 
@@ -322,20 +268,8 @@ def _with_routing(stored: str, tags: set[str]) -> str:
     return " ".join(sorted({*tags, *(tag for tag in stored.split() if tag[0] not in types)}))
 
 
-def _latest(entries: dict[str, str], count: int) -> dict[str, str]:
-    return dict(islice(entries.items(), max(0, len(entries) - count), None))
-
-
 def _directions(payments: Iterable[Payment]) -> set[str]:
     return {DEBIT if payment.is_debit else TRANSFER for payment in payments}
-
-
-def _with_totals(stored: str, payments: Sequence[Payment]) -> str:
-    latest = (
-        f"{direction}:{code}:{total:f}"
-        for (direction, code), total in _totals(payments).items()
-    )
-    return _latest_totals((*stored.split(), *latest))
 
 
 def _latest_totals(entries: Iterable[str]) -> str:
@@ -357,176 +291,192 @@ def _reference_key(account: str, payment: Payment, identifier: str) -> str:
     return f"{account}\0{DEBIT if payment.is_debit else TRANSFER}{identifier}"
 
 
+def _invoice_hashes(salt: bytes, account: str, payment: Payment) -> list[tuple[str, bool]]:
+    """Return hashes of a payment's amount and invoice digits, and whether each is complete."""
+    numbers = invoice_digits(payment.reference) if (payment.amount or 0) > 0 else ()
+    return [
+        (
+            salted_hash(
+                salt, _reference_key(account, payment, f"~{digits} {_amount_text(payment)}")
+            ),
+            is_whole,
+        )
+        for digits, is_whole in numbers
+    ]
+
+
 # --- Comparing ---
 
 
-def compare_payments(
-    traits: ComparableFacts,
-    histories: Sequence[Salted],
-    older_payees: Callable[[], EarlierPayees],
-    today: date,
-    *,
-    is_repeat: bool,
-    is_first: bool = False,
-) -> PaymentFindings:
-    """Compare a file's payments with the history.
+class OlderPayments:
+    """The payees that versions up to 0.2.0 recorded, by exact name and without dates.
 
-    A key's first payments cause no warning.
-
-    Args:
-        traits: The facts of the file.
-        histories: The key's histories with their salts, the most recent first.
-        older_payees: A slow function that returns the payees stored with the payloads.
-        today: The date to assume for payments that have none.
-        is_repeat: Whether the history includes this very file.
-        is_first: Whether the history has only later files. Only conflicts are then reported.
+    ``names`` is a slow function that returns the names stored with the payloads.
     """
-    payments = payments_of(traits)
-    if not payments:
-        return PaymentFindings()
-    comparison = _PaymentComparison(traits.kind, histories, older_payees, today)
-    if comparison.directions:
-        comparison.run(payments, is_repeat=is_repeat, is_first=is_first)
-    elif any(history.unrecorded for _salt, history in histories):
-        comparison.notes.append(_NOT_RECORDED)
-    is_truncated = any(history.is_truncated for _salt, history in histories)
-    if is_truncated or len(traits.payees) > MAX_PAYEES:
-        message = say(
-            "For each key, the history keeps only the last {payments} payments, and {payees}"
-            " payees from one file. Older ones are not compared."
+
+    def __init__(self, histories: Sequence[Salted], names: Callable[[], EarlierPayees]) -> None:
+        self._histories = [(salt, history) for salt, history in histories if history.names]
+        self._names = names
+        self._has_older = any(history.has_older_payees for _salt, history in histories)
+        self.exists = bool(self._histories) or self._has_older
+
+    def state(self, payee: Payee) -> PayeeState | None:
+        """Return whether a name had this account or another, or None if it is unknown."""
+        if state := self._state(same_name(payee.name) or account_of(payee), account_of(payee)):
+            return state
+        return self._names().state_by_name(payee) if self._has_older else None
+
+    def _state(self, name: str, account: str) -> PayeeState | None:
+        for salt, history in self._histories:
+            if accounts := history.names.get(salted_hash(salt, name)):
+                is_same = salted_hash(salt, account) in accounts
+                return PayeeState.KNOWN if is_same else PayeeState.OTHER_ACCOUNT
+        return None
+
+    def has_account(self, payee: Payee) -> bool:
+        return bool(_stored_accounts(self._histories, account_of(payee))) or (
+            self._has_older and self._names().has_account(payee)
         )
-        comparison.notes.append(message.put(payments=MAX_REFERENCES, payees=MAX_PAYEES))
-    return PaymentFindings(
-        tuple(comparison.warnings),
-        tuple(comparison.notes),
-        frozenset(comparison.known),
-        comparison.last_amounts if comparison.directions else None,
-    )
+
+    def is_close(self, payee: Payee) -> bool:
+        """Return whether a known account had no name, or a variant of this name.
+
+        The words of a name were not stored, so likely variants are tried instead.
+        """
+        words, account = same_name(payee.name).split()[:_MOST_NAME_WORDS], account_of(payee)
+        parts = [words[start:end] for end in range(len(words) + 1) for start in range(end)]
+        parts += [words[::-1], *(words[:at] + words[at + 1 :] for at in range(len(words)))]
+        forms = (
+            "",
+            " gmbh & co. kg",
+            *(f" {it}{dot}" for it in LEGAL_FORMS for dot in ("", ".")),
+        )
+        names = (" ".join(part).rstrip(",") + form for part in parts if part for form in forms)
+        return not words or any(
+            self._state(name, account) is PayeeState.KNOWN for name in (account, *names)
+        )
+
+    def looks_known(self, name: str) -> bool:
+        """Return whether a name can be mistaken for one from any version's history."""
+        return self._names().looks_known(name)
+
+    def totals(self, paid: PayeePayments, series: str) -> list[Decimal]:
+        """Return the latest totals that were paid to a payee's accounts, oldest first."""
+        return _account_totals(self._histories, paid.accounts, series)
 
 
-_NOT_RECORDED = say(
-    "Payees were not compared: an older version did not record them for files like this one."
-)
+def _stored_accounts(histories: Sequence[Salted], account: str) -> list[tuple[bytes, _Account]]:
+    """Return what each history has about an account, with its salt."""
+    return [
+        (salt, _Account(*stored.split("|")))
+        for salt, history in histories
+        if (stored := history.accounts.get(salted_hash(salt, account)))
+    ]
 
 
-class _PaymentComparison:
-    """Collects the findings for one file."""
+def _account_totals(
+    histories: Sequence[Salted], accounts: Iterable[str], series: str
+) -> list[Decimal]:
+    stored = (it for account in accounts for it in _stored_accounts(histories, account)[::-1])
+    entries = (entry.rpartition(":") for _salt, it in stored for entry in it.totals.split())
+    return [
+        Decimal(it[2]) for it in entries if may_be_same_series(it[0], series) and Decimal(it[2])
+    ]
+
+
+class AccountChecks:
+    """Checks a file's paying account, direction, currencies, routing fields and references.
+
+    Attributes:
+        warned: The numbers of the payments that have a warning.
+        is_unrecorded: Whether an older version did not record the payees of such files.
+    """
 
     def __init__(
-        self,
-        kind: str,
-        histories: Sequence[Salted],
-        older_payees: Callable[[], EarlierPayees],
-        today: date,
+        self, kind: str, histories: Sequence[Salted], today: date, *, has_profile: bool
     ) -> None:
         self._kind, self._histories = kind, histories
-        self._older_payees, self._today = older_payees, today
-        self._has_older = any(history.has_older_payees for _salt, history in histories)
-        self._is_unrecorded = any(kind in history.unrecorded for _salt, history in histories)
-        self._looks_left = _MOST_LOOKS
+        self._today, self._has_profile = today, has_profile
         self._routing_tag = cache(_routing_tag)
-        self.directions = {
-            direction for _salt, history in histories for direction in history.directions
-        }
+        self._directions = {it for _salt, history in histories for it in history.directions}
+        self._with_references = [item for item in histories if item[1].references]
+        self.is_unrecorded = any(kind in history.unrecorded for _salt, history in histories)
         self.warnings: list[Sentence] = []
         self.notes: list[Sentence] = []
-        self.known: set[tuple[str, str]] = set()
-        self.last_amounts: dict[int, LastAmount] = {}
+        self.warned: set[int] = set()
 
-    def run(self, payments: Sequence[Payment], *, is_repeat: bool, is_first: bool) -> None:
+    def run(
+        self,
+        payments: Sequence[Payment],
+        payees: Iterable[PayeePayments],
+        *,
+        is_repeat: bool,
+        is_first: bool,
+    ) -> None:
         if not is_first:
             self._check_direction(payments)
             self._check_own_accounts(payments)
-        states: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
-        numbers: dict[Payee, list[int]] = {}
-        without_amounts = 0
-        for account, group in _by_account(payments).items():
-            if len(group) == 1 and self._is_routine(account, group[0]):
-                self.known.add((group[0].payee.name, group[0].payee.whole))
-                continue
-            keys = [salted_hash(salt, account) for salt, _history in self._histories]
-            by_name = {payment.payee.name: payment.payee for payment in group}
-            for payment in group:
-                numbers.setdefault(by_name[payment.payee.name], []).append(payment.number)
-            payees, is_known = [*by_name.values()], False
-            for payee, state in zip(payees, self._states(payees, keys, numbers), strict=True):
-                states[state].append(payee)
-                if state is PayeeState.KNOWN:
-                    is_known = True
-                    self.known.add((payee.name, payee.whole))
-            stored = [
-                (salt, _Account(*history.accounts[key].split("|")))
-                for key, (salt, history) in zip(keys, self._histories, strict=True)
-                if key in history.accounts
-            ]
-            totals = "".join(known.totals for _salt, known in reversed(stored))
-            before = (stored[0][1] if stored else _Account())._replace(totals=totals)
-            if stored and not is_first:
-                self._check_routing(group, before, stored[0][0])
-                self._find_last_amounts(group, before)
-                without_amounts += not self._check_amounts(group, before)
-            without_amounts += is_known and not stored
-            if not is_repeat:
-                self._check_references(account, group, before)
-        if is_first:
-            states[PayeeState.NEW] = []
-        if self._is_unrecorded and states[PayeeState.NEW]:
-            states[PayeeState.NEW] = []
-            self.notes.append(_NOT_RECORDED)
-        self.warnings[:0] = payee_warnings(states, numbers)
-        if without_amounts:
-            message = say(
-                "Known payees whose amounts were not compared, because the history has no"
-                " earlier amounts for them: {count}."
+        for paid in payees:
+            for account, group in paid.accounts.items():
+                has_routing = not is_first and any([payment.routing for payment in group])  # noqa: C419
+                if has_routing and (stored := _stored_accounts(self._histories, account)):
+                    self._check_routing(group, stored[0][1], stored[0][0])
+                for payment in () if is_repeat or not self._with_references else group:
+                    self._check_reference(account, payment)
+
+    def totals(self, paid: PayeePayments, series: str) -> list[Decimal]:
+        """Return the latest totals that were paid to a payee's accounts under any name."""
+        return _account_totals(self._histories, paid.accounts, series)
+
+    def is_far_higher(self, paid: PayeePayments, series: str) -> bool:
+        """Return whether version 0.2.0 would have warned of the total for an account."""
+        for account, group in paid.accounts.items():
+            earlier = _account_totals(self._histories, [account], series)
+            total = _totals(group).get(series, 0)
+            highest = max(earlier[-AMOUNTS_KEPT:], default=0)
+            is_much_more = (
+                total - highest >= HIGH_INCREASE or total >= ALWAYS_HIGH_FACTOR * highest
             )
-            self.notes.append(message.put(count=without_amounts))
+            if highest and total >= HIGH_FACTOR * highest and is_much_more:
+                return True
+        return False
 
-    def _is_routine(self, account: str, payment: Payment) -> bool:
-        """Return whether a payment is routine, so that the full checks can be skipped.
+    def check_series(self, paid: PayeePayments, series: str) -> bool:
+        """Check a known payee who has no earlier total in this currency and direction.
 
-        The payment must be the file's only one to this account. True means that the checks
-        would certainly report nothing; the last amount is then recorded. This speeds up
-        large files, in which almost every payment is routine.
+        Returns whether the payee has totals in another one.
         """
-        salt, history = self._histories[0]
-        key = history.names.get(salted_hash(salt, same_name(payment.payee.name)))
-        if key != salted_hash(salt, account) or not payment.amount:
-            return False
-        _kind, _count, routing, totals = history.accounts.get(key, "|||").split("|")
-        series, _colon, last = totals[totals.rfind(" ", 0, -1) + 1 :].rpartition(":")
-        direction = DEBIT if payment.is_debit else TRANSFER
-        if series != f"{direction}:{currency_code(payment.currency)}":
-            return False
-        if _is_unusual(abs(payment.amount), Decimal(last)):
-            return False
-        for routing_field in payment.routing:
-            if self._routing_tag(salt, routing_field) not in routing:
-                return False
-        for _certainty, identifier in identifiers(payment.reference):
-            text = _reference_key(account, payment, identifier)
-            for salt, history in self._histories:
-                if salted_hash(salt, text) in history.references:
-                    return False
-        if payment.amount > 0:
-            self.last_amounts[payment.number] = LastAmount(Decimal(last), payment.amount)
+        stored = (
+            it
+            for account in paid.accounts
+            for _salt, it in _stored_accounts(self._histories, account)
+        )
+        directions = {entry[0] for account in stored for entry in account.totals.split()}
+        if series[0] in directions:
+            label = say("Currency changed")
+            message = say(
+                "The amount for {name} is in a different currency from earlier payments:"
+                " {amount}."
+            )
+        elif directions and series[0] in self._directions:
+            label = say("Direction reversed")
+            message = say(
+                "The direction of payment for {name} is the reverse of earlier payments:"
+                " {amount}."
+            )
+        else:
+            return bool(directions)  # A new direction is reported for the whole file.
+        amount = format_sums({series[2:]: paid.totals[series]})
+        numbers = (payment.number for payment in paid.payments if series_of(payment) == series)
+        self._warn(message.put(name=_name(paid.payments[0]), amount=amount), label, numbers)
         return True
 
-    def _find_last_amounts(self, payments: Sequence[Payment], before: _Account) -> None:
-        """Record an account's previously approved total together with its total in this file.
-
-        Nothing is recorded unless all its amounts in this file are known and positive.
-        """
-        if not all(payment.amount and payment.amount > 0 for payment in payments):
-            return
-        last = dict(entry.rsplit(":", 1) for entry in before.totals.split())
-        for (direction, code), total in _totals(payments).items():
-            if stored := last.get(f"{direction}:{code}"):
-                numbers = _numbers_in(payments, direction, code)
-                amount = LastAmount(Decimal(stored), total, len(numbers))
-                self.last_amounts.update(dict.fromkeys(numbers, amount))
+    def _warn(self, message: Sentence, label: Sentence, numbers: Iterable[int]) -> None:
+        self.warned.update(numbers := tuple(numbers))
+        self.warnings.append(about_rows(message, label, numbers))
 
     def _check_direction(self, payments: Sequence[Payment]) -> None:
-        for direction in _directions(payments) - self.directions:
+        for direction in _directions(payments) - self._directions:
             message = say(
                 "The file contains transfers, but until now this key has signed only direct"
                 " debits."
@@ -536,7 +486,7 @@ class _PaymentComparison:
                     "The file contains direct debits, but until now this key has signed only"
                     " transfers."
                 )
-            (self.notes if self._is_unrecorded else self.warnings).append(message)
+            (self.notes if self.is_unrecorded else self.warnings).append(message)
 
     def _check_own_accounts(self, payments: Sequence[Payment]) -> None:
         is_recorded = any(history.own_accounts for _salt, history in self._histories)
@@ -546,7 +496,7 @@ class _PaymentComparison:
                 for salt, history in self._histories
             ):
                 continue
-            if not is_recorded or self._is_unrecorded:
+            if not is_recorded or self.is_unrecorded:
                 message = say(
                     "Your account {account} was not compared, because the history contains no"
                     " earlier account."
@@ -560,50 +510,6 @@ class _PaymentComparison:
                 )
             self.warnings.append(message.put(account=cut(account)))
 
-    def _states(
-        self,
-        payees: Sequence[Payee],
-        keys: Sequence[str],
-        numbers: Mapping[Payee, Sequence[int]],
-    ) -> list[PayeeState]:
-        """Compare the payees that share one account in the file with the history.
-
-        Returns one ``PayeeState`` for each payee.
-        """
-        by_name = [self._state_by_name(payee, keys) for payee in payees]
-        # A new name for a known account is a renamed payee, unless the old name is paid too.
-        is_shared = PayeeState.KNOWN in by_name
-        return [
-            state or self._state_by_account(payee, keys, numbers[payee], is_shared=is_shared)
-            for payee, state in zip(payees, by_name, strict=True)
-        ]
-
-    def _state_by_name(self, payee: Payee, keys: Sequence[str]) -> PayeeState | None:
-        name = same_name(payee.name)
-        for key, (salt, history) in zip(keys, self._histories, strict=True):
-            if accounts := history.names.get(salted_hash(salt, name)):
-                return PayeeState.KNOWN if key in accounts else PayeeState.OTHER_ACCOUNT
-        return self._older_payees().state_by_name(payee) if self._has_older else None
-
-    def _state_by_account(
-        self, payee: Payee, keys: Sequence[str], numbers: Sequence[int], *, is_shared: bool
-    ) -> PayeeState:
-        is_known = any(
-            key in history.accounts
-            for key, (_salt, history) in zip(keys, self._histories, strict=True)
-        ) or (self._has_older and self._older_payees().has_account(payee))
-        if is_known and not payee.name:
-            return PayeeState.KNOWN
-        if is_known and not is_shared:
-            message = say("{name} is a new name for an account that you approved before.")
-            message = message.put(name=cut(payee.name))
-            self.notes.append(about_rows(message, say("New name"), numbers))
-            return PayeeState.KNOWN
-        self._looks_left -= 1
-        if self._looks_left >= 0 and self._older_payees().looks_known(payee.name):
-            return PayeeState.KNOWN if is_known else PayeeState.LOOKS_KNOWN
-        return PayeeState.NEW
-
     def _check_routing(
         self, payments: Sequence[Payment], before: _Account, salt: bytes
     ) -> None:
@@ -611,7 +517,7 @@ class _PaymentComparison:
         if not fields:
             return
         earlier = before.routing.split()
-        tags = {_routing_tag(salt, item): item for item in fields}
+        tags = {self._routing_tag(salt, item): item for item in fields}
         for tag, (path, value) in tags.items():
             if tag in earlier:
                 continue
@@ -637,106 +543,62 @@ class _PaymentComparison:
                 "{finding} Verify it with the payee, using contact details that you already"
                 " have. Do not rely on the coordinator."
             ).put(finding=message)
-            self.warnings.append(about_rows(message, say("Bank or routing changed"), numbers))
+            self._warn(message, say("Bank or routing changed"), numbers)
             return
 
-    def _check_amounts(self, payments: Sequence[Payment], before: _Account) -> bool:
-        """Compare the totals of an account's payments with those approved earlier.
-
-        Returns False if the comparison is impossible because the account has totals now but had
-        none before.
-        """
-        totals = _totals(payments)
-        if not before.totals:
-            return not totals
-        earlier = [entry.split(":") for entry in before.totals.split()]
-        for (direction, code), total in totals.items():
-            amounts = [
-                Decimal(amount)
-                for stored_direction, other, amount in earlier
-                if stored_direction == direction and may_be_same_currency(code, other)
-            ]
-            highest = max(amounts, default=Decimal())
-            if amounts and not _is_unusual(total, highest):
-                continue
-            label = say("Unusually high")
-            if amounts and len(payments) > 1:
-                message = say(
-                    "The {count} payments to {name} add up to {amount}. The highest recent"
-                    " total was {before}."
-                )
-            elif amounts:
-                message = say(
-                    "The amount for {name} is {amount}. The highest recent amount was {before}."
-                )
-            elif any(
-                stored_direction == direction for stored_direction, _code, _amount in earlier
-            ):
-                label = say("Currency changed")
-                message = say(
-                    "The amount for {name} is in a different currency from earlier payments:"
-                    " {amount}."
-                )
-            elif direction in self.directions:
-                label = say("Direction reversed")
-                message = say(
-                    "The direction of payment for {name} is the reverse of earlier payments:"
-                    " {amount}."
-                )
-            else:
-                continue  # already reported for the whole file
-            message = message.put(
-                name=_name(payments[0]),
-                count=len(payments),
-                amount=format_sums({code: total}),
-                before=format_sums({code: highest}),
+    def _check_reference(self, account: str, payment: Payment) -> None:
+        is_known = is_warning = is_invoice = False
+        for kind, identifier in identifiers(payment.reference):
+            is_invoice = kind is ReferenceKind.INVOICE
+            for salt, history in self._with_references:
+                digest = salted_hash(salt, _reference_key(account, payment, identifier))
+                if (stored := history.references.get(digest, _RECURS)) != _RECURS:
+                    is_known = True
+                    is_warning |= is_invoice or self._is_same_debt(
+                        kind, account, payment, stored
+                    )
+        message = say(
+            "A payment to {name} with this reference is already in your history: {text}"
+        )
+        if is_invoice and not is_known and self._has_similar_invoice(account, payment):
+            is_known, is_warning = True, self._has_profile
+            message = say(
+                "A payment to {name} with the same amount and nearly the same invoice number is"
+                " already in your history: {text}"
             )
-            numbers = _numbers_in(payments, direction, code)
-            self.warnings.append(about_rows(message, label, numbers))
-        return True
-
-    def _check_references(
-        self, account: str, payments: Sequence[Payment], before: _Account
-    ) -> None:
-        repeated: dict[int, tuple[Payment, bool]] = {}
-        for salt, history in self._histories:
-            if not history.references:
-                continue
-            for kind, digest, payment in _references(salt, account, payments):
-                stored = history.references.get(digest, _RECURS)
-                if stored == _RECURS:
-                    continue
-                day, amount = stored.split()
-                is_monthly = (
-                    kind is ReferenceKind.UNLABELLED
-                    and int(before.references) <= 1
-                    and _day(payment, self._today) - int(day) >= _MONTHLY_DAYS
-                )
-                is_same = amount == _amount_text(payment) and not is_monthly
-                if is_same or kind is ReferenceKind.INVOICE:
-                    repeated[payment.number] = payment, True
-                else:
-                    repeated.setdefault(payment.number, (payment, False))
-        for payment, is_warning in repeated.values():
-            message = say("You approved a payment to {name} with this reference before: {text}")
+        if is_known:
+            label = say("Invoice paid before") if is_invoice else say("Reference paid before")
             message = message.put(name=_name(payment), text=cut(payment.reference))
-            message = about_rows(message, say("Reference paid before"), [payment.number])
-            (self.warnings if is_warning else self.notes).append(message)
+            finding = about_rows(message, label, [payment.number])
+            if is_warning:
+                self.warned.add(payment.number)
+                self.warnings.append(urgent(finding, label, _name(payment)))
+            else:
+                self.notes.append(finding)
 
+    def _is_same_debt(
+        self, kind: ReferenceKind, account: str, payment: Payment, stored: str
+    ) -> bool:
+        """Return whether a repeated reference has the same amount and is not a monthly one."""
+        day, amount = stored.split()
+        counts = (
+            int(it.references) for _salt, it in _stored_accounts(self._histories, account)
+        )
+        is_monthly = (
+            kind is ReferenceKind.UNLABELLED
+            and max(counts, default=0) <= 1
+            and _day(payment, self._today) - int(day) >= _MONTHLY_DAYS
+        )
+        return amount == _amount_text(payment) and not is_monthly
 
-def _numbers_in(payments: Iterable[Payment], direction: str, code: str) -> list[int]:
-    """Return the numbers of the payments that have this direction and currency."""
-    return [
-        payment.number
-        for payment in payments
-        if payment.is_debit == (direction == DEBIT) and currency_code(payment.currency) == code
-    ]
-
-
-def _is_unusual(total: Decimal, highest: Decimal) -> bool:
-    if total < HIGH_FACTOR * highest:
+    def _has_similar_invoice(self, account: str, payment: Payment) -> bool:
+        """Return whether the digits and amount were paid. Different suffixes do not match."""
+        for salt, history in self._with_references:
+            for digest, is_whole in _invoice_hashes(salt, account, payment):
+                stored = history.references.get(digest)
+                if stored == _RECURS or (stored and is_whole):
+                    return True
         return False
-    return total - highest >= HIGH_INCREASE or total >= ALWAYS_HIGH_FACTOR * highest
 
 
 def _name(payment: Payment) -> str:

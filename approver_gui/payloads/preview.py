@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from decimal import Decimal
 from enum import Enum, StrEnum, auto
 from itertools import islice
-from typing import ClassVar, NamedTuple
+from typing import ClassVar, NamedTuple, Self
 
 from approver_gui.text import Figures, Sentence, safe_text, say, utc
 
@@ -69,13 +69,18 @@ class RowMark(NamedTuple):
     number: int  # the value of ``Payment.number``
     label: Sentence  # a few words for the payment's row, such as "New payee"
     message: Sentence
+    is_urgent: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class CombinedFinding(Sentence):
-    """A message that may stand for several findings, such as "3 more warnings"."""
+    """A message that may be urgent or stand for several findings, as in "3 more warnings"."""
 
     members: tuple[Sentence, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+    headline: Sentence | None = field(default=None, compare=False, kw_only=True)  # if urgent
+
+    def put(self, **values: object) -> Self:
+        return replace(self, values=(*self.values, *values.items()))
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,9 +91,6 @@ class RowFinding(CombinedFinding):
     # False if it also concerns the whole file, so that accepting its rows is not enough.
     is_only_about_rows: bool = True
 
-    def put(self, **values: object) -> "RowFinding":
-        return replace(self, values=(*self.values, *values.items()))
-
 
 def about_rows(
     message: Sentence, label: Sentence, numbers: Iterable[int], *, is_only: bool = True
@@ -96,6 +98,23 @@ def about_rows(
     """Return a message that marks the rows of the payments with the given numbers."""
     marks = tuple([RowMark(number, label, message) for number in numbers])
     return RowFinding(message.template, message.values, marks, is_only) if marks else message
+
+
+def urgent(message: Sentence, label: Sentence, subject: Value) -> Sentence:
+    """Mark a warning as urgent. ``label`` and ``subject`` name it in the banner."""
+    headline = say("{label}: {subject}").put(label=label, subject=subject)
+    if isinstance(message, RowFinding):
+        marks = tuple([mark._replace(is_urgent=True) for mark in message.marks])
+        return replace(message, marks=marks, headline=headline)
+    return CombinedFinding(message.template, message.values, headline=headline)
+
+
+def urgent_headlines(message: Sentence) -> tuple[Sentence, ...]:
+    """Return a short text for each urgent warning that a message stands for."""
+    if not isinstance(message, CombinedFinding):
+        return ()
+    inner = (headline for member in message.members for headline in urgent_headlines(member))
+    return (message.headline,) if message.headline else tuple(inner)
 
 
 def standing_for(message: Sentence, findings: Sequence[Sentence]) -> Sentence:

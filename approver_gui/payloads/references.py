@@ -40,6 +40,8 @@ _PERIOD = re.compile(
     r"[ ./-]{0,2}20[0-9]{2}\b|\b[01]?[0-9][./-]20[0-9]{2}\b|\b20[0-9]{2}[./-][0-9]{2,8}\b"
 )
 _DIGIT, _DIGITS = re.compile("[0-9]"), re.compile("[0-9]{3}")
+_GROUP = re.compile("[0-9]+")
+_LONGEST_SUFFIX = 2
 _YEAR = re.compile(r"\b20[0-9]{2}\b")
 _LISTED_NUMBER = re.compile(_NUMBER)
 _ZEROS = str.maketrans("123456789", "0" * 9)
@@ -75,6 +77,28 @@ def identifiers(reference: str) -> tuple[tuple[ReferenceKind, str], ...]:
     if not is_regular and _DIGITS.search(_YEAR.sub("", rest)):
         return ((ReferenceKind.UNLABELLED, _plain(text)),)
     return ()
+
+
+@lru_cache(maxsize=1024)
+def invoice_digits(reference: str) -> tuple[tuple[str, bool], ...]:
+    """Return the digits of a reference's invoice numbers, without leading zeros.
+
+    Each has a flag that is true if the digits are complete. A number with a short numeric
+    suffix, such as 4711-2, is returned both with and without it.
+    """
+    text = same_name(reference[:_MOST_CHARACTERS])
+    invoices, is_instalment, _is_regular = _layout(text.translate(_ZEROS))
+    numbers = []
+    for span in () if is_instalment else invoices:
+        *start, last = groups = _GROUP.findall(text[span])
+        numbers.append(("".join(group.lstrip("0") for group in groups), True))
+        if (
+            start
+            and len(last) <= _LONGEST_SUFFIX < len(start[-1])
+            and not _YEAR.match(start[-1])
+        ):
+            numbers.append(("".join(group.lstrip("0") for group in start), False))
+    return tuple(numbers)
 
 
 def _plain(text: str) -> str:

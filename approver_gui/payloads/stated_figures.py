@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
-from approver_gui.payloads.payment_history import currency_code, may_be_same_currency
+from approver_gui.payloads.payment_runs import currency_code, may_be_same_currency
 from approver_gui.payloads.payments import format_sums, sums_by_currency
 from approver_gui.payloads.preview import Payment
 from approver_gui.text import Sentence, say

@@ -67,6 +67,7 @@ class EntryHeading:
     is_first: bool  # whether the key had no payload of this general type before
     until: datetime | None  # the request's expiry; None once a token has been approved or used
     is_rejected: bool = False  # whether it was rejected after a token had been approved
+    day: Annotated[int | None, records.Omitted(None)] = None  # of its payments, as an ordinal
 
 
 @dataclass(frozen=True, slots=True)

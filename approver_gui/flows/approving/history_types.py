@@ -7,6 +7,7 @@ from datetime import datetime
 
 from approver_gui.payloads.comparing import PayeeState, PayloadDifference, StoredFacts
 from approver_gui.payloads.payment_history import LastAmounts
+from approver_gui.payloads.payment_runs import RunDetails
 from approver_gui.text import Sentence
 from approver_gui.tokens.sheet import (
     OperationRequest,
@@ -99,3 +100,5 @@ class Comparison:
     has_own_entry: bool = False  # whether the history has this operation, which was left out
     is_damaged: bool = False  # whether a part of the history could not be read
     is_writable: bool = True
+    within_limit: Sentence | None = None  # the note about new payees within the profile's limit
+    details: RunDetails | None = field(default=None, repr=False)  # for the operation's entry

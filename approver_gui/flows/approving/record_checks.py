@@ -33,6 +33,7 @@ from approver_gui.signing.checks import (
     SERVICE_CODES,
     Finding,
     Record,
+    Verdict,
     digest_matches,
     doubt,
     good,
@@ -446,7 +447,11 @@ def check_history(
     if comparison := enclosed.compared:
         yield from (doubt("S10", message) for message in comparison.doubts)
         yield from (note("S10", message) for message in comparison.notes)
-        is_silent = not (comparison.doubts or comparison.notes or comparison.addresses)
+        if comparison.within_limit:
+            yield featured(Finding("S10", Verdict.GOOD, comparison.within_limit, is_note=True))
+        is_silent = not comparison.within_limit and not (
+            comparison.doubts or comparison.notes or comparison.addresses
+        )
         if comparison.has_history and is_silent:
             yield good(
                 "S10",

@@ -115,6 +115,6 @@ def test_cached_combination_of_many_entries_leaves_out_exactly_the_one_asked_for
     (known,) = log.of_key(KEY)
     for left_out in ("", "12", "3", "29", "12", "23", ""):
         others = [item.history for item in entries if item.heading.content != left_out]
-        assert known.combined(known.live(NOW, left_out), SALT) == key_history.combine(
+        assert known.combined(known.live(NOW, left_out, ()), SALT) == key_history.combine(
             others, SALT
         )
