@@ -21,6 +21,21 @@ from approver_gui.payloads.comparing import (
     StringMap,
     salted_hash,
 )
+from approver_gui.payloads.formats import (
+    CERTIFICATES,
+    PAYMENTS,
+    family_of,
+    format_of_family,
+    format_of_kind,
+)
+from approver_gui.payloads.issuing_history import (
+    IssuingHistory,
+    PayloadFile,
+    combine_issued,
+    compare_issued,
+    record_issued,
+    revoked_names,
+)
 from approver_gui.payloads.payment_history import (
     LastAmounts,
     PaymentHistory,
@@ -33,19 +48,6 @@ from approver_gui.payloads.preview import CheckOutcome, Coverage, PayloadPreview
 from approver_gui.text import Sentence, say
 
 _MOST_DIGESTS = 1000
-_PAYMENTS, _CERTIFICATES, _OPAQUE = "payments", "certificates", "opaque"
-_FAMILIES = {
-    **dict.fromkeys(("pain.001", "pain.008"), _PAYMENTS),
-    **dict.fromkeys(
-        ("certificate", "certificates", "request", "csr", "tbs", "crl"), _CERTIFICATES
-    ),
-    **dict.fromkeys(("magic", "u-boot", "fit", "data"), _OPAQUE),
-}
-"""The family of each payload kind. Kinds in one family are treated as the same.
-
-Any kind that is not listed is a family of its own.
-"""
-_EXTENDS_TRUST = frozenset((_CERTIFICATES, "jwt", "dnskey", "rpm"))
 _ACCOUNT_FIELD = re.compile("iban|account|konto", re.IGNORECASE)
 
 
@@ -63,6 +65,7 @@ class KeyHistory:
     addresses: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
     # the payees or names, in the form that ``comparing.remembered`` returns
     names: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
+    issued: Annotated[IssuingHistory | None, Omitted(None)] = field(default=None, repr=False)
 
     def has_approved(self, sha256: bytes) -> bool:
         """Return whether a payload with this SHA-256 is among those recently approved."""
@@ -79,6 +82,7 @@ class HistoryFindings:
     last_amounts: LastAmounts | None = field(default=None, repr=False)
     within_limit: Sentence | None = None  # the note about new payees within the limit
     details: RunDetails | None = None  # to be stored with the payload's payments
+    revoked_names: Mapping[str, str] = field(default_factory=dict, repr=False)  # by serial
 
 
 def record_payload(
@@ -89,12 +93,12 @@ def record_payload(
     details: RunDetails | None = None,
 ) -> KeyHistory:
     """Return the history with an approved payload added."""
-    salt, traits, family = history.salt, preview.traits, _family(preview)
+    salt, traits, family = history.salt, preview.traits, family_of(preview)
     checks = {c.name for c in preview.checks if c.outcome is not CheckOutcome.NOT_CHECKED}
     # These two checks appear in a preview only if they cannot run, so add them here.
-    if family == _PAYMENTS:
+    if family == PAYMENTS:
         checks.add("payments")
-    if family not in (_OPAQUE, "text"):
+    if format_of_family(family).is_structured:
         checks.add("format")
     is_repeat = history.has_approved(sha256)
     digests = dict.fromkeys((*history.digests, salted_hash(salt, sha256.hex())))
@@ -112,12 +116,18 @@ def record_payload(
 
 
 def history_of(
-    preview: PayloadPreview, salt: bytes, today: date, details: RunDetails | None = None
+    preview: PayloadPreview,
+    salt: bytes,
+    today: date,
+    details: RunDetails | None = None,
+    *,
+    file: PayloadFile | None = None,
 ) -> KeyHistory:
     """Return the history of one operation's payload."""
     history = record_payload(KeyHistory(salt), preview, b"", today, details)
     names = comparing.remembered(comparing.named(preview.traits), salt)
-    return replace(history, digests=(), names=names)
+    issued = record_issued(preview, file or PayloadFile("", b""), salt)
+    return replace(history, digests=(), names=names, issued=issued)
 
 
 def references_of(history: KeyHistory) -> KeyHistory:
@@ -151,12 +161,13 @@ def combine(histories: Sequence[KeyHistory], salt: bytes) -> KeyHistory:
         trust_history.combine_subjects(history.subjects for history in histories),
         addresses,
         names,
+        combine_issued(history.issued for history in histories),
     )
 
 
 def is_new_family(preview: PayloadPreview, histories: Sequence[KeyHistory]) -> bool:
     """Return whether the histories have no payload of this general type."""
-    return not any(_family(preview) in history.families for history in histories)
+    return not any(family_of(preview) in history.families for history in histories)
 
 
 def compare_addresses(
@@ -186,9 +197,9 @@ def inherit(payloads: Sequence[StoredFacts], salt: bytes) -> KeyHistory:
         if not is_payment and (kind := _unrecorded_payments(payload)):
             unrecorded.add(kind)
         if is_payment or "subject" in payload.facts:
-            families.add(_PAYMENTS if is_payment else _CERTIFICATES)
+            families.add(PAYMENTS if is_payment else CERTIFICATES)
         else:
-            families.add(_family_of_kind(payload.kind))
+            families.add(format_of_kind(payload.kind).family)
         accounts = payload.facts.get("from account", "")
         if accounts and not accounts.startswith(comparing.HASHED):
             own_accounts.update(salted_hash(salt, compact(own)) for own in accounts.split(", "))
@@ -231,12 +242,15 @@ def compare_payload(
     today: date,
     *,
     options: PaymentOptions | None = None,
+    name: str = "",
 ) -> HistoryFindings:
     """Compare a payload with a key's histories and its stored payloads.
 
-    ``histories`` must start with the most recent one.
+    ``histories`` must start with the most recent one. ``name`` is the payload's file name.
     """
     traits, options = preview.traits, options or PaymentOptions()
+    if preview.has_decoded_values:  # No released version decoded them, so no script breaks.
+        options = replace(options, has_profile=True)
     names = [
         StoredFacts("", 0, b"", {}, it.salt, None, it.names) for it in histories if it.names
     ]
@@ -252,6 +266,12 @@ def compare_payload(
     warnings, notes = trust_history.compare_subjects(
         traits, [(history.salt, history.subjects) for history in histories]
     )
+    issued = [(history.salt, history.issued) for history in histories if history.issued]
+    conflicts = compare_issued(preview, PayloadFile(name, sha256), issued)
+    if options.has_profile:
+        warnings += conflicts
+    else:
+        notes += (Sentence(finding.template, finding.values) for finding in conflicts)
     if not traits.payees and comparing.named(traits):
         warnings += comparing.judged(traits, older_payees())[0]
     families = {family for history in histories for family in history.families}
@@ -264,20 +284,8 @@ def compare_payload(
         payments.last_amounts,
         payments.within_limit,
         payments.details,
+        revoked_names=revoked_names(traits, issued),
     )
-
-
-def _family(preview: PayloadPreview) -> str:
-    traits = preview.traits
-    if preview.coverage is Coverage.NONE:
-        return _OPAQUE
-    if traits.payments or traits.payees:
-        return _PAYMENTS
-    return _CERTIFICATES if traits.certificates else _family_of_kind(traits.kind)
-
-
-def _family_of_kind(kind: str) -> str:
-    return _FAMILIES.get(kind.partition(" ")[0], kind)
 
 
 def _change_of_kind(
@@ -287,7 +295,7 @@ def _change_of_kind(
 
     The finding is a pair of a message and a flag: True for a warning, False for a note.
     """
-    family = _family(preview)
+    family = family_of(preview)
     if not earlier or family in earlier:
         return
     if preview.coverage is Coverage.NONE:
@@ -298,6 +306,11 @@ def _change_of_kind(
         yield message, True
         return
     # An older version may have seen the same kind of file as text or as unknown data.
-    had_one_purpose = earlier <= {_PAYMENTS, *_EXTENDS_TRUST}
+    had_one_purpose = all(
+        it == PAYMENTS or format_of_family(it).extends_trust for it in earlier
+    )
     message = say("You have not approved this kind of file for this key before: {kind}.")
-    yield message.put(kind=preview.kind), family in _EXTENDS_TRUST and had_one_purpose
+    yield (
+        message.put(kind=preview.kind),
+        format_of_family(family).extends_trust and had_one_purpose,
+    )

@@ -84,15 +84,21 @@ def check_crl(enclosed: AttachedSheet | None) -> Iterator[Finding]:
         yield from _check_with_hashes(crl, last)
 
 
-def count_new_revocations(enclosed: AttachedSheet) -> int | None:
-    """Count the revocations that the last approved CRL lacks.
+def new_revocations(enclosed: AttachedSheet) -> frozenset[str] | None:
+    """Return the serial numbers that the last approved CRL lacks.
 
     Returns None if there is no other CRL to compare with.
     """
     crl, last = enclosed.crl, enclosed.last_crl
     if crl is None or not isinstance(last, ApprovedCrl) or enclosed.is_last_crl:
         return None
-    return len(crl.serials.difference(last.serials.split()))
+    return crl.serials.difference(last.serials.split())
+
+
+def count_new_revocations(enclosed: AttachedSheet) -> int | None:
+    """Count the result of :func:`new_revocations`."""
+    new = new_revocations(enclosed)
+    return None if new is None else len(new)
 
 
 def _check_revocations(count: int, serials: Sequence[str] = ()) -> Finding:

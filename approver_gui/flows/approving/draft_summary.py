@@ -2,15 +2,23 @@
 """Describes in plain words what a draft will be able to do once it is signed."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from approver_gui.flows.approving.draft_checks import (
     CheckedDraft,
     checked_draft,
     count_new_revocations,
+    new_revocations,
 )
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.payloads.preview import CertificateFacts, CrlFacts, DraftFacts, Value, cut
+from approver_gui.payloads.preview import (
+    CertificateFacts,
+    CrlFacts,
+    DraftFacts,
+    PayloadPreview,
+    Value,
+    cut,
+)
 from approver_gui.text import Sentence, grouped, say
 
 _MOST_VALUES = 3
@@ -51,7 +59,8 @@ def summarise_draft(enclosed: AttachedSheet) -> DraftSummary | None:
         return None
     draft = preview.draft
     if draft.crl:
-        return _summarise_crl(draft, draft.crl, count_new_revocations(enclosed))
+        summary = _summarise_crl(draft, draft.crl, count_new_revocations(enclosed))
+        return _with_revoked_names(summary, draft.crl, enclosed)
     (certificate,) = preview.traits.certificates
     details = [*_ca_limits(certificate, draft)] if certificate.is_ca else []
     headline = _rights(certificate, draft)
@@ -125,6 +134,35 @@ def _summarise_crl(draft: DraftFacts, crl: CrlFacts, new: int | None) -> DraftSu
             issuer=draft.owner, count=grouped(len(crl.serials)), new=grouped(new or 0)
         ),
         _joined([number.put(number=crl.number), update.put(time=draft.end)]),
+    )
+
+
+def preview_with_names(enclosed: AttachedSheet) -> PayloadPreview | None:
+    """Return a sheet's preview. A CRL's table also names the certificates approved here."""
+    preview, compared = enclosed.picture, enclosed.compared
+    if not (preview and compared and compared.revoked_names and preview.traits.kind == "crl"):
+        return preview
+    names, (table, *rest) = compared.revoked_names, preview.parts
+    lines = ((serial, names.get(str(serial), "-"), *cells) for serial, *cells in table.lines)
+    columns = (table.columns[0], say("Subject"), *table.columns[1:])
+    return replace(preview, parts=(replace(table, columns=columns, lines=tuple(lines)), *rest))
+
+
+def _with_revoked_names(
+    summary: DraftSummary, crl: CrlFacts, enclosed: AttachedSheet
+) -> DraftSummary:
+    """Name the newly revoked certificates in the headline, if any were approved here."""
+    known = enclosed.compared.revoked_names if enclosed.compared else {}
+    new = new_revocations(enclosed)
+    serials = crl.serials if new is None else new
+    names = sorted(known[serial] for serial in serials if serial in known)[:_MOST_VALUES]
+    if not names or enclosed.is_last_crl:
+        return summary
+    rest = len(serials) - len(names)
+    headline = say("Revoke {names} and {count} more") if rest else say("Revoke {names}")
+    return DraftSummary(
+        headline.put(names=tuple(names), count=grouped(rest)),
+        _joined([summary.headline, summary.detail]),
     )
 
 

@@ -100,5 +100,7 @@ class Comparison:
     has_own_entry: bool = False  # whether the history has this operation, which was left out
     is_damaged: bool = False  # whether a part of the history could not be read
     is_writable: bool = True
+    # the names of the approved certificates that a CRL lists, by serial number
+    revoked_names: Mapping[str, str] = field(default_factory=dict, repr=False)
     within_limit: Sentence | None = None  # the note about new payees within the profile's limit
     details: RunDetails | None = field(default=None, repr=False)  # for the operation's entry

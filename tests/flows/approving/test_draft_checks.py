@@ -8,10 +8,12 @@ import pytest
 from cryptography import x509
 from cryptography.x509.oid import ExtendedKeyUsageOID
 
+from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.ceremony.drafts import OperationDraft, preview_draft
 from approver_gui.flows.ceremony.payload import of_data
 from approver_gui.keys.algorithms import Hash, Mechanism
+from approver_gui.payloads.main_list import MainList
 from approver_gui.payloads.preview import Coverage, full_text
 from approver_gui.payloads.readers import build_preview
 from approver_gui.signing.checks import Verdict
@@ -176,3 +178,18 @@ def test_revocations_are_compared_if_an_older_version_wrote_the_history(approver
     path.write_text(json.dumps(stored))
     assert [*concerns(open_draft(approver, crl(3, [10])))] == ["K4 doubt", "K5 note"]
     assert [*concerns(open_draft(approver, crl(3, [10, 11])))] == ["K5 note"]
+
+
+def test_crl_names_the_approved_certificates_that_it_newly_revokes(approver):
+    def headline(data):
+        return str(overview(open_draft(approver, data).enclosed).headline)
+
+    approve(approver, certificate(LEAF, subject="pay.example.com", key=STRANGER))
+    assert headline(crl(1, [1])) == "Revoke pay.example.com"
+    assert headline(crl(1, [1, 6])) == "Revoke pay.example.com and 1 more"
+    assert headline(crl(1, [1], issuer="Other")) == "CRL of Other: 1 revoked"
+    enclosed = open_draft(approver, crl(1, [1, 6])).enclosed
+    rows = MainList(preview_with_names(enclosed))
+    assert [rows.cells(row)[1] for row in (0, 1)] == ["pay.example.com", "-"]
+    approve(approver, crl(1, [1]))
+    assert headline(crl(2, [1, 6])) == "CRL of Root: 2 revoked, 1 new"
