@@ -30,7 +30,7 @@ PERMIT = "Permit(address owner,address spender,uint256 value,uint256 nonce,uint2
 def review_transaction(
     transaction: EthereumTransaction, public_key: bytes, network: EthereumNetwork
 ) -> TransactionReview:
-    chain, sender = EthereumNetwork(transaction.chain_id), key_address(public_key)
+    chain, sender = replace(network, chain_id=transaction.chain_id), key_address(public_key)
     builder = _builder(chain, sender)
     # The digest does not prove the sender, so a payment to it is checked like any other.
     if not transaction.value and not transaction.data:
@@ -65,7 +65,8 @@ def review_transaction(
 def review_typed_data(
     data: TypedData, public_key: bytes, network: EthereumNetwork
 ) -> TransactionReview:
-    chain, signer = EthereumNetwork(data.number("domain.chainId")), key_address(public_key)
+    chain = replace(network, chain_id=data.number("domain.chainId"))
+    signer = key_address(public_key)
     builder = _builder(chain, signer)
     kind, detail = say("typed data (EIP-712)"), say("Typed data for {chain}.")
     if data.signature == SAFE_TRANSACTION:

@@ -2,7 +2,7 @@
 """The networks for which a transaction can be signed, and their assets."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 
 from approver_gui.coins.refusals import TransactionError
@@ -38,6 +38,17 @@ _TOKENS = {
 """The known tokens, by chain ID and contract. Source: the issuers, Circle and Tether."""
 
 
+_NAMED_AMOUNT = say("{amount} {symbol} (named by you)")
+
+
+@dataclass(frozen=True, slots=True)
+class AssetNames:
+    """The chains and tokens that an approver has named. Built-in ones take precedence."""
+
+    chains: tuple[tuple[int, str, str], ...] = ()  # the ID, name and coin symbol
+    tokens: tuple[tuple[int, str, str, int], ...] = ()  # chain ID, contract, symbol, decimals
+
+
 @dataclass(frozen=True, slots=True)
 class BitcoinNetwork:
     """A Bitcoin network. The networks differ only in how addresses are written."""
@@ -54,6 +65,7 @@ class EthereumNetwork:
     """Ethereum, or another chain with the same transaction formats."""
 
     chain_id: int  # 0 if a transaction names no chain
+    names: AssetNames = field(default=AssetNames(), compare=False)
 
     @property
     def name(self) -> str:
@@ -61,28 +73,49 @@ class EthereumNetwork:
 
     @property
     def is_known(self) -> bool:
-        return self.chain_id in _CHAINS
+        return self.chain_id in _CHAINS or self._named is not None
+
+    @property
+    def _named(self) -> tuple[int, str, str] | None:
+        chains = () if self.chain_id in _CHAINS else self.names.chains
+        return next((chain for chain in chains if chain[0] == self.chain_id), None)
+
+    @property
+    def _tokens(self) -> dict[str, Asset]:
+        named = {
+            (chain_id, contract): Asset(symbol, decimals, _NAMED_AMOUNT)
+            for chain_id, contract, symbol, decimals in self.names.tokens
+        }
+        tokens = (named | _TOKENS).items()
+        return {
+            contract: it for (chain_id, contract), it in tokens if chain_id == self.chain_id
+        }
 
     @property
     def label(self) -> Sentence:
         if not self.chain_id:
             return say("every chain")
+        if named := self._named:
+            label = say("{name} (chain {number}, named by you)")
+            return label.put(name=named[1], number=self.chain_id)
         return _CHAINS.get(self.chain_id, say("chain {number}").put(number=self.chain_id))
 
     @property
     def coin(self) -> Asset:
+        if named := self._named:
+            return Asset(named[2], ETH.decimals, _NAMED_AMOUNT)
         return ETH if self.is_known else _NATIVE_COIN
 
     @property
     def token_contracts(self) -> tuple[str, ...]:
-        return tuple(contract for chain_id, contract in _TOKENS if chain_id == self.chain_id)
+        return tuple(self._tokens)
 
     def token(self, contract: str) -> Asset:
         """Return the ERC-20 token at a contract address.
 
         If the token is unknown, its amounts are shown in base units.
         """
-        return _TOKENS.get((self.chain_id, contract), Asset(contract, 0, _UNKNOWN_TOKEN))
+        return self._tokens.get(contract, Asset(contract, 0, _UNKNOWN_TOKEN))
 
 
 Network = BitcoinNetwork | EthereumNetwork

@@ -21,7 +21,12 @@ from approver_gui.coins.ethereum_transaction import (
     key_address,
     parse_transaction,
 )
-from approver_gui.coins.networks import BitcoinNetwork, EthereumNetwork, parse_network
+from approver_gui.coins.networks import (
+    AssetNames,
+    BitcoinNetwork,
+    EthereumNetwork,
+    parse_network,
+)
 from approver_gui.coins.refusals import TransactionError, malformed
 from approver_gui.coins.review import TransactionReview
 from approver_gui.coins.secp256k1 import normalise, parse_public_key
@@ -51,17 +56,23 @@ class SignedTransaction:
     ending: str  # the usual end of its file name
 
 
-def read_transaction(untrusted: bytes, public_key: bytes, network: str) -> TransactionReview:
+def read_transaction(
+    untrusted: bytes, public_key: bytes, network: str, names: AssetNames | None = None
+) -> TransactionReview:
     """Compute the digests of a transaction file, and describe and check its effects.
 
     Raises TransactionError if the file is malformed or the key cannot sign it.
     """
-    return _read(bytes(untrusted), public_key, network)
+    return _read(bytes(untrusted), public_key, network, names)
 
 
 @lru_cache(maxsize=4)  # An open token is checked again and again, with the same file.
-def _read(untrusted: bytes, public_key: bytes, name: str) -> TransactionReview:
+def _read(
+    untrusted: bytes, public_key: bytes, name: str, names: AssetNames | None
+) -> TransactionReview:
     network = parse_network(name)
+    if names and isinstance(network, EthereumNetwork):
+        network = replace(network, names=names)
     if isinstance(network, BitcoinNetwork):
         review = bitcoin.review_psbt(_parse_bitcoin(untrusted)[0], public_key, network)
     elif isinstance(content := _parse_ethereum(untrusted), TypedData):

@@ -69,6 +69,7 @@ _OWN_NAME = ("inspect", "merge", "tally", "execute", "report", "logs", "keys", "
 FORMATS: Mapping[tuple[str, ...], str] = {
     **{(name,): name for name in _OWN_NAME},
     ("reject",): "reject",
+    ("profile",): "profile",
     ("request",): "request",
     ("issued",): "issued",
     ("address",): "address",

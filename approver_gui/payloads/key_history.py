@@ -243,10 +243,12 @@ def compare_payload(
     *,
     options: PaymentOptions | None = None,
     name: str = "",
+    has_purpose: bool = False,
 ) -> HistoryFindings:
     """Compare a payload with a key's histories and its stored payloads.
 
-    ``histories`` must start with the most recent one. ``name`` is the payload's file name.
+    ``histories`` must start with the most recent one. ``name`` is the payload's file name. If
+    the key ``has_purpose``, the purpose check replaces the check for a change of file type.
     """
     traits, options = preview.traits, options or PaymentOptions()
     if preview.has_decoded_values:  # No released version decoded them, so no script breaks.
@@ -275,7 +277,9 @@ def compare_payload(
     if not traits.payees and comparing.named(traits):
         warnings += comparing.judged(traits, older_payees())[0]
     families = {family for history in histories for family in history.families}
-    for finding, is_warning in () if options.is_first else _change_of_kind(preview, families):
+    for finding, is_warning in (
+        () if options.is_first or has_purpose else _change_of_kind(preview, families)
+    ):
         (warnings if is_warning else notes).append(finding)
     return HistoryFindings(
         capped((*payments.warnings, *warnings)),

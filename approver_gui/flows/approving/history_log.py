@@ -320,6 +320,12 @@ class HistoryLog:
         finally:
             os.close(descriptor)
 
+    def put_all(self, entries: Iterable[HistoryEntry]) -> None:
+        """Add several entries, or none if writing fails. Raises OSError."""
+        for entry in entries:
+            self._add(entry)
+        self.remove(())
+
     def remove(self, contents: Iterable[str]) -> None:
         """Rewrite the file without these operations and any damaged lines. Raises OSError."""
         self._seen, self._first_line = (), b""  # Read it again, even if writing fails.

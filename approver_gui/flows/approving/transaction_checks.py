@@ -6,9 +6,11 @@ The digests are computed again from the file. ``coins`` is imported on first use
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from dataclasses import astuple, replace
 from datetime import datetime
 from typing import TYPE_CHECKING
 
+from approver_gui.flows.approving.profile_store import KeyProfile
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
 from approver_gui.payloads.comparing import PayeeState
 from approver_gui.payloads.preview import MOST_NAMED, about_rows, capped
@@ -21,6 +23,28 @@ if TYPE_CHECKING:
     from approver_gui.coins.review import TransactionReview
 
 
+def with_named_assets(related: RelatedFiles, profile: KeyProfile | None) -> RelatedFiles:
+    """Read a transaction again with the chains and tokens of its key's profile.
+
+    The same object is returned if they have not changed.
+    """
+    enclosed = related.enclosed
+    if enclosed is None or enclosed.picture is None or not enclosed.picture.transaction:
+        return related
+    from approver_gui.coins.networks import AssetNames
+
+    names = None
+    if profile and (profile.chains or profile.tokens):
+        names = AssetNames(
+            *(tuple(map(astuple, it)) for it in (profile.chains, profile.tokens))
+        )
+    if names == enclosed.asset_names:
+        return related
+    review = transaction_review(enclosed := replace(enclosed, asset_names=names))
+    preview = review.preview if review else enclosed.picture
+    return replace(related, enclosed=replace(enclosed, picture=preview))
+
+
 def transaction_review(enclosed: AttachedSheet) -> "TransactionReview | None":
     """Return the review of a sheet's transaction, or None if it is missing or unreadable."""
     from approver_gui.coins.refusals import TransactionError
@@ -31,7 +55,8 @@ def transaction_review(enclosed: AttachedSheet) -> "TransactionReview | None":
     if preview and preview.transaction:
         with suppress(TransactionError):  # check_transaction reports it
             public_key = parse_public_key(sheet.argument("public_key"))
-            return read_transaction(preview.raw, public_key, sheet.argument("network"))
+            network = sheet.argument("network")
+            return read_transaction(preview.raw, public_key, network, enclosed.asset_names)
     return None
 
 
@@ -54,7 +79,9 @@ def check_transaction(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     try:
         public_key = parse_public_key(sheet.argument("public_key"))
         require_size(preview.size, sheet.argument("network"))
-        review = read_transaction(preview.raw, public_key, sheet.argument("network"))
+        review = read_transaction(
+            preview.raw, public_key, sheet.argument("network"), enclosed.asset_names
+        )
     except TransactionError as error:
         yield error.finding
         return

@@ -1,0 +1,237 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for key profiles and baselines, and the checks that use them."""
+
+from dataclasses import replace
+from decimal import Decimal
+
+import pytest
+
+from approver_gui.coins.networks import AssetNames, EthereumNetwork
+from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.history_types import ClusterKey
+from approver_gui.flows.approving.profile_options import ProfileChange, ProfileOptionError
+from approver_gui.flows.approving.profiles import read_baseline_files
+from approver_gui.flows.setup_test_file import setup_test
+from approver_gui.payloads.formats import Purpose
+from approver_gui.payloads.preview import urgent_headlines
+from approver_gui.tokens.sheet import SheetCluster, SheetKey
+from tests.builders import NOW, a_service_token
+from tests.coins.wallet import ethereum_payment
+from tests.flows.approving.operation import (
+    AT_ANY_RATE,
+    FEBRUARY,
+    MARCH,
+    Request,
+    alone,
+    march,
+    open_next,
+    paying,
+)
+from tests.flows.approving.transactions import Transaction
+from tests.payloads.real_life import SUPPLIERS, a_web_token, payments, to_be_signed
+
+KEY = ClusterKey("", "0x220d", "", "")
+CERTIFICATE = Request(to_be_signed(), "server.tbs")
+SETUP_TEST = Request(*reversed(setup_test("cluster-abc234", NOW)))
+NAME, ACCOUNT = SUPPLIERS[0][:2]
+OTHER_ACCOUNT = "DE89370400440532013000"
+USDC = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"
+
+
+def set_profile(approver, **settings):
+    return approver.flow.profiles.set(KEY, ProfileChange(**settings))
+
+
+def approve(approver, request):
+    approver.approve(open_next(approver, request), AT_ANY_RATE)
+
+
+def learn(approver, *contents):
+    paths = [approver.folder / f"baseline-{at}" for at in range(len(contents))]
+    for path, content in zip(paths, contents, strict=True):
+        path.write_bytes(content)
+    return approver.flow.profiles.learn(KEY, read_baseline_files(paths), NOW)
+
+
+def marks(opened, check_id):
+    return [it.mark for it in opened.findings if it.check_id == check_id and it.mark != "note"]
+
+
+def urgent(opened):
+    return [str(text) for it in opened.findings for text in urgent_headlines(it.words)]
+
+
+def test_file_with_another_purpose_gets_one_urgent_warning(approver):
+    set_profile(approver)
+    approve(approver, FEBRUARY)
+    opened = open_next(approver, CERTIFICATE)
+    assert urgent(opened) == ["Wrong purpose: the key is for payments"]
+    assert marks(opened, "S10").count("doubt") == 1
+
+
+@pytest.mark.parametrize(
+    ("purpose", "honest"),
+    [(Purpose.PAYMENTS, MARCH), (Purpose.ANY, CERTIFICATE), (Purpose.PAYMENTS, SETUP_TEST)],
+)
+def test_file_that_fits_the_purpose_gets_no_warning(approver, purpose, honest):
+    set_profile(approver, purpose=purpose)
+    assert "doubt" not in marks(open_next(approver, honest), "S10")
+
+
+@pytest.mark.parametrize("is_created_first", [True, False])
+@pytest.mark.parametrize(
+    ("requests", "purpose"),
+    [
+        ((SETUP_TEST,), None),
+        ((SETUP_TEST, MARCH), Purpose.PAYMENTS),
+        ((CERTIFICATE,), Purpose.CERTIFICATES),
+        ((Request(a_web_token(), "a.jwt"),), Purpose.ANY),
+        ((Request(b"Release notes\n", "a.txt"),), Purpose.RELEASES),
+    ],
+)
+def test_approvals_set_the_purpose(approver, requests, purpose, is_created_first):
+    if is_created_first:
+        set_profile(approver)
+    for request in requests:
+        approve(approver, request)
+    assert (approver.flow.profiles.find(KEY).profile is not None) is is_created_first
+    assert set_profile(approver).purpose is purpose
+
+
+def test_mixed_history_gives_any_purpose(approver):
+    approve(approver, MARCH)
+    approve(approver, CERTIFICATE)
+    assert set_profile(approver).purpose is Purpose.ANY
+
+
+def test_first_decision_creates_a_profile_that_later_ones_do_not_change(approver):
+    approver.flow.creates_profiles = True
+    approver.flow.reject(open_next(approver, FEBRUARY), "Not agreed")
+    assert open_next(approver).profile.purpose is None
+    approve(approver, MARCH)
+    approve(approver, CERTIFICATE)
+    assert open_next(approver).profile.purpose is Purpose.PAYMENTS
+
+
+@pytest.mark.parametrize("sent", [MARCH, alone()])
+@pytest.mark.parametrize(("requester", "mark"), [("user9", "good"), ("user8", "stop")])
+def test_requester_must_be_the_one_in_the_profile(approver, sent, requester, mark):
+    set_profile(approver, requester=requester)
+    assert marks(open_next(approver, sent), "T16") == [mark]
+
+
+def test_undecodable_token_is_a_stop_only_if_a_requester_is_set(approver):
+    token = alone(a_service_token(data=b"unknown"))
+    set_profile(approver)
+    assert marks(open_next(approver, token), "T16") == []
+    set_profile(approver, requester="user9")
+    assert marks(open_next(approver, token), "T16") == ["stop"]
+
+
+@pytest.mark.parametrize(
+    "baseline",
+    [
+        payments(SUPPLIERS),
+        f"Name,IBAN\n{NAME},{ACCOUNT}\n".encode(),
+        f"name;account\n{NAME};{ACCOUNT}\nOther AG;{SUPPLIERS[1][1]}\n".encode(),
+        f"Nr;Lieferant;Ort;IBAN;BIC\r\n70001;{NAME};Kiel;{ACCOUNT};BYLADEM1001\r\n".encode(
+            "utf-16"
+        ),
+    ],
+)
+def test_first_file_is_compared_with_the_baseline_until_it_is_cleared(approver, baseline):
+    opened = open_next(approver, paying((NAME, OTHER_ACCOUNT, "90.00", "EUR", "Invoice 900")))
+    assert (learn(approver, baseline, baseline), learn(approver, baseline)) == (1, 0)
+    assert urgent(approver.flow.refresh(opened)) == [f"Account changed: {NAME}"]
+    honest = paying((NAME, ACCOUNT, "90.00", "EUR", "Invoice 900"))
+    assert "doubt" not in marks(open_next(approver, honest), "S10")
+    assert approver.flow.profiles.clear(KEY)
+    assert urgent(approver.flow.refresh(opened)) == []
+
+
+def test_changed_limit_applies_to_an_open_request(approver):
+    learn(approver, payments(SUPPLIERS))
+    opened = open_next(approver, paying(("Zeta", OTHER_ACCOUNT, "90.00", "EUR", "Invoice 900")))
+    assert marks(opened, "S10") == ["doubt"]
+    set_profile(approver, limit="100", cap="300", currency="eur")
+    assert marks(approver.flow.refresh(opened), "S10") == []
+
+
+@pytest.mark.parametrize(
+    "other",
+    [b"", b"Hello\n", f"Name,IBAN,Amount\nA,{ACCOUNT},5.00\nB,{OTHER_ACCOUNT},1x2\n".encode()],
+)
+def test_unusable_baseline_file_changes_nothing(approver, other):
+    with pytest.raises(RefusedError):
+        learn(approver, payments(SUPPLIERS), other)
+    assert not (approver.folder / "profiles").exists()
+
+
+@pytest.mark.parametrize("pattern", ["*.json", "*.jsonl"])
+def test_damaged_file_is_a_warning_only_for_its_key(approver, pattern):
+    learn(approver, payments(SUPPLIERS))
+    (path,) = (approver.folder / "profiles").glob(pattern)
+    path.write_bytes(b"{")
+    assert any(
+        path.name in str(it.words) and it.mark == "doubt" for it in open_next(approver).findings
+    )
+    assert not approver.flow.profiles.find(replace(KEY, reference="0x1")).damaged
+
+
+@pytest.mark.parametrize("text", ["5000", "5000.00", "5,000.00"])
+def test_unambiguous_amount_is_read(approver, text):
+    profile = set_profile(approver, limit=text, cap="9000", currency="EUR")
+    assert profile.new_payees.limit == Decimal(5000)
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        *(
+            {"limit": it, "cap": "9000", "currency": "EUR"}
+            for it in ("5.000", "5,000", "-1", "NaN", "9001")
+        ),
+        {"limit": "5"},
+        {"requester": "user 9"},
+        {"chains": ["1=Mine,ETH"]},
+        {"tokens": [f"1:{USDC.lower()}=USDC,18"]},
+        {"tokens": [f"137:{USDC.replace('A', 'a')}=USDC,6"]},
+    ],
+)
+def test_invalid_setting_changes_nothing(approver, settings):
+    with pytest.raises(ProfileOptionError):
+        set_profile(approver, **settings)
+    assert not (approver.folder / "profiles").exists()
+
+
+def test_reference_in_two_clusters_needs_the_cluster(approver):
+    profiles = approver.flow.profiles
+    for name, fingerprint in (("One", b"1" * 32), ("Two", b"2" * 32)):
+        sheet = {
+            "cluster": SheetCluster(name, f"id-{name}"),
+            "key": SheetKey("0x220d", "", fingerprint),
+        }
+        approve(approver, march(**sheet))
+    with pytest.raises(ProfileOptionError, match="several clusters"):
+        profiles.resolve("0x220D")
+    profiles.set(profiles.resolve("0x220d", "One"), ProfileChange(requester="user8"))
+    assert open_next(approver, march(**sheet)).profile is None
+
+
+def test_named_token_is_known_unless_it_is_built_in():
+    other = "0x" + "12" * 20
+    names = AssetNames(((1, "Mine", "ABC"),), ((1, USDC, "ABC", 0), (1, other, "XYZ", 2)))
+    chain = EthereumNetwork(1, names)
+    assert (str(chain.label), str(chain.token(USDC).format(10**6))) == ("Ethereum", "1 USDC")
+    assert other in chain.token_contracts
+    assert str(chain.token(other).format(150)) == "1.5 XYZ (named by you)"
+
+
+def test_named_chain_is_known_and_labelled(approver):
+    transaction = Transaction(ethereum_payment(chain=137), "eip155:137", "payment.txt")
+    opened = approver.flow.open(transaction.write(approver.stick)[0])
+    assert marks(opened, "X9") == ["doubt"]
+    set_profile(approver, chains=["137=Polygon,POL"])
+    opened = approver.flow.refresh(opened)
+    assert marks(opened, "X9") == ["good"]
+    assert "POL (named by you)" in str(opened.question)

@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the ``profile`` command."""
+
+import pytest
+
+from tests.payloads.real_life import SUPPLIERS, payments
+
+TOKEN = "137:0x" + "12" * 20
+
+
+def shown(console):
+    return console.run("profile", "show", "0x220e", "--json").json
+
+
+def test_settings_are_added_journalled_and_unset(console):
+    limit = ("--limit", "5000", "--cap", "15,000.00", "--currency", "EUR")
+    assert console.run("profile", "set", "0x220E", *limit).code == 0
+    console.run("profile", "set", "0x220e", "--purpose", "any", "--token", f"{TOKEN}=ABC,6")
+    assert (shown(console)["cap"], shown(console)["tokens"][0]["decimals"]) == ("15000.00", 6)
+    console.run("profile", "set", "0x220e", "--unset", "limit")
+    assert (shown(console)["cap"], shown(console)["purpose"]) == (None, "any")
+    assert console.acts().count("profile_changed") == 3
+    assert "Key 0x220e" in console.run("profile", "list").out
+
+
+@pytest.mark.parametrize(("answer", "code", "count"), [("y", 0, 1), ("", 3, 0)])
+def test_learn_asks_for_confirmation(console, tmp_path, answer, code, count):
+    (path := tmp_path / "march.xml").write_bytes(payments(SUPPLIERS))
+    ended = console.run("profile", "learn", "0x220e", path, typed=[answer])
+    assert (ended.code, "march.xml: " in ended.out) == (code, True)
+    assert len(console.run("profile", "list", "--json").json["profiles"]) == count
+
+
+def test_files_may_follow_yes_and_clear_keeps_the_profile(console, tmp_path):
+    (path := tmp_path / "march.xml").write_bytes(payments(SUPPLIERS))
+    assert console.run("profile", "learn", "0x220e", "--yes", path).code == 0
+    assert [file["file"] for file in shown(console)["baseline"]] == ["march.xml"]
+    assert console.run("profile", "learn", "0x220e", "--clear").code == 0
+    assert shown(console)["baseline"] == []
+
+
+def test_other_file_exits_with_3_and_bad_value_with_2(console, tmp_path):
+    (path := tmp_path / "notes.txt").write_text("Hello")
+    assert console.run("profile", "learn", "0x220e", "--yes", path).code == 3
+    assert console.run("profile", "set", "payments-key").code == 2
+    assert console.run("profile", "list", "--json").json["profiles"] == []
