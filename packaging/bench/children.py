@@ -121,7 +121,7 @@ def journey(home: Path) -> None:
 def payments(home: Path) -> None:
     """Review a payment token, and report the longest GUI stall of each step.
 
-    The token is in the parent folder of ``home``.
+    The token is in the parent folder of ``home``, which may already contain a baseline.
     """
     from datetime import UTC, datetime
 
@@ -131,7 +131,7 @@ def payments(home: Path) -> None:
     from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
 
     driver = WindowDriver(offscreen_app())
-    home.mkdir()
+    home.mkdir(exist_ok=True)
     heart = Heartbeat()
     rehearsal = Rehearsal(driver.app, home, lambda: datetime.now(UTC))
     driver.wait(lambda: rehearsal.controller.preloader.is_finished, "the views to be built")

@@ -26,6 +26,7 @@ from bench.figures import best_times, busy_cores, child, say
 from bench.journal import journals, write_journal
 from bench.merging import merging, stall
 from bench.payments import measure_payments
+from bench.year import measure_year
 from cryptography.hazmat.primitives.asymmetric import padding
 from cryptography.hazmat.primitives.asymmetric.utils import Prehashed
 from cryptography.hazmat.primitives.hashes import SHA256
@@ -55,6 +56,7 @@ def main() -> int:
         "approval": _journey,
         "signing": _signing,
         "payments": measure_payments,
+        "year": measure_year,
         "journal": journals,
         "cluster": measure,
         "merging": _merging,

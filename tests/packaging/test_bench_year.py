@@ -2,10 +2,11 @@
 """Tests for the simulated year of payments and for the way that its results are counted."""
 
 from collections import Counter
+from dataclasses import replace
 
 import pytest
 from bench.company import FraudKind, RunKind, simulate_year
-from bench.year import FraudResult, HonestResult, ReportedWarning
+from bench.year import FraudResult, HonestResult, ReportedWarning, review_year
 
 
 @pytest.fixture(scope="module")
@@ -48,3 +49,19 @@ def test_row_with_two_warnings_is_verified_once(year):
     warnings = [ReportedWarning("", [1, 2]), ReportedWarning("", [2])]
 
     assert HonestResult(year.runs[0], warnings, has_change=False).rows_to_verify == 2
+
+
+def test_commands_flag_a_doubled_salary_but_not_the_honest_payroll(year, tmp_path):
+    payroll = year.baseline[[run.kind for run in year.baseline].index(RunKind.PAYROLL)]
+    honest = replace(payroll, day=year.runs[0].day)
+    rows = honest.rows
+    doubled = (rows[0]._replace(cents=rows[0].cents * 2), *rows[1:])
+    fraud = replace(year.frauds[0], honest=honest, run=replace(honest, rows=doubled), number=1)
+    short = replace(year, baseline=(payroll,), payee_list=tuple(sorted(payroll.payees)))
+
+    planted, approved = review_year(
+        tmp_path, replace(short, runs=(honest,), frauds=(fraud,)), has_profile=True
+    )
+
+    assert planted.is_flagged
+    assert (approved.warnings, approved.has_change) == ([], False)
