@@ -8,7 +8,7 @@ from itertools import zip_longest
 from approver_gui.payloads import amounts
 from approver_gui.payloads.display import grouped_account, grouped_address
 from approver_gui.payloads.formats import format_of
-from approver_gui.payloads.payment_history import LastAmount
+from approver_gui.payloads.payment_history import LastAmount, LastAmounts
 from approver_gui.payloads.preview import (
     MOST_NAMED,
     PayloadPreview,
@@ -139,6 +139,21 @@ def is_accepted_by_rows(finding: Sentence, numbers: set[int]) -> bool:
         and bool(finding.marks)
         and all(mark.number in numbers for mark in finding.marks)
     )
+
+
+def largest_changes_first(payments: Sequence[Payment], last_amounts: LastAmounts) -> list[int]:
+    """Return the indexes of the payments, by how much they differ from the usual total.
+
+    A payment to a payee who has no usual total differs by its whole amount.
+    """
+
+    def difference(row: int) -> float:
+        last = last_amounts.get(payments[row].number)
+        if last is None:
+            return abs(float(payments[row].amount or 0))
+        return abs(float(last.now) - float(last.before if last.usual is None else last.usual))
+
+    return sorted(range(len(payments)), key=difference, reverse=True)
 
 
 def describe_change(last: LastAmount | None) -> Sentence:

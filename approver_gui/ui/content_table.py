@@ -18,7 +18,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QMouseEvent, Q
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu, QTableView
 
 from approver_gui.payloads import amounts
-from approver_gui.payloads.main_list import MainList, RowMarks, describe_change
+from approver_gui.payloads.main_list import MainList, RowMarks, describe_change, largest_changes_first
 from approver_gui.payloads.payment_history import LastAmount, LastAmounts
 from approver_gui.payloads.preview import RowMark, Value
 from approver_gui.text import safe_text
@@ -56,7 +56,7 @@ class _ListColumn:
 
     title: str
     text: Callable[[int], str]  # untrusted
-    # "tick", "name", "account", "amount", "last", "status", "optional" or "text"
+    # "tick", "name", "account", "amount", "last", "date", "status", "optional" or "text"
     kind: str = "text"
     number: Callable[[int], Decimal | None] | None = None
 
@@ -103,6 +103,8 @@ class ContentModel(QAbstractTableModel):
             for row, payment in enumerate(entries.payments if marked else ())
             if payment.number in marked
         }
+        urgent = {n for n, marks in flags.warnings.items() if any(m.is_urgent for m in marks)}
+        self.urgent = {row for row in self.flagged if self.number(row) in urgent}
         if entries.is_transaction:
             self.columns = self._transaction_columns()
         else:
@@ -112,7 +114,8 @@ class ContentModel(QAbstractTableModel):
         self._font, self._name_scale = QFont(), 1.0
         self._search_texts: list[str] = []
         self._query, self._only_flagged = "", False
-        self._sorted: Sequence[int] = range(len(entries))
+        self.has_file_order = not flags.last_amounts  # while no column is sorted
+        self._sorted = self._unsorted_rows()
         self.rows = self._visible_rows()
 
     # --- Columns ---
@@ -124,10 +127,10 @@ class ContentModel(QAbstractTableModel):
             title = tr("Amount ({currency})").format(currency=shortened(entries.currency))
 
         def before(row: int) -> Decimal | None:
-            return last.before if (last := self._last(row)) else None
+            return last.before if (last := self._usual(row)) else None
 
         def difference(row: int) -> Decimal | None:
-            return last.now - last.before if (last := self._last(row)) else None
+            return last.now - last.before if (last := self._usual(row)) else None
 
         def last_time(row: int) -> str:
             return cell_text(entries.amount(row, before(row))) if self._last(row) else "\u2013"
@@ -149,7 +152,9 @@ class ContentModel(QAbstractTableModel):
             ),
         )
         if flags.last_amounts is not None:
-            columns.append(_ListColumn(tr("Last time"), last_time, "last", before))
+            columns.append(_ListColumn(tr("Usual"), last_time, "last", before))
+            if any(last.paid_on for last in flags.last_amounts.values()):
+                columns.append(_ListColumn(tr("Last paid"), self._last_paid, "date"))
             columns.append(_ListColumn(tr("Change"), self._status, "status", difference))
         elif flags.warnings or flags.notes:
             columns.append(_ListColumn(tr("Finding"), self._status, "status"))
@@ -217,16 +222,40 @@ class ContentModel(QAbstractTableModel):
         """Return a row's stops, followed by its warnings and notes."""
         number, flags = self.number(row), self.row_flags
         kinds = flags.stops, flags.warnings, flags.notes
-        return [mark for marks in kinds for mark in marks.get(number, ())]
+        return [
+            mark
+            for marks in kinds
+            for mark in sorted(marks.get(number, ()), key=lambda mark: not mark.is_urgent)
+        ]
 
     def _last(self, row: int) -> LastAmount | None:
         return (self.row_flags.last_amounts or {}).get(self.number(row))
+
+    def _usual(self, row: int) -> LastAmount | None:
+        """Return a row's totals, with the usual total in place of the last one."""
+        last = self._last(row)
+        return last._replace(before=last.usual) if last and last.usual is not None else last
+
+    def _last_paid(self, row: int) -> str:
+        last = self._last(row)
+        return last.paid_on.isoformat() if last and last.paid_on else ""
+
+    def earlier_fields(self, row: int) -> list[tuple[Value, Value]]:
+        """Return the headings and values that describe the earlier payments to a row's payee."""
+        last, usual = self._last(row), self._usual(row)
+        if last is None or usual is None:
+            return []
+        fields: list[tuple[Value, Value]] = [
+            (tr("Usual amount"), self.entries.amount(row, usual.before)),
+            (tr("Last amount"), self.entries.amount(row, last.before)),
+        ]
+        return [*fields, (tr("Last paid"), self._last_paid(row))] if last.paid_on else fields
 
     def _status(self, row: int) -> str:
         if marks := self.marks(row):
             return ", ".join(map(translate, dict.fromkeys(mark.label for mark in marks)))
         has_history = self.row_flags.last_amounts is not None
-        return translate(describe_change(self._last(row))) if has_history else ""
+        return translate(describe_change(self._usual(row))) if has_history else ""
 
     # --- Filtering and sorting ---
 
@@ -235,16 +264,21 @@ class ContentModel(QAbstractTableModel):
         self._update_rows()
 
     def sort(self, column: int, order: Qt.SortOrder = Qt.SortOrder.AscendingOrder) -> None:
-        """Sort by a column, or restore the file's order if it is -1.
+        """Sort by a column, or restore the default order if it is -1.
 
         Flagged rows always stay first.
         """
-        self._sorted = range(len(self.entries))
+        self._sorted = self._unsorted_rows() if column < 0 else range(len(self.entries))
         if column >= 0:
             is_reversed = order is Qt.SortOrder.DescendingOrder
             key = partial(self._sort_key, self.columns[column])
             self._sorted = sorted(self._sorted, key=key, reverse=is_reversed)
         self._update_rows()
+
+    def _unsorted_rows(self) -> Sequence[int]:
+        if self.has_file_order or not self.entries.payments:
+            return range(len(self.entries))
+        return largest_changes_first(self.entries.payments, self.row_flags.last_amounts or {})
 
     def _sort_key(self, column: _ListColumn, row: int) -> _SortKey:
         if column.kind == "tick":
@@ -267,6 +301,7 @@ class ContentModel(QAbstractTableModel):
         if not flagged:
             return rows
         first = [row for row in rows if row in flagged]
+        first.sort(key=lambda row: row not in self.urgent)
         if stops := self.row_flags.stops:
             first.sort(key=lambda row: self.number(row) not in stops)
         return first if self._only_flagged else first + [r for r in rows if r not in flagged]
@@ -308,6 +343,7 @@ class ContentModel(QAbstractTableModel):
             font.setFeature(QFont.Tag("tnum"), 1)
         if row in self.flagged and column.kind in ("name", "amount", "status"):
             font.setWeight(QFont.Weight.DemiBold)
+        font.setUnderline(row in self.urgent and column.kind == "status")
         return font
 
     def shown(self, position: int, column: int) -> str:
@@ -329,7 +365,9 @@ class ContentModel(QAbstractTableModel):
         elif kind == "amount" and self._last(row):
             last = self.shown(position, column + 1)
             if last != lines[0]:
-                lines.append(tr("was {amount}").format(amount=last))
+                lines.append(tr("usually {amount}").format(amount=last))
+        elif kind == "status" and (day := self._last_paid(row)):
+            lines.append(tr("last paid {day}").format(day=day))
         return lines
 
     def _wrapped_lines(self, position: int, column: int) -> list[str]:
@@ -360,6 +398,7 @@ class ContentModel(QAbstractTableModel):
                 return "\n".join(self.lines(index.row(), index.column()))
             case _Role.ToolTipRole | _Role.AccessibleDescriptionRole:
                 text = " ".join(translate(mark.message) for mark in self.marks(row)[:3])
+                text = f"{tr('Urgent')}: {text}" if row in self.urgent else text
                 is_tip = role == _Role.ToolTipRole
                 if is_tip and (column.kind not in ("status", "tick") or not text):
                     text = self.shown(index.row(), index.column())
@@ -392,10 +431,10 @@ class ContentModel(QAbstractTableModel):
                 return drawn("stop", colours().stop)
             case _Role.BackgroundRole if is_flagged:
                 return QColor(colours().doubt_back)
-            case _Role.ForegroundRole if kind in ("last", "status", "optional"):
+            case _Role.ForegroundRole if kind in ("last", "date", "status", "optional"):
                 return QColor(colours().doubt if is_flagged and is_status else colours().muted)
             case _Role.DecorationRole if is_status and is_flagged:
-                return drawn("doubt", colours().doubt)
+                return drawn("urgent" if row in self.urgent else "doubt", colours().doubt)
             case _Role.DecorationRole if is_status and self.number(row) in self.row_flags.notes:
                 return drawn("note", colours().muted)
             case _:
@@ -462,12 +501,19 @@ class ContentTable(QTableView):
         self.horizontalHeader().setSortIndicatorShown(column >= 0)
         self.rows.sort(column, order)
 
+    def _unsort(self, *, has_file_order: bool) -> None:
+        self.rows.has_file_order = has_file_order
+        self.horizontalHeader().setSortIndicator(-1, Qt.SortOrder.AscendingOrder)
+        self.rows.sort(-1)
+
     def _open_menu(self, place: QPoint) -> None:
         """Offer sorting in a menu, so that it also works from the keyboard."""
         menu, header = QMenu(self), self.horizontalHeader()
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         ascending, descending = Qt.SortOrder.AscendingOrder, Qt.SortOrder.DescendingOrder
-        menu.addAction(tr("Original order"), partial(header.setSortIndicator, -1, ascending))
+        menu.addAction(tr("Original order"), partial(self._unsort, has_file_order=True))
+        if self.rows.row_flags.last_amounts:
+            menu.addAction(tr("Largest changes first"), partial(self._unsort, has_file_order=False))
         orders = menu.addMenu(tr("Sort by"))
         for at, column in enumerate(self.rows.columns):
             if column.title:
@@ -568,9 +614,13 @@ class ContentTable(QTableView):
             if "last" in kinds:
                 last = kinds.index("last")
                 prefix = self.fontMetrics().horizontalAdvance(
-                    tr("was {amount}").format(amount=" ")
+                    tr("usually {amount}").format(amount=" ")
                 )
                 widths[last - 1] = max(widths[last - 1], widths.pop(last) + prefix)
+            if "date" in kinds:
+                status = kinds.index("status")
+                prefix = self.fontMetrics().horizontalAdvance(tr("last paid {day}").format(day=""))
+                widths[status] = max(widths[status], widths.pop(status - 1) + prefix)
             # Reduce enlarged text in the name column, so that amounts are not cut off.
             others = sum(widths[at] for at in widths if kinds[at] in ("tick", "amount"))
             scale = (available - others - _PADDING) / (least - _PADDING)

@@ -143,7 +143,7 @@ class ContentView(Surface):
 
         self._notes = vbox(margin=(_INSET, 0, _INSET, 0), spacing=4)
         self._table_slot = vbox()
-        self.row_detail = PagedText(tr("Selected row"), fixed=False)
+        self.row_detail = PagedText(tr("Selected row"), fixed=False, groups_accounts=True)
         self.row_detail.set_visible_lines(_DETAIL_LINES)
         self._detail_box = widget_of(vbox(None, self.row_detail, margin=(_INSET, 4, _INSET, 4)))
         self._list_page = widget_of(
@@ -329,7 +329,8 @@ class ContentView(Surface):
             if entries.is_transaction and not is_stopped:  # the cells already show their values
                 self._detail_box.setVisible(len(entries.fields(row)) > len(entries.cells(row)))
             findings = [(mark.message,) for mark in model.marks(row)]
-            self.row_detail.show_text(fields_text([*findings, *model.entries.fields(row)]))
+            fields = [*findings, *entries.fields(row), *model.earlier_fields(row)]
+            self.row_detail.show_text(fields_text(fields))
             if layout := self._list_page.layout():
                 layout.activate()
             self.table.scrollTo(self.table.currentIndex())

@@ -14,6 +14,7 @@ from approver_gui.ui.widgets import (
     set_property,
     text_view,
     with_accessible_name,
+    with_whole_accounts,
 )
 
 PAGE_CHARACTERS, PAGE_BYTES = 5_000, 4_096
@@ -29,8 +30,9 @@ class PagedText(QWidget):
     The page controls appear only if there is more than one page.
     """
 
-    def __init__(self, name: str, *, fixed: bool = True) -> None:
+    def __init__(self, name: str, *, fixed: bool = True, groups_accounts: bool = False) -> None:
         super().__init__()
+        self._groups_accounts = groups_accounts
         self._page_text: Callable[[int], str] = lambda _index: ""
         self.view = text_view(name)
         if fixed:
@@ -66,7 +68,8 @@ class PagedText(QWidget):
 
         def page_text(index: int) -> str:
             text = untrusted[page_start(index) : page_start(index + 1)]
-            return escape_lines(text.replace(line_end, "\n").removesuffix("\n"))
+            shown = escape_lines(text.replace(line_end, "\n").removesuffix("\n"))
+            return with_whole_accounts(shown) if self._groups_accounts else shown
 
         count = -(-len(untrusted) // PAGE_CHARACTERS)
         is_last_empty = page_start(max(count - 1, 0)) >= len(untrusted)

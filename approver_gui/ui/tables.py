@@ -44,6 +44,9 @@ from PySide6.QtWidgets import (
 
 from approver_gui.flows.files import escape_cell, spreadsheet, write_file
 from approver_gui.signing.checks import Finding, Verdict
+from approver_gui.payloads.preview import urgent_headlines
+from approver_gui.signing.checks import Verdict
+from approver_gui.ui.widgets import with_whole_accounts
 from approver_gui.text import safe_text
 from approver_gui.tokens.findings import VERDICT_LABELS, sort_by_severity
 from approver_gui.ui.dialogs import ask_new_file
@@ -104,6 +107,7 @@ class Column(Generic[R]):
     colour: Callable[[R], str] | None = None
     icon: Callable[[R], QIcon] | None = None
     font: QFont | None = None
+    has_accounts: bool = False  # whether its IBANs are grouped and kept on one line
 
 
 def verdict_column(
@@ -167,7 +171,9 @@ class TableModel(QAbstractTableModel, Generic[R]):
         place = (row, column)
         if place not in self._texts:
             text = self.columns[column].text(self.rows[row])
-            self._texts[place] = safe_text(text, MAX_LABEL_CHARACTERS)
+            shown = safe_text(text, MAX_LABEL_CHARACTERS)
+            is_message = self.columns[column].has_accounts
+            self._texts[place] = with_whole_accounts(shown) if is_message else shown
         return self._texts[place]
 
     def headerData(
@@ -411,10 +417,10 @@ class FindingsTable(Table[Finding]):
                 tr("Verdict"),
                 lambda finding: translate(VERDICT_LABELS[finding.mark]),
                 colour=lambda finding: colour_of(finding.mark),
-                icon=lambda finding: drawn(finding.mark, colour_of(finding.mark)),
+                icon=lambda finding: drawn("urgent" if finding.verdict is Verdict.DOUBT and urgent_headlines(finding.words) else finding.mark, colour_of(finding.mark)),
             ),
             Column(tr("Check"), lambda finding: finding.check_id, font=fixed_font()),
-            Column(tr("Finding"), lambda finding: translate(finding.words)),
+            Column(tr("Finding"), lambda finding: translate(finding.words), has_accounts=True),
         )
         name = tr("Checks")
         super().__init__(columns, name, headings=False, fewest=fewest, most=most, wraps=True)

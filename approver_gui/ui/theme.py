@@ -345,7 +345,7 @@ def help_page(name: str, language: str) -> str:
 
 
 MARK_PX = 16
-_COLOURS = {"good": "good", "doubt": "doubt", "stop": "stop"} | dict.fromkeys(
+_COLOURS = {"good": "good", "doubt": "doubt", "urgent": "doubt", "stop": "stop"} | dict.fromkeys(
     ("next", "clock", "shield", "phone", "play"), "accent"
 )
 

@@ -43,7 +43,20 @@ _PIECE = re.compile(r"[/._:-]+|[^/._:-]{1,16}")
 _LONG_WORD = re.compile(r"\W*[^\W\d_]{1,26}\W*")
 _TIME = re.compile(r"\W*\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ\W*")
 _AMOUNT = re.compile(r"\d{1,3}(?:,\d{3})*(?:\.\d{1,18})?\W?")
+_IBAN = re.compile(
+    r"(?<![\w./-])[A-Z]{2}[0-9]{2}"
+    r"(?:[A-Z0-9]{11,30}|(?: [A-Z0-9]{4}){2,7}(?: [A-Z0-9]{1,3})?)(?![\w/-]|\.\w)"
+)
 _LONGEST_AMOUNT = 32  # in characters; a longer amount can wrap after a comma
+
+
+def with_whole_accounts(shown: str) -> str:
+    """Group each IBAN in an escaped text with no-break spaces, so that it stays on one line."""
+
+    def joined(iban: re.Match[str]) -> str:
+        return "\u00a0".join(re.findall(".{1,4}", iban.group().replace(" ", "")))
+
+    return _IBAN.sub(joined, shown)
 
 
 def breakable(shown: str) -> str:
@@ -53,7 +66,7 @@ def breakable(shown: str) -> str:
     space is inserted into timestamps, amounts or long German words, or between a name and the
     full stop after it.
     """
-    return _LONG_RUN.sub(_broken, shown)
+    return _LONG_RUN.sub(_broken, with_whole_accounts(shown))
 
 
 def _broken(run: re.Match[str]) -> str:

@@ -31,7 +31,7 @@ def told(widget: QWidget) -> str:
     """Return a widget's visible text, one label per line, without zero-width spaces."""
     labels = widget.findChildren(Label)
     shown = [label.text() for label in labels if label.isVisibleTo(widget)]
-    return "\n".join(shown).replace("\u200b", "")
+    return "\n".join(shown).replace("\u200b", "").replace("\u00a0", " ")
 
 
 def column(model: QAbstractItemModel, at: int) -> list[str]:

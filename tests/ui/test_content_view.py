@@ -23,6 +23,7 @@ from approver_gui.signing.checks import Verdict, doubt
 from approver_gui.text import say
 from approver_gui.tokens.sheet import ARGUMENTS
 from approver_gui.ui.content_view import ContentView
+from approver_gui.ui.widgets import breakable
 from tests.flows.approving.operation import Request, open_next
 from tests.flows.harness import ACKNOWLEDGED, Harness
 from tests.payloads.real_life import (
@@ -99,11 +100,28 @@ def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(re
     assert column(view, "Change") == [
         *("Unusually high", "Account changed", "New payee", "+10.00", "Same amount")
     ]
-    assert column(view, "Last time") == ["150.00", "\u2013", "\u2013", "50.00", "100.00"]
+    assert column(view, "Usual") == ["150.00", "\u2013", "\u2013", "50.00", "100.00"]
     assert column(view, "Account")[1] == "NL91 ABNA 0417 1643 00"
     assert list(view.row_warnings) == warnings
     view.table.selectRow(1)
     assert "Do not rely on the coordinator" in view.row_detail.view.toPlainText()
+
+
+def test_unflagged_rows_are_ordered_by_their_difference_from_the_usual_amount(review):
+    now = staff(4)
+    now[1] = (*now[1][:2], "101.00", "EUR", "")
+    now[3] = (*now[3][:2], "170.00", "EUR", "")
+    view, _warnings = review(payments(staff(4)), payments(now))
+    assert column(view, "Payee") == [f"Person {number}" for number in (4, 2, 1, 3)]
+    view.table.selectRow(0)
+    assert "Usual amount: 200.00" in view.row_detail.view.toPlainText()
+
+
+@pytest.mark.parametrize("account", ["NL91ABNA0417164300", "NL91 ABNA 0417 1643 00"])
+def test_account_in_a_message_is_grouped_and_cannot_wrap(account):
+    shown = breakable(f"Pay {account}.")
+    assert shown == "Pay " + "NL91 ABNA 0417 1643 00.".replace(" ", "\u00a0")
+    assert "\u00a0" not in breakable("NL91ABNA0417164300.xml")
 
 
 def test_changed_bank_is_flagged_on_its_row_with_advice(review):
@@ -119,7 +137,7 @@ def test_changed_bank_is_flagged_on_its_row_with_advice(review):
 
 def test_comparison_columns_are_hidden_if_there_are_no_earlier_payments(review):
     view, _warnings = review(payments(SUPPLIERS))
-    assert not {"Change", "Last time"} & {item.title for item in view.table.rows.columns}
+    assert not {"Change", "Usual"} & {item.title for item in view.table.rows.columns}
     assert "no earlier payments to compare these with" in told(view)
     assert view.is_accepted
     assert not view.acknowledgement()
