@@ -18,7 +18,12 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QMouseEvent, Q
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu, QTableView
 
 from approver_gui.payloads import amounts
-from approver_gui.payloads.main_list import MainList, RowMarks, describe_change, largest_changes_first
+from approver_gui.payloads.main_list import (
+    MainList,
+    RowMarks,
+    describe_change,
+    largest_changes_first,
+)
 from approver_gui.payloads.payment_history import LastAmount, LastAmounts
 from approver_gui.payloads.preview import RowMark, Value
 from approver_gui.text import safe_text
@@ -513,7 +518,9 @@ class ContentTable(QTableView):
         ascending, descending = Qt.SortOrder.AscendingOrder, Qt.SortOrder.DescendingOrder
         menu.addAction(tr("Original order"), partial(self._unsort, has_file_order=True))
         if self.rows.row_flags.last_amounts:
-            menu.addAction(tr("Largest changes first"), partial(self._unsort, has_file_order=False))
+            menu.addAction(
+                tr("Largest changes first"), partial(self._unsort, has_file_order=False)
+            )
         orders = menu.addMenu(tr("Sort by"))
         for at, column in enumerate(self.rows.columns):
             if column.title:
@@ -619,7 +626,9 @@ class ContentTable(QTableView):
                 widths[last - 1] = max(widths[last - 1], widths.pop(last) + prefix)
             if "date" in kinds:
                 status = kinds.index("status")
-                prefix = self.fontMetrics().horizontalAdvance(tr("last paid {day}").format(day=""))
+                prefix = self.fontMetrics().horizontalAdvance(
+                    tr("last paid {day}").format(day="")
+                )
                 widths[status] = max(widths[status], widths.pop(status - 1) + prefix)
             # Reduce enlarged text in the name column, so that amounts are not cut off.
             others = sum(widths[at] for at in widths if kinds[at] in ("tick", "amount"))

@@ -43,10 +43,8 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.flows.files import escape_cell, spreadsheet, write_file
-from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.payloads.preview import urgent_headlines
-from approver_gui.signing.checks import Verdict
-from approver_gui.ui.widgets import with_whole_accounts
+from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.text import safe_text
 from approver_gui.tokens.findings import VERDICT_LABELS, sort_by_severity
 from approver_gui.ui.dialogs import ask_new_file
@@ -74,6 +72,7 @@ from approver_gui.ui.widgets import (
     plain_tip,
     set_property,
     text_view,
+    with_whole_accounts,
 )
 from approver_gui.ui.worker import Worker
 
@@ -417,7 +416,12 @@ class FindingsTable(Table[Finding]):
                 tr("Verdict"),
                 lambda finding: translate(VERDICT_LABELS[finding.mark]),
                 colour=lambda finding: colour_of(finding.mark),
-                icon=lambda finding: drawn("urgent" if finding.verdict is Verdict.DOUBT and urgent_headlines(finding.words) else finding.mark, colour_of(finding.mark)),
+                icon=lambda finding: drawn(
+                    "urgent"
+                    if finding.verdict is Verdict.DOUBT and urgent_headlines(finding.words)
+                    else finding.mark,
+                    colour_of(finding.mark),
+                ),
             ),
             Column(tr("Check"), lambda finding: finding.check_id, font=fixed_font()),
             Column(tr("Finding"), lambda finding: translate(finding.words), has_accounts=True),

@@ -345,9 +345,12 @@ def help_page(name: str, language: str) -> str:
 
 
 MARK_PX = 16
-_COLOURS = {"good": "good", "doubt": "doubt", "urgent": "doubt", "stop": "stop"} | dict.fromkeys(
-    ("next", "clock", "shield", "phone", "play"), "accent"
-)
+_COLOURS = {
+    "good": "good",
+    "doubt": "doubt",
+    "urgent": "doubt",
+    "stop": "stop",
+} | dict.fromkeys(("next", "clock", "shield", "phone", "play"), "accent")
 
 
 def colour_of(mark: str) -> str:

@@ -46,6 +46,7 @@ class ApproverContext(WindowContext):
             look and (lambda: look().noted),
             received=places.received_folder,
         )
+        self.approving.creates_profiles = True
         self.journal = journal
         self.care = key_manager or KeyManager(store, journal)
         self.keyring = KeyringStatus(

@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The rules for loading a baseline while a payment file is under review."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.history_types import ClusterKey
+from approver_gui.flows.approving.profile_options import ProfileChange
+from approver_gui.flows.approving.profile_store import KeyProfile
+from approver_gui.flows.approving.profiles import BaselineFile, KeyProfiles, read_baseline_files
+from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.text import say
+
+
+def needs_baseline(enclosed: AttachedSheet | None) -> bool:
+    """Return whether a payload has payments, and no earlier ones exist to compare them with."""
+    if enclosed is None or enclosed.picture is None or enclosed.compared is None:
+        return False
+    has_payments = bool(enclosed.picture.traits.payments) and not enclosed.picture.transaction
+    return has_payments and enclosed.compared.last_amounts is None
+
+
+def read_other_files(
+    paths: Sequence[Path], reviewed: AttachedSheet | None
+) -> tuple[BaselineFile, ...]:
+    """Read baseline files, refusing the payload under review even if it was saved again.
+
+    Raises RefusedError or FileAccessError.
+    """
+    files = read_baseline_files(paths)
+    preview = reviewed.picture if reviewed else None
+    for file in files:
+        payments = file.preview.traits.payments
+        if preview and (
+            file.preview.raw == preview.raw
+            or (payments and payments == preview.traits.payments)
+        ):
+            raise RefusedError(
+                say("Cannot use this file as a baseline"),
+                say("{file} has the same payments as the file under review.").put(
+                    file=file.path.name
+                ),
+                say("Nothing was changed. Choose earlier files from your own records."),
+            )
+    return files
+
+
+def load_baseline(
+    profiles: KeyProfiles,
+    key: ClusterKey,
+    files: Sequence[BaselineFile],
+    change: ProfileChange,
+    now: datetime,
+) -> None:
+    """Learn files and change the key's profile. An invalid change leaves both as they are."""
+    change.apply(profiles.find(key).profile or KeyProfile(key))
+    profiles.learn(key, files, now)
+    profiles.set(key, change)

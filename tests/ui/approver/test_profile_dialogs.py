@@ -1,0 +1,87 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for loading a baseline and editing a key profile in the approver's window."""
+
+from approver_gui.payloads.formats import Purpose
+from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileDialog
+from tests.flows.approving.operation import lay_payload
+from tests.payloads.real_life import OTHER_IBAN, payments
+from tests.ui.findings import told
+from tests.ui.test_content_view import iban, staff
+
+
+def open_salaries(stage) -> bytes:
+    rows = [*staff(8), ("Mira Sandoval", iban(99), "120.00", "EUR", "")]
+    rows[3] = (rows[3][0], OTHER_IBAN, *rows[3][2:])
+    stage.take(lay_payload(stage.stick / "request", "salaries.xml", payments(rows)))
+    return payments(rows)
+
+
+def offer_baseline(stage, *files: tuple[bytes, str]) -> BaselineDialog:
+    stage.click(stage.page.review.load_baseline)
+    dialog = stage.dialog(BaselineDialog)
+    dialog.add([stage.lay(*file) for file in files])
+    stage.settle()
+    return dialog
+
+
+def test_baseline_updates_the_open_review(approver):
+    open_salaries(approver)
+    review = approver.page.review
+    assert "Nothing to compare with" in told(review.no_history)
+    dialog = offer_baseline(approver, (payments(staff(8)), "last month.xml"))
+    assert "last month.xml: " in told(dialog)
+    dialog.limit.limit.setText("5000")
+    dialog.limit.cap.setText("15000")
+    approver.click(dialog.primary)
+    assert not review.no_history.isVisible()
+    assert review.warning.title == "Account changed: Person 4"
+    assert review.warning.property("panel") == "urgent"
+    assert review.content.table.rows.rows[0] == 3
+    assert "120.00" in review.new_payees.text()
+
+
+def test_baseline_refuses_the_reviewed_payload_and_other_files_by_name(approver):
+    payload = open_salaries(approver)
+    dialog = offer_baseline(approver, (payload + b"\n", "copy.xml"))
+    assert "copy.xml has the same payments" in told(dialog.trouble)
+    dialog.add([approver.lay(payments(staff(2)), "good.xml"), approver.lay(b"Hi", "bad.txt")])
+    approver.settle()
+    assert "bad.txt" in told(dialog.trouble)
+    assert not dialog.primary.isEnabled()
+    assert approver.context.approving.profiles.all() == ((), ())
+
+
+def test_purpose_warning_links_to_the_profile(approver):
+    open_salaries(approver)
+    review = approver.page.review
+    for link, purpose in (
+        (review.card.profile, Purpose.CERTIFICATES),
+        (review.warning.profile, Purpose.ANY),
+    ):
+        assert link.isVisible()
+        approver.click(link)
+        dialog = approver.dialog(KeyProfileDialog)
+        dialog.purpose.choose(purpose)
+        approver.click(dialog.primary)
+        assert approver.page.state.profile.purpose is purpose
+    assert not review.warning.profile.isVisible()
+
+
+def test_profile_can_be_created_without_an_open_file(approver):
+    approver.page.edit_profile()
+    dialog = approver.dialog(KeyProfileDialog)
+    dialog.reference.setText("0x220e")
+    dialog.requester.setText("not a name")
+    approver.click(dialog.primary)
+    assert "not a valid HSM user name" in told(dialog.trouble)
+    dialog.requester.setText("anna")
+    approver.click(dialog.primary)
+    ((profile,), _damaged) = approver.context.approving.profiles.all()
+    assert (profile.key.reference, profile.requester) == ("0x220e", "anna")
+
+
+def test_first_approval_creates_the_profile(approver):
+    open_salaries(approver)
+    approver.approve()
+    ((profile,), _damaged) = approver.context.approving.profiles.all()
+    assert profile.purpose is Purpose.PAYMENTS
