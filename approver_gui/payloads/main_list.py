@@ -131,6 +131,16 @@ def marks_by_payment(findings: Iterable[Sentence]) -> RowMarks:
     return marks
 
 
+def urgency_ranks(marks: RowMarks) -> dict[int, int]:
+    """Rank the payments that have an urgent mark, in the order in which the labels appear."""
+    labels: dict[str, int] = {}
+    return {
+        number: min(labels.setdefault(label, len(labels)) for label in urgent)
+        for number, own in marks.items()
+        if (urgent := [mark.label.template for mark in own if mark.is_urgent])
+    }
+
+
 def is_accepted_by_rows(finding: Sentence, numbers: set[int]) -> bool:
     """Return whether a finding is only about payments whose numbers are in ``numbers``."""
     return (

@@ -23,6 +23,7 @@ from approver_gui.payloads.main_list import (
     RowMarks,
     describe_change,
     largest_changes_first,
+    urgency_ranks,
 )
 from approver_gui.payloads.payment_history import LastAmount, LastAmounts
 from approver_gui.payloads.preview import RowMark, Value
@@ -108,8 +109,8 @@ class ContentModel(QAbstractTableModel):
             for row, payment in enumerate(entries.payments if marked else ())
             if payment.number in marked
         }
-        urgent = {n for n, marks in flags.warnings.items() if any(m.is_urgent for m in marks)}
-        self.urgent = {row for row in self.flagged if self.number(row) in urgent}
+        ranks = urgency_ranks(flags.warnings)
+        self.urgent = {row: ranks[n] for row in self.flagged if (n := self.number(row)) in ranks}
         if entries.is_transaction:
             self.columns = self._transaction_columns()
         else:
@@ -306,7 +307,7 @@ class ContentModel(QAbstractTableModel):
         if not flagged:
             return rows
         first = [row for row in rows if row in flagged]
-        first.sort(key=lambda row: row not in self.urgent)
+        first.sort(key=lambda row: (row not in self.urgent, self.urgent.get(row, 0)))
         if stops := self.row_flags.stops:
             first.sort(key=lambda row: self.number(row) not in stops)
         return first if self._only_flagged else first + [r for r in rows if r not in flagged]
@@ -348,7 +349,8 @@ class ContentModel(QAbstractTableModel):
             font.setFeature(QFont.Tag("tnum"), 1)
         if row in self.flagged and column.kind in ("name", "amount", "status"):
             font.setWeight(QFont.Weight.DemiBold)
-        font.setUnderline(row in self.urgent and column.kind == "status")
+        if row in self.urgent and column.kind == "account":
+            font.setWeight(QFont.Weight.DemiBold)
         return font
 
     def shown(self, position: int, column: int) -> str:

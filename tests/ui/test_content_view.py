@@ -93,17 +93,18 @@ def column(view: ContentView, title: str) -> list[str]:
 def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(review, write):
     now = staff(5)
     now[0] = (*now[0][:2], "60.00", "EUR", "")
+    now[1] = (*now[1][:2], "101.00", "EUR", "")
     now[2] = (*now[2][:2], "15000.00", "EUR", "")
-    now[3] = (now[3][0], OTHER_IBAN, *now[3][2:])
+    now[3] = (now[3][0], OTHER_IBAN, "201.00", "EUR", "")
     view, warnings = review(write(staff(4)), write(now))
-    assert column(view, "Payee") == [f"Person {number}" for number in (3, 4, 5, 1, 2)]
+    assert column(view, "Payee") == [f"Person {number}" for number in (4, 3, 5, 1, 2)]
     assert column(view, "Change") == [
-        *("Unusually high", "Account changed", "New payee", "+10.00", "Same amount")
+        *("Account changed", "Unusually high", "New payee", "+10.00", "+1.00")
     ]
-    assert column(view, "Usual") == ["150.00", "\u2013", "\u2013", "50.00", "100.00"]
-    assert column(view, "Account")[1] == "NL91 ABNA 0417 1643 00"
+    assert column(view, "Usual") == ["200.00", "150.00", "\u2013", "50.00", "100.00"]
+    assert column(view, "Account")[0] == "NL91 ABNA 0417 1643 00"
     assert list(view.row_warnings) == warnings
-    view.table.selectRow(1)
+    view.table.selectRow(0)
     assert "Do not rely on the coordinator" in view.row_detail.view.toPlainText()
 
 
@@ -111,6 +112,7 @@ def test_unflagged_rows_are_ordered_by_their_difference_from_the_usual_amount(re
     now = staff(4)
     now[1] = (*now[1][:2], "101.00", "EUR", "")
     now[3] = (*now[3][:2], "170.00", "EUR", "")
+    now[0], now[2] = (*now[0][:2], "50.50", "EUR", ""), (*now[2][:2], "150.10", "EUR", "")
     view, _warnings = review(payments(staff(4)), payments(now))
     assert column(view, "Payee") == [f"Person {number}" for number in (4, 2, 1, 3)]
     view.table.selectRow(0)
@@ -125,12 +127,12 @@ def test_account_in_a_message_is_grouped_and_cannot_wrap(account):
 
 
 def test_changed_bank_is_flagged_on_its_row_with_advice(review):
-    def listed(bic: str) -> bytes:
-        rows = f"Ann,{iban(1)},5.00,COBADEFFXXX\nBob,{iban(2)},6.00,{bic}\n"
+    def listed(bic: str, cents: int) -> bytes:
+        rows = f"Ann,{iban(1)},5.{cents},COBADEFFXXX\nBob,{iban(2)},6.{cents},{bic}\n"
         return f"Name,IBAN,Amount,BIC\n{rows}".encode()
 
-    view, (warning,) = review(listed("COBADEFFXXX"), listed("DEUTDEFFXXX"))
-    assert column(view, "Change") == ["Bank or routing changed", "Same amount"]
+    view, (warning,) = review(listed("COBADEFFXXX", 10), listed("DEUTDEFFXXX", 20))
+    assert column(view, "Change") == ["Bank or routing changed", "+0.10"]
     assert view.row_warnings == (warning,)
     assert "Do not rely on the coordinator" in str(warning.words)
 
@@ -279,4 +281,4 @@ def test_narrow_table_shows_account_and_previous_amount_on_a_second_line(review,
     visible = [at for at in range(model.columnCount()) if not view.table.isColumnHidden(at)]
     cells = [model.index(0, at).data() for at in visible]
     assert f"Person 1\n{model.entries.account(0)}" in cells
-    assert "9,000.00\nwas 50.00" in cells
+    assert "9,000.00\nusually 50.00" in cells
