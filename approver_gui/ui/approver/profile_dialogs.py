@@ -191,7 +191,7 @@ class KeyProfileDialog(TaskDialog):
         self.note(tr("A profile records what an HSM key is for. Only you can change it."))
         self.key = self.field(tr("HSM key"), ComboBox())
         listed = dict.fromkeys((*([own] if own else []), *profiles))
-        self.key.set_width_in_characters(20)
+        self.key.set_width_in_characters(32)
         self.key.offer([*((it, _key_name(it.key)) for it in listed), ("", tr("Another key"))])
         example = tr("For example: {value}").format(value="0x220e")
         self.reference = self.field(tr("Key reference"), QLineEdit(placeholderText=example))
