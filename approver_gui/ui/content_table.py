@@ -110,7 +110,9 @@ class ContentModel(QAbstractTableModel):
             if payment.number in marked
         }
         ranks = urgency_ranks(flags.warnings)
-        self.urgent = {row: ranks[n] for row in self.flagged if (n := self.number(row)) in ranks}
+        self.urgent = {
+            row: ranks[n] for row in self.flagged if (n := self.number(row)) in ranks
+        }
         if entries.is_transaction:
             self.columns = self._transaction_columns()
         else:
