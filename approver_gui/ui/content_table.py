@@ -249,7 +249,7 @@ class ContentModel(QAbstractTableModel):
         return last.paid_on.isoformat() if last and last.paid_on else ""
 
     def earlier_fields(self, row: int) -> list[tuple[Value, Value]]:
-        """Return the headings and values that describe the earlier payments to a row's payee."""
+        """Return the headings and values for the earlier payments to a row's payee."""
         last, usual = self._last(row), self._usual(row)
         if last is None or usual is None:
             return []

@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QButtonGroup, QPushButton, QStackedWidget, QWidget
 
+from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.flows.approving.overview import OperationOverview, operation_facts
 from approver_gui.flows.approving.sheet import AttachedSheet
@@ -204,7 +205,7 @@ class ContentView(Surface):
         """
         before, self._enclosed = self._enclosed, enclosed
         earlier_warnings, ticked = self.row_warnings, self._ticked
-        preview = enclosed.picture
+        preview = preview_with_names(enclosed)
         entries = MainList(preview) if preview else None
         self._show_list(enclosed, entries, warnings)
         is_same = before is not None and before.file.body == enclosed.file.body

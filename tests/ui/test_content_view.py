@@ -25,6 +25,7 @@ from approver_gui.tokens.sheet import ARGUMENTS
 from approver_gui.ui.content_view import ContentView
 from approver_gui.ui.widgets import breakable
 from tests.flows.approving.operation import Request, open_next
+from tests.flows.approving.test_draft_checks import LEAF, approve, open_draft
 from tests.flows.harness import ACKNOWLEDGED, Harness
 from tests.payloads.real_life import (
     OTHER_IBAN,
@@ -34,6 +35,7 @@ from tests.payloads.real_life import (
     payments,
     to_be_signed,
 )
+from tests.pki.test_drafts import STRANGER, certificate, crl
 from tests.ui.findings import told
 
 
@@ -270,6 +272,13 @@ def test_main_list_and_other_sections_contain_every_value(payload):
     entries = MainList(preview)
     in_list = untrusted_texts(tuple(tuple(entries.fields(row)) for row in range(len(entries))))
     assert {*in_list, *values(entries.other_sections)} >= values(preview.parts)
+
+
+def test_crl_rows_name_the_certificates_approved_on_this_computer(flow, show):
+    approve(flow, certificate(LEAF, subject="pay.example.com", key=STRANGER))
+    view = show(ContentView())
+    view.show_content(open_draft(flow, crl(1, [1, 6])).enclosed)
+    assert column(view, "Subject") == ["pay.example.com", "-"]
 
 
 def test_narrow_table_shows_account_and_previous_amount_on_a_second_line(review, qtbot):

@@ -439,9 +439,12 @@ def known_operations(
 
 
 def check_history(
-    enclosed: AttachedSheet | None, earlier: Sequence[KeyUse]
+    enclosed: AttachedSheet | None, earlier: Sequence[KeyUse], *, has_warning: bool = False
 ) -> Iterator[Finding]:
-    """Yield the differences from the payloads approved for the same key."""
+    """Yield the differences from the payloads approved for the same key.
+
+    ``has_warning`` means that S10 already warns about the key's profile.
+    """
     if enclosed is None or enclosed.file.sheet.payload is None:
         return
     if comparison := enclosed.compared:
@@ -452,7 +455,7 @@ def check_history(
         is_silent = not comparison.within_limit and not (
             comparison.doubts or comparison.notes or comparison.addresses
         )
-        if comparison.has_history and is_silent:
+        if comparison.has_history and is_silent and not has_warning:
             yield good(
                 "S10",
                 say(

@@ -67,6 +67,7 @@ def test_file_with_another_purpose_gets_one_urgent_warning(approver):
     opened = open_next(approver, CERTIFICATE)
     assert urgent(opened) == ["Wrong purpose: the key is for payments"]
     assert marks(opened, "S10").count("doubt") == 1
+    assert "good" not in marks(opened, "S10")
 
 
 @pytest.mark.parametrize(
