@@ -508,7 +508,9 @@ class _RunComparison:
             " payees."
         )
         if is_small:
-            message = say("You have never verified {name}. The amount is within your limit.")
+            message = say(
+                "You have never verified {name}, but the amount is within your limit."
+            )
         self._report(payee, say("Unverified payee"), message, is_warning=not is_small)
 
     def _check_new(self, payees: Sequence[_Payee]) -> None:

@@ -53,8 +53,8 @@ def test_row_with_two_warnings_is_verified_once(year):
 
 def test_commands_flag_a_doubled_salary_but_not_the_honest_payroll(year, tmp_path):
     payroll = year.baseline[[run.kind for run in year.baseline].index(RunKind.PAYROLL)]
-    honest = replace(payroll, day=year.runs[0].day)
-    rows = honest.rows
+    rows = tuple(row._replace(reference="Salary") for row in payroll.rows)
+    honest = replace(payroll, day=year.runs[0].day, rows=rows)
     doubled = (rows[0]._replace(cents=rows[0].cents * 2), *rows[1:])
     fraud = replace(year.frauds[0], honest=honest, run=replace(honest, rows=doubled), number=1)
     short = replace(year, baseline=(payroll,), payee_list=tuple(sorted(payroll.payees)))

@@ -130,12 +130,15 @@ WARNINGS = {
         file(pay()),
         file(*(pay(payee=Payee(f"Mule {n}", f"LT{n}")) for n in range(3))),
     ),
-    "Ghost is a new payee": (file(pay()), file(pay(), pay(payee=Payee("Ghost", ANNA.account)))),
+    "Ghost is a new name on the account of another payee": (
+        file(pay()),
+        file(pay(), pay(payee=Payee("Ghost", ANNA.account))),
+    ),
     "Anna Gruber has changed": (
         file(pay()),
         file(pay(payee=Payee(ANNA.name, "LT1")), kind="csv"),
     ),
-    "has changed since your last approval. New account: 1 B": (
+    "has changed since the last file in your history. New account: 1 B": (
         file(pay(payee=Payee("Cy", "1", "A"))),
         file(pay(payee=Payee("Cy", "1", "B"))),
     ),
@@ -147,12 +150,12 @@ WARNINGS = {
         file(pay(), kind="csv"),
         file(pay(routing=(("UltmtCdtr/Nm", "Mule"),))),
     ),
-    "is 20,000.00 EUR. The highest recent amount was 2,000.00": (
+    "is 20,000.00 EUR. The usual amount is 2,000.00": (
         file(pay()),
         file(pay("20000")),
     ),
     "amount for A. Roth": (file(pay()), file(pay("20000", Payee("A. Roth", ANNA.account)))),
-    "4 payments to Anna Gruber add up to 8,000.00": (file(pay()), file(*[pay()] * 4)),
+    "5 payments to Anna Gruber add up to 10,000.00": (file(pay()), file(*[pay()] * 5)),
     "different currency": (file(pay()), file(pay(currency="KWD"))),
     "paid from DE002": (file(pay()), file(pay(own_account="DE002"))),
     "contains direct debits": (file(pay()), file(pay(is_debit=True))),
@@ -160,13 +163,13 @@ WARNINGS = {
         file(pay(is_debit=True), pay(payee=BEN)),
         file(pay()),
     ),
-    "before: Inv. no. 2026/118 reminder": paid_again(
+    "history: Inv. no. 2026/118 reminder": paid_again(
         "Invoice 2026-118", "Invoice 2026-119", "Inv. no. 2026/118 reminder"
     ),
-    "before: RE4712": paid_again("Kundennr. 88123 Rechnungen 4711, 4712", "RE4712"),
-    "before: Salary March 2026": paid_again("Salary March 2026", "Salary March 2026"),
-    "before: A-77120": paid_again("A-77120", "A-77120"),
-    "Gruber has changed since your last approval. New account: LT601010012345678901": (
+    "history: RE4712": paid_again("Kundennr. 88123 Rechnungen 4711, 4712", "RE4712"),
+    "history: Salary March 2026": paid_again("Salary March 2026", "Salary March 2026"),
+    "history: A-77120": paid_again("A-77120", "A-77120"),
+    "in your history. New account: LT601010012345678901": (
         file(pay()),
         b"Name;IBAN;Amount\nAnna Gruber;LT601010012345678901;2000.00\n",
     ),
@@ -280,7 +283,7 @@ def test_ordinary_change_raises_no_warning(case):
     ],
 )
 def test_recurring_reference_raises_no_finding(reference):
-    result = findings(*paid_again(reference, reference))
+    result = findings(*paid_again(reference, reference), days=7)
     assert (result.warnings, result.notes) == ((), ())
 
 
