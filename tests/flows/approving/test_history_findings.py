@@ -65,9 +65,7 @@ def test_payload_is_compared_with_history_if_the_cluster_or_key_fingerprint_matc
 ):
     request = Request(SWAPPED, sheet=identity(*now), earlier=(march(**identity(*before)),))
     opened = request.opened(approver)
-    assert (
-        "has changed since your last approval" in texts(opened, "S10", "doubt")
-    ) is is_compared
+    assert ("has changed since the last file" in texts(opened, "S10", "doubt")) is is_compared
     assert is_compared or texts(opened, "S12", "doubt")
 
 
@@ -200,7 +198,7 @@ def test_payload_is_compared_with_history_written_by_an_older_version(
     if is_upgraded:
         approver.approve(open_next(approver, Request(b"Some text", "note.txt")), AT_ANY_RATE)
     for expected, payload in {
-        "has changed since your last approval": SWAPPED,
+        "has changed since the last file": SWAPPED,
         "new payee": payments([("Zed", "LT1", "1.00", "EUR", "")]),
         "is paid from": payments([ANNA]).replace(
             b"<DbtrAcct><Id><IBAN>", b"<DbtrAcct><Id><IBAN>X"
