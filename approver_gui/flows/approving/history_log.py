@@ -274,6 +274,8 @@ class HistoryLog:
                 self._add(HistoryEntry(_read(EntryHeading, heading), body, facts))
             except ValueError:
                 self.is_damaged = True
+        # The first ``size`` bytes were written atomically, so none of them may be missing.
+        self.is_damaged |= self._length < len(first_line) + self._heading.size
         self._seen, self.version = seen, self.version + 1
 
     def _add(self, entry: HistoryEntry) -> None:

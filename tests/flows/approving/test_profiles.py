@@ -179,6 +179,14 @@ def test_damaged_file_is_a_warning_only_for_its_key(approver, pattern):
     assert not approver.flow.profiles.find(replace(KEY, reference="0x1")).damaged
 
 
+@pytest.mark.parametrize("kept", [slice(-30), slice(-1)])
+def test_truncated_baseline_is_damaged(approver, kept):
+    learn(approver, payments(SUPPLIERS), payments(SUPPLIERS[:1]))
+    (path,) = (approver.folder / "profiles").glob("*.jsonl")
+    path.write_bytes(path.read_bytes()[kept])
+    assert approver.flow.profiles.find(KEY).damaged == (path,)
+
+
 @pytest.mark.parametrize("text", ["5000", "5000.00", "5,000.00"])
 def test_unambiguous_amount_is_read(approver, text):
     profile = set_profile(approver, limit=text, cap="9000", currency="EUR")
