@@ -179,6 +179,17 @@ def test_damaged_file_is_a_warning_only_for_its_key(approver, pattern):
     assert not approver.flow.profiles.find(replace(KEY, reference="0x1")).damaged
 
 
+def test_mistyped_iban_in_a_payee_list_is_a_warning(tmp_path):
+    mistyped = f"{OTHER_ACCOUNT[:-1]}1"
+    (path := tmp_path / "payees.csv").write_text(
+        f"Name;IBAN\nAcme;{OTHER_ACCOUNT}\nBolt;{mistyped}\n", encoding="utf-8"
+    )
+    (file,) = read_baseline_files([path])
+    assert [*map(str, file.warnings)] == [
+        f"The IBAN of Bolt has wrong check digits: {mistyped}"
+    ]
+
+
 @pytest.mark.parametrize("kept", [slice(-30), slice(-1)])
 def test_truncated_baseline_is_damaged(approver, kept):
     learn(approver, payments(SUPPLIERS), payments(SUPPLIERS[:1]))
