@@ -35,6 +35,8 @@ FAILING = {
     "keys list --oops": "keys",
     "journal show --oops": "journal",
     "journal pending --oops": "journal",
+    "profile list --oops": "profile",
+    "profile show 0x220e": "profile",
     "hsm check --oops": "hsm-check",
     "cluster verify missing": "cluster-verify",
     "cluster authority list --oops": "authorities",

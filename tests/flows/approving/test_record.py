@@ -95,7 +95,9 @@ def test_receipt_for_a_token_that_others_approved_ends_the_wait_and_warns_of_a_r
     assert (approver.acts()[-1], approver.flow.awaiting_token()) == (Act.RECEIPT_NOTED, ())
     assert warnings(open_request(approver, key=KEY)) == {"V5"}
     approver.clock.move(days=40)
-    assert "with this reference before" in history_warnings(approver, key=KEY)
+    assert "with this reference is already in your history" in history_warnings(
+        approver, key=KEY
+    )
 
 
 # --- The verdict at signing ---
@@ -108,7 +110,7 @@ def test_second_file_in_a_batch_is_refused_if_it_repeats_a_payment_of_the_first(
     ]
     first, second = approver.flow.approve_all(items, secret(), keep_unlocked=False)
     assert (type(first), type(second)) == (TokenSigned, RefusedError)
-    assert "with this reference before" in str(second)
+    assert "with this reference is already in your history" in str(second)
 
 
 def test_only_one_of_two_instances_signs_if_both_approve_an_operation_at_once(approver):
@@ -151,7 +153,9 @@ def test_edit_of_the_same_size_right_after_an_approval_prevents_the_next_signatu
 def test_same_payload_in_another_operation_is_compared_with_the_accepted_one(approver, change):
     accept(approver)
     assert not history_warnings(approver, HONEST)
-    assert "with this reference before" in history_warnings(approver, HONEST, **change)
+    assert "with this reference is already in your history" in history_warnings(
+        approver, HONEST, **change
+    )
 
 
 def test_first_payment_file_is_not_warned_of_its_payees_because_of_a_later_file(approver):
@@ -169,7 +173,9 @@ def test_first_payment_file_is_warned_of_a_conflict_with_a_later_file(approver):
 def test_account_that_was_replaced_is_not_trusted_under_another_name(approver):
     for account in (ZED[1], "LT601010012345678901"):
         approve_token(approver, payments([("Zed", account, "9.00", "EUR", "")]))
-    assert "new payee" in history_warnings(approver, payments([("Mule", *ZED[1:], "")]))
+    assert "account of another payee" in history_warnings(
+        approver, payments([("Mule", *ZED[1:], "")])
+    )
 
 
 @pytest.mark.parametrize("ending", ["rejection", "withdrawal", "expiry"])
@@ -199,7 +205,7 @@ def test_rejection_after_an_approval_keeps_references_but_trusts_payees_only_wit
         receive(approver, a_receipt(signed.token, signed.sheet, data))
     reject(approver, open_token(approver, data, key=KEY).path)
     found = history_warnings(approver, payments([(*ZED, "Invoice 4711 reminder")]), key=KEY)
-    assert "with this reference before" in found
+    assert "with this reference is already in your history" in found
     assert ("new payee" in found) is not has_receipt
 
 
@@ -220,7 +226,7 @@ def test_accepted_warning_stays_accepted_if_its_message_changes(approver, is_rev
     path.with_name("payments.xml").write_bytes(large)
     opened = approver.flow.open(path)
     (note,) = (str(f.words) for f in opened.findings if str(f.words).startswith("Accepted "))
-    assert ("was 9.00" in before, "was 12.00" in note) == (True, True)
+    assert ("amount is 9.00" in before, "amount is 12.00" in note) == (True, True)
     assert warnings(opened) == (set() if is_reviewed else {"V3"})
 
 
