@@ -407,7 +407,8 @@ class ContentModel(QAbstractTableModel):
                 return "\n".join(self.lines(index.row(), index.column()))
             case _Role.ToolTipRole | _Role.AccessibleDescriptionRole:
                 text = " ".join(translate(mark.message) for mark in self.marks(row)[:3])
-                text = f"{tr('Urgent')}: {text}" if row in self.urgent else text
+                if row in self.urgent:
+                    text = tr("Urgent: {warning}").format(warning=text)
                 is_tip = role == _Role.ToolTipRole
                 if is_tip and (column.kind not in ("status", "tick") or not text):
                     text = self.shown(index.row(), index.column())
