@@ -128,6 +128,7 @@ class Memory:
     approved_warnings: frozenset[Concern] = frozenset()
     is_settled: bool = False  # whether its history entry is permanent
     is_doubtful: bool = False  # whether it may or may not count as history
+    needs_approval: bool = False  # rejected after an approval, so accepting restores no trust
     was_first: bool = False  # whether it was signed while the history was empty
     scanned_until: datetime | None = None
 
@@ -148,7 +149,7 @@ class ApproverModel:
             memory.approvals.append(handout)
             memory.used_requests += memory.reviews(now)[-1:]
             memory.approved_warnings |= warnings.may
-            memory.is_settled, memory.is_doubtful = True, False
+            memory.is_settled, memory.is_doubtful, memory.needs_approval = True, False, False
         else:
             memory.acceptances.pop(handout, None)
             memory.acceptances[handout] = warnings
@@ -160,7 +161,7 @@ class ApproverModel:
         memory.rejections.append(handout)
         memory.is_rejected, memory.scanned_until = True, None
         if memory.is_settled and not memory.receipts:
-            memory.is_settled, memory.is_doubtful = False, True
+            memory.is_settled, memory.is_doubtful, memory.needs_approval = False, True, True
         self.withdraw(handout.file)
 
     def withdraw(self, file: PaymentFile) -> None:
@@ -194,7 +195,11 @@ class ApproverModel:
 
     def _history_warnings(self, file: PaymentFile, now: datetime) -> Bounds:
         others = {other: memory for other, memory in self.memory.items() if other != file}
-        trusted = [other for other, m in others.items() if m.is_settled or m.reviews(now)]
+        trusted = [
+            other
+            for other, m in others.items()
+            if m.is_settled or (m.reviews(now) and not m.needs_approval)
+        ]
         doubtful = [other for other, m in others.items() if m.is_doubtful]
         outcomes = [
             dict(_compare(file, [*trusted, *some]))
