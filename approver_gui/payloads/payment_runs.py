@@ -6,6 +6,7 @@ is a direction and a currency, such as ``T:EUR``. Amounts are compared only with
 """
 
 import re
+import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -26,6 +27,8 @@ LEGAL_FORMS = frozenset(
 _SYMBOLS = {"\u20ac": "EUR", "\u00a3": "GBP", "$": "$", "US$": "USD"}
 _PUNCTUATION = re.compile(r"[\W_]+")
 _CODE = re.compile("[A-Z]{3}")
+_ACCENT = re.compile("(?<=[a-z])[\u0300-\u036f]+")
+_LATIN_LETTERS = str.maketrans("\u00e6\u00f8\u0153\u0142\u0111", "aoold")
 _WORD = re.compile(r"\w+")
 _SERIES = re.compile("[TD]:[A-Z$]*")
 _TOTALS = re.compile(r"(?:(?=[0.]*[1-9])[0-9]++(?:\.[0-9]++)? )*+")
@@ -73,8 +76,16 @@ def may_be_same_series(first: str, second: str) -> bool:
 
 
 def name_words(name: str) -> frozenset[str]:
-    """Return the words of a name. Legal forms are left out, unless there is nothing else."""
-    words = frozenset(_WORD.findall(same_name(name).replace(".", "")))
+    """Return the words of a name. Legal forms are left out, unless there is nothing else.
+
+    Accents are removed, as in the SEPA character set. An umlaut may become one or two letters.
+    """
+    text = same_name(name).replace(".", "")
+    if not text.isascii():
+        text = _ACCENT.sub("", unicodedata.normalize("NFD", text)).translate(_LATIN_LETTERS)
+    words = frozenset(
+        _WORD.findall(text.replace("ae", "a").replace("oe", "o").replace("ue", "u"))
+    )
     return words - LEGAL_FORMS or words
 
 

@@ -239,6 +239,19 @@ def test_employee_who_missed_two_runs_is_not_dormant():
     assert findings(full, full, payroll(), payroll(), full) == []
 
 
+@pytest.mark.parametrize(
+    ("before", "now"),
+    [
+        ("J\u00fcrgen M\u00fcller", "MUELLER, JUERGEN"),
+        ("J\u00fcrgen M\u00fcller", "Jurgen Muller"),
+        ("Ren\u00e9e Gro\u00df", "RENEE GROSS"),
+        ("S\u00f8ren \u0141ata", "Soeren Lata"),
+    ],
+)
+def test_transliterated_name_is_the_same_payee(before, now):
+    assert findings([pay(900, Payee(before, "DE1"))], [pay(800, Payee(now, "DE1"))]) == []
+
+
 def test_salary_is_not_compared_with_expenses():
     expenses = [pay(40 + 30 * n, payee) for n, payee in enumerate(STAFF)]
     assert findings(payroll(), expenses, expenses, expenses, payroll()) == []

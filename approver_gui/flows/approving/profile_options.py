@@ -14,6 +14,7 @@ from approver_gui.flows.approving.profile_store import (
     NamedToken,
     PayeeLimit,
 )
+from approver_gui.payloads.amounts import currency_of
 from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import is_hsm_name
 from approver_gui.text import Sentence, is_one_line, misleading, say
@@ -123,10 +124,10 @@ def _amount(untrusted: str) -> Decimal:
 
 
 def _currency(untrusted: str) -> str:
-    if not re.fullmatch("[A-Za-z]{3}", untrusted.strip()):
+    if currency_of(code := untrusted.strip().upper()) != code or not code.isalpha():
         message = say("{value} is not a currency code, such as EUR.")
         raise ProfileOptionError(message.put(value=untrusted))
-    return untrusted.strip().upper()
+    return code
 
 
 def _is_plain(text: str) -> bool:
