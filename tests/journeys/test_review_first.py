@@ -290,8 +290,9 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
     coordinator, invite, transfer
 ):
     people = [invite(name) for name in USERS[1:]]
-    second = payments([(*SUPPLIERS[0][:4], "Invoice 2026-119")])  # no new payee to warn of
-    coordinator.send_for_review(first=payments(SUPPLIERS[:2]), second=second)
+    # The same payee and another amount, so that the files cause no warning in either order.
+    second = payments([(*SUPPLIERS[0][:2], "790.00", "EUR", "Invoice 2026-119")])
+    coordinator.send_for_review(first=payments(SUPPLIERS[:1]), second=second)
     view, request_words = coordinator.view, {}
     for index, name in enumerate(("first.xml", "second.xml")):
         view.which.activated.emit(index)
