@@ -3,7 +3,8 @@
 
 A kernel filter (seccomp) refuses all sockets except Unix sockets, which the windows and the
 keyring need. Child processes inherit the filter, and it cannot be removed. It does not stop a
-desktop service from using the network on the process's behalf.
+desktop service from using the network on the process's behalf. A second filter, for the image
+reader, refuses the changes to files that Landlock does not restrict.
 
 Source: Linux, Documentation/userspace-api/seccomp_filter.rst; seccomp(2), socket(2).
 """
@@ -29,6 +30,23 @@ _MACHINES: Final = {
     "x86_64": (0xC000003E, 41, 317),
     "aarch64": (0xC00000B7, 198, 277),
 }
+_FILE_CHANGES: Final = {
+    "x86_64": (
+        *(76, 77),  # truncate
+        *(90, 91, 268, 452),  # chmod
+        *(92, 93, 94, 260),  # chown
+        *(132, 235, 261, 280),  # utime
+        *(188, 189, 190, 197, 198, 199, 463, 466, 469),  # setxattr, removexattr, file_setattr
+    ),
+    "aarch64": (
+        *(45, 46),
+        *(52, 53, 452),
+        *(54, 55),
+        88,
+        *(5, 6, 7, 14, 15, 16, 463, 466, 469),
+    ),
+}
+"""The numbers of the system calls that change a file's size or attributes."""
 
 
 class _Program(ctypes.Structure):
@@ -42,20 +60,46 @@ def block_network(*, keep_local: bool = True) -> bool:
     ``keep_local`` is false, Unix sockets are also refused, so the process cannot ask desktop
     services to act for it.
     """
+    if (machine := _machine()) not in _MACHINES:
+        return False
+    architecture, socket_call, _seccomp_call = _MACHINES[machine]
+    _install(_filter(architecture, socket_call, keep_local=keep_local))
+    return is_given_up()
+
+
+def block_file_changes() -> bool:
+    """Permanently stop this process from truncating files or changing their attributes.
+
+    Landlock does not restrict a file's mode, owner, times or extended attributes, and restricts
+    truncation only from Linux 6.2. Returns whether the filter was installed.
+    """
+    if (machine := _machine()) not in _MACHINES:
+        return False
+    calls = _FILE_CHANGES[machine]
+    steps = (
+        (_LOAD, 0, 0, _NUMBER),  # ``block_network`` refuses the calls of other architectures.
+        *((_EQUAL, len(calls) - index, 0, call) for index, call in enumerate(calls)),
+        (_RETURN, 0, 0, _ALLOW),
+        (_RETURN, 0, 0, _REFUSE | errno.EACCES),
+    )
+    return _install(b"".join(struct.pack("=HBBI", *step) for step in steps))
+
+
+def _machine() -> str:
     if sys.platform != "linux":
-        return False
-    machine = _MACHINES.get(os.uname().machine)
-    if machine is None:
-        return False
-    architecture, socket_call, seccomp_call = machine
-    libc = ctypes.CDLL(None, use_errno=True)
-    code = _filter(architecture, socket_call, keep_local=keep_local)
+        return ""
+    return os.uname().machine
+
+
+def _install(code: bytes) -> bool:
+    """Install a BPF program for all threads, and return whether the kernel accepted it."""
+    libc, seccomp_call = ctypes.CDLL(None, use_errno=True), _MACHINES[_machine()][2]
     buffer = ctypes.create_string_buffer(code, len(code))
     program = _Program(len(code) // 8, ctypes.addressof(buffer))
-    if libc.prctl(_NO_NEW_PRIVILEGES, 1, 0, 0, 0) != 0:
-        return False
-    libc.syscall(seccomp_call, _SET_FILTER, _ALL_THREADS, ctypes.byref(program))
-    return is_given_up()
+    return not (
+        libc.prctl(_NO_NEW_PRIVILEGES, 1, 0, 0, 0)
+        or libc.syscall(seccomp_call, _SET_FILTER, _ALL_THREADS, ctypes.byref(program))
+    )
 
 
 def is_given_up() -> bool:

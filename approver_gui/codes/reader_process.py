@@ -128,6 +128,7 @@ def confine(what: str, path: str) -> None:
     os.environ.clear()
     limit_process(file_bytes=0)
     no_network.block_network(keep_local=False)
+    no_network.block_file_changes()
     if what in ("images", "picture"):
         empty = QBuffer()
         empty.open(QBuffer.OpenModeFlag.ReadOnly)

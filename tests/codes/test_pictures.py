@@ -218,6 +218,33 @@ def test_confined_reader_cannot_open_the_users_files(tmp_path, task):
     assert output == "denied 0"
 
 
+CHANGES = """
+import os, sys
+from approver_gui.codes.reader_process import confine
+path = sys.argv[1]
+file = os.open(path, os.O_RDWR)
+confine("images", "")
+for target in (path, file):
+    for change, *arguments in (
+        (os.chmod, 0o666), (os.chown, -1, -1), (os.utime, (0, 0)), (os.truncate, 0),
+        (os.setxattr, "user.note", b"x"), (os.removexattr, "user.note"),
+    ):
+        try:
+            change(target, *arguments)
+        except PermissionError:
+            print("denied")
+"""
+
+
+@pytest.mark.linux_only("it needs seccomp")
+def test_confined_reader_cannot_truncate_a_file_or_change_its_attributes(tmp_path):
+    (path := tmp_path / "key").write_text("secret")
+    before = path.stat()
+    command = [sys.executable, "-c", CHANGES, path]
+    output = subprocess.check_output(command, cwd=HERE.parents[1], text=True)
+    assert (output.split(), path.stat()) == (["denied"] * 12, before)
+
+
 @pytest.mark.linux_only("it reads /proc")
 def test_reader_does_not_inherit_the_environment(monkeypatch):
     monkeypatch.setenv("CLOUDHSM_PIN", "secret")
