@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that use the typed public interface from outside the package."""
 
+import inspect
 import os
+import re
 import subprocess
 import sys
 
@@ -25,6 +27,16 @@ def python(*arguments, cwd):
         text=True,
         check=False,
     )
+
+
+@pytest.mark.parametrize("guide", ["python.md", "python.de.md"])
+def test_guide_shows_the_real_signatures(guide):
+    shown = dict(re.findall(r"^- `(\w+)(\(.*?\))`", sections(guide)[-1], re.MULTILINE))
+    assert "verify_receipt" in shown
+    for name, text in shown.items():
+        parameters = inspect.signature(getattr(verify, name)).parameters.values()
+        plain = [it.replace(annotation=it.empty) for it in parameters]
+        assert text == str(inspect.Signature(plain))
 
 
 def test_example_verifies_the_sample_without_loading_qt_or_the_hsm_driver():
