@@ -139,6 +139,7 @@ def test_portable_mode_refuses_to_create_a_key_that_uses_the_keyring(console):
     console.where = "--portable"
     refused = console.run("keys", "create", "mine", typed=TWICE)
     assert (refused.code, "portable folder" in refused.err) == (ExitCode.LOCKED, True)
+    assert ("Use --passphrase-only" in refused.err, "Start" in refused.err) == (True, False)
     assert console.run(*CREATE, typed=TWICE).code == ExitCode.DONE
     assert list(console.places.keys_folder.glob("mine*"))
 
