@@ -5,7 +5,7 @@ There is no database. A file belongs to the record if the CA's key signed it.
 """
 
 import warnings
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -13,11 +13,14 @@ from pathlib import Path
 from typing import Any, cast
 
 from cryptography import x509
+from cryptography.exceptions import InvalidSignature
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import dsa, ec, padding, rsa
 from cryptography.hazmat.primitives.asymmetric.types import (
     CertificateIssuerPublicKeyTypes,
     PublicKeyTypes,
 )
-from cryptography.hazmat.primitives.serialization import load_der_public_key
+from cryptography.hazmat.primitives.serialization import Encoding, load_der_public_key
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.files import read_limited
@@ -31,7 +34,7 @@ from approver_gui.keys.certifying import (
     is_authority,
     is_signed_by,
 )
-from approver_gui.pki.drafts import Artefact, extension
+from approver_gui.pki.drafts import Artefact, children, extension, spki_of
 from approver_gui.text import Sentence, say
 
 MAX_FILE_BYTES = 32 * 2**20
@@ -181,12 +184,35 @@ def is_from(signed: _Signed, issuer: x509.Certificate) -> bool:
 
 
 def _verifies(signed: _Signed, issuer: x509.Certificate) -> bool:
-    with suppress(ValueError, *NOT_UNDERSTOOD):
+    with suppress(ValueError, InvalidSignature, *NOT_UNDERSTOOD):
+        if isinstance(digest := signed.signature_hash_algorithm, hashes.SHA1 | hashes.MD5):
+            _verify_legacy(signed, issuer.public_key(), digest)
+            return True
         if isinstance(signed, x509.Certificate):
             return is_signed_by(signed, issuer)
         key = cast("CertificateIssuerPublicKeyTypes", issuer.public_key())
         return signed.is_signature_valid(key)
     return False
+
+
+def _verify_legacy(signed: _Signed, key: PublicKeyTypes, digest: hashes.HashAlgorithm) -> None:
+    """Verify a signature with an obsolete hash function, which the X.509 API rejects.
+
+    An old CA's record contains such signatures. Raises InvalidSignature.
+    """
+    data, identifier, _signature = children(signed.public_bytes(Encoding.DER))
+    if identifier not in children(data):  # RFC 5280 4.1.1.2: the signed part repeats it
+        raise InvalidSignature
+    if isinstance(key, rsa.RSAPublicKey):
+        stated = signed.signature_algorithm_parameters
+        scheme = stated if isinstance(stated, padding.PSS) else padding.PKCS1v15()
+        key.verify(signed.signature, data, scheme, digest)
+    elif isinstance(key, ec.EllipticCurvePublicKey):
+        key.verify(signed.signature, data, ec.ECDSA(digest))
+    elif isinstance(key, dsa.DSAPublicKey):
+        key.verify(signed.signature, data, digest)
+    else:
+        raise InvalidSignature
 
 
 # --- The record ---
@@ -228,10 +254,7 @@ def _row(
     issuer: x509.Certificate,
     revoked: Mapping[int, x509.RevokedCertificate],
 ) -> IssuedCertificate:
-    entry, reason = revoked.get(certificate.serial_number), ""
-    if entry is not None:
-        reasons = (e.value for e in entry.extensions if isinstance(e.value, x509.CRLReason))
-        reason = next((value.reason.value for value in reasons), "unspecified")
+    entry = revoked.get(certificate.serial_number)
     return IssuedCertificate(
         path,
         certificate.serial_number,
@@ -239,9 +262,35 @@ def _row(
         is_authority(certificate),
         certificate.not_valid_after_utc,
         None if entry is None else entry.revocation_date_utc,
-        reason,
+        "" if entry is None else revocation_reason(entry),
         certificate.tbs_certificate_bytes == issuer.tbs_certificate_bytes,
     )
+
+
+def revocation_reason(entry: x509.RevokedCertificate) -> str:
+    """Return the reason of a CRL entry, as RFC 5280 spells it."""
+    reasons = (e.value for e in entry.extensions if isinstance(e.value, x509.CRLReason))
+    return next((value.reason.value for value in reasons), "unspecified")
+
+
+class _KnownIssuers:
+    """The certificates in a folder, indexed as possible issuers of its other files."""
+
+    def __init__(self, objects: Iterable[_Signed]) -> None:
+        self._by_name: dict[x509.Name, dict[bytes, x509.Certificate]] = {}
+        for item in objects:
+            if isinstance(item, x509.Certificate):
+                with suppress(ValueError, *NOT_UNDERSTOOD):  # such a key verifies nothing
+                    spki = spki_of(item.public_key())
+                    self._by_name.setdefault(item.subject, {})[spki] = item
+
+    def has_issuer_of(self, signed: _Signed) -> bool:
+        by_key = self._by_name.get(signed.issuer, {})
+        for spki, candidate in reversed(by_key.items()):
+            if _verifies(signed, candidate):
+                by_key[spki] = by_key.pop(spki)  # try this key first for the next file
+                return True
+        return False
 
 
 def scan(
@@ -252,7 +301,7 @@ def scan(
     Duplicate certificates are returned once. The CRL is None if the folder has none.
     """
     everything = list(signed_files(folder))
-    others = [item for _path, item in everything if isinstance(item, x509.Certificate)]
+    others = _KnownIssuers(item for _path, item in everything)
     certificates: dict[bytes, tuple[Path, x509.Certificate]] = {}
     crls: dict[bytes, tuple[Path, _Crl]] = {}
     for path, signed in everything:
@@ -263,7 +312,7 @@ def scan(
                 crls.setdefault(signed.tbs_certlist_bytes, (path, signed))
         # A CA with the same name and another key must be proved by its own certificate.
         # Otherwise a damaged CRL would be skipped, and its revocations would be lost.
-        elif _claims(signed, issuer) and not any(is_from(signed, ca) for ca in others):
+        elif _claims(signed, issuer) and not others.has_issuer_of(signed):
             raise _damaged(
                 path, say("it claims to be from this issuer, but its signature does not verify")
             )

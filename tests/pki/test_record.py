@@ -1,13 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for reading a CA's record."""
 
+import cProfile
 from datetime import timedelta
 
 import pytest
 from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import ec, padding
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from approver_gui.errors import RefusedError
+from approver_gui.incoming.file_types import SEQUENCE, element
+from approver_gui.pki.ca_folder import find_root
+from approver_gui.pki.drafts import check_draft, children, read_draft, with_signature
 from approver_gui.pki.record import read_record
 from tests.pki.authority import CRL, LEAF, NOW, SoftwareCa, csr
 
@@ -84,4 +90,69 @@ def test_ca_record_is_refused_if_two_different_crls_share_the_highest_number(ca)
 def test_ca_record_is_refused_if_the_newest_crl_is_a_delta_crl(ca):
     ca.foreign_crl("delta.crl", extensions=[x509.DeltaCRLIndicator(2)])
     with pytest.raises(RefusedError, match=r"delta\.crl: it is a delta CRL"):
+        record_of(ca)
+
+
+LEGACY = {
+    "RSA with SHA-1": ("rsa", "300d06092a864886f70d0101050500", hashes.SHA1()),
+    "RSA with MD5": ("rsa", "300d06092a864886f70d0101040500", hashes.MD5()),
+    "ECDSA with SHA-1": ("p256", "300906072a8648ce3d0401", hashes.SHA1()),
+}
+
+
+@pytest.fixture(params=LEGACY.values(), ids=LEGACY)
+def old_ca(tmp_path, request):
+    """A CA whose root, certificate and CRL are signed with an obsolete hash function."""
+    key_type, identifier, digest = request.param
+    ca, identifier = SoftwareCa(tmp_path, key_type), bytes.fromhex(identifier)
+    scheme = (padding.PKCS1v15(), digest) if key_type == "rsa" else (ec.ECDSA(digest),)
+
+    def save(name, draft):
+        fields = (identifier if f == draft.identifier else f for f in children(draft.data))
+        data = element(SEQUENCE, b"".join(fields))
+        ca.save(name, with_signature(draft.kind, data, identifier, ca.key.sign(data, *scheme)))
+
+    save("root.pem", read_draft(ca.root.tbs_certificate_bytes))
+    save("leaf.pem", ca.draft(LEAF))
+    save("a.crl", ca.draft(CRL | {"first": True, "revoke": [{"certificate": "leaf.pem"}]}))
+    return ca
+
+
+def test_record_with_obsolete_hash_is_read_and_new_drafts_use_sha256(old_ca):
+    leaf, root = record_of(old_ca).certificates
+    assert (leaf.revoked_at, root.is_issuer) == (NOW, True)
+    assert find_root(old_ca.folder).path.name == "root.pem"
+    assert [old_ca.draft(order).algorithm[1] for order in (CRL, LEAF)] == ["sha256"] * 2
+    with pytest.raises(RefusedError, match="hash: sha1 is not one of"):
+        old_ca.draft(CRL | {"hash": "sha1"})
+    old = x509.load_pem_x509_crl((old_ca.folder / "a.crl").read_bytes())
+    algorithm = old_ca.draft(CRL).algorithm[0], old.signature_hash_algorithm.name
+    (finding,) = check_draft(read_draft(old.tbs_certlist_bytes), algorithm, None)
+    assert finding.mark == "stop"
+
+
+def test_damaged_crl_with_obsolete_hash_is_refused(old_ca):
+    path = old_ca.folder / "a.crl"
+    der = x509.load_pem_x509_crl(path.read_bytes()).public_bytes(Encoding.DER)
+    for at in range(len(der)):
+        path.write_bytes(der[:at] + bytes([der[at] ^ 0x10]) + der[at + 1 :])
+        with pytest.raises(RefusedError, match=r"a\.crl: "):
+            record_of(old_ca)
+
+
+def test_work_grows_linearly_with_the_certificates_of_an_earlier_root_of_the_same_name(ca):
+    earlier = SoftwareCa(ca.folder.parent / "earlier")
+    ca.save("root-earlier.pem", earlier.root)
+
+    def calls_after_adding(numbers):
+        for number in numbers:
+            ca.save(f"host-{number}.pem", earlier.issue("leaf.pem", LEAF))
+        with cProfile.Profile() as profile:
+            assert len(record_of(ca).certificates) == 2
+        return sum(entry.callcount for entry in profile.getstats())
+
+    few, more, most = (calls_after_adding(range(n, n + 30)) for n in (0, 30, 60))
+    assert most - more < 1.1 * (more - few)
+    (ca.folder / "root-earlier.pem").unlink()
+    with pytest.raises(RefusedError, match="its signature does not verify"):
         record_of(ca)

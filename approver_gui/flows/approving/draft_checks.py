@@ -1,18 +1,25 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks K1 to K5, for a payload that is the draft of a certificate, CSR or CRL."""
 
+import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from itertools import islice
 
 from approver_gui.flows.approving.history_types import ApprovedCrl
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.incoming.file_types import SEQUENCE
+from approver_gui.incoming.file_types import SEQUENCE, whole_elements
 from approver_gui.payloads.comparing import StoredFacts, check_number, check_numbers
 from approver_gui.payloads.preview import MOST_NAMED, CrlFacts, Value, cut
 from approver_gui.signing.checks import Finding, doubt, good, note
 from approver_gui.text import grouped, say
 from approver_gui.tokens.content import json_digest
+
+_SEQUENCE_HEADER = re.compile(b"0(?:[\0-\x7f]|\x81.|\x82..|\x83...|\x84....)", re.DOTALL)
+_CRL_TAGS = re.compile(b"\x02?00[\x17\x18]")
+"""The first tags in a CRL's draft: any version, the algorithm, the issuer and a time."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +68,23 @@ def check_draft_payload(enclosed: AttachedSheet) -> Iterator[Finding]:
             " or CRL, but is not well-formed DER."
         )
         yield doubt("K1", message)
+    if enclosed.picture and enclosed.crl is None and _starts_like_crl(enclosed.picture.raw):
+        message = say(
+            "Checks K4 and K5 did not run: this CRL is too large or too damaged to be read. It"
+            " may lack earlier revocations, and the next CRL will not be compared with it."
+        )
+        yield doubt("K4", message)
+
+
+def _starts_like_crl(untrusted: bytes) -> bool:
+    """Return whether data begins like the draft of a CRL. The rest may be missing."""
+    header, tags = _SEQUENCE_HEADER.match(untrusted), bytearray()
+    if header is None:
+        return False
+    with suppress(ValueError):
+        for tag, _content, _whole in islice(whole_elements(untrusted[header.end() :]), 4):
+            tags.append(tag)
+    return _CRL_TAGS.match(tags) is not None
 
 
 def check_crl(enclosed: AttachedSheet | None) -> Iterator[Finding]:

@@ -12,10 +12,13 @@ from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.ceremony.drafts import OperationDraft, preview_draft
 from approver_gui.flows.ceremony.payload import of_data
+from approver_gui.incoming.file_types import SEQUENCE, element
 from approver_gui.keys.algorithms import Hash, Mechanism
 from approver_gui.payloads.main_list import MainList
-from approver_gui.payloads.preview import Coverage, full_text
+from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage, full_text
 from approver_gui.payloads.readers import build_preview
+from approver_gui.payloads.tree import MAX_ELEMENTS
+from approver_gui.pki.drafts import children
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.flows.approving.operation import AT_ANY_RATE, Request, a_sheet, key_token, open_next
@@ -156,6 +159,23 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     assert (preview.coverage, len(preview.parts[0].lines)) == (Coverage.COMPLETE, 10_000)
     assert str(summary.headline) == "CRL of Root: 10,000 revoked, 1 new"
     assert str(summary.detail).startswith("CRL number 2 \u00b7 next update 2026-01-31")
+
+
+@pytest.mark.parametrize("limit", ["elements", "bytes"])
+def test_crl_that_is_too_large_to_be_compared_is_a_warning(approver, limit):
+    approve(approver, crl(1, [10]))
+    *start, entries, extensions = children(crl(2, [11]))
+    (entry,) = children(entries)
+    count = MAX_ELEMENTS // 7 + 1 if limit == "elements" else MAX_DRAWN_BYTES // len(entry) + 1
+    data = element(SEQUENCE, b"".join([*start, element(SEQUENCE, entry * count), extensions]))
+    opened = open_draft(approver, data)
+    assert "K4 and K5 did not run" in concerns(opened)["K4 doubt"]
+    assert opened.verdict is Verdict.DOUBT
+
+
+def test_large_der_file_that_is_not_a_crl_gets_no_crl_warning(approver):
+    data = element(SEQUENCE, b"".join(children(csr())) + element(4, bytes(MAX_DRAWN_BYTES)))
+    assert concerns(open_draft(approver, data)) == {}
 
 
 def test_same_crl_from_another_requester_raises_no_concern(approver):
