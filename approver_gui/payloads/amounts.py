@@ -15,7 +15,7 @@ from approver_gui.text import Figures
 
 _EXACTLY = 120  # decimal precision: twice as many digits as an amount can have
 _LONGEST_CELL = 100
-_PLAIN = re.compile(r"[+-]?[0-9]{1,40}(?:\.[0-9]{1,20})?", re.ASCII)
+_PLAIN = re.compile(r"[+-]?(?:[0-9]{1,40}(?:\.[0-9]{0,20})?|\.[0-9]{1,20})", re.ASCII)
 _SCIENTIFIC = re.compile(r"-?[0-9]{1,30}(?:\.[0-9]{1,30})?(?:[eE][+-]?0?[0-2]?[0-9])?")
 _COMMON = re.compile(r"-?[0-9]{1,40}([.,])[0-9]{2}")
 _WITH_POINT = re.compile(
@@ -103,7 +103,7 @@ class ColumnAmounts(NamedTuple):
 
 
 def amount(text: str) -> Decimal | None:
-    """Parse a plain decimal amount such as ``1234.50``.
+    """Parse an ``xs:decimal`` such as ``1234.50``, ``.50`` or ``+12.``.
 
     Returns None if the text has any other form.
     """

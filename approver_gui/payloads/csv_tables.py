@@ -473,7 +473,7 @@ def _preview(layout: CsvLayout, rows: _Rows, reading: ListReading) -> PayloadPre
             payments=tuple(payments) if columns.amounts else (),
         ),
         doubts=tuple(ambiguities) if is_payment_list else (),
-        checks=tuple(payees_checked(payees, [*checks, *outside])),
+        checks=tuple(payees_checked(payees, [*checks, *outside, *reading.invalid_accounts])),
         looks_like_payments=is_payment_list,
         has_unread_payments=bool(outside),
     )

@@ -3,7 +3,8 @@
 
 Totals are computed from the payments and compared with those that the order states.
 
-Source: ISO 20022, CustomerCreditTransferInitiation and CustomerDirectDebitInitiation.
+Source: ISO 20022, CustomerCreditTransferInitiation and CustomerDirectDebitInitiation. Italian
+CBI orders have the same content in other outer elements.
 """
 
 import re
@@ -12,6 +13,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from approver_gui.payloads import amounts
+from approver_gui.payloads.account_checks import account_fault, failed_account
 from approver_gui.payloads.payments import (
     UNREADABLE_AMOUNT,
     format_sums,
@@ -38,6 +40,19 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import Figures, Sentence, say
 
+_ACCOUNT_IDS = ("IBAN", "Othr/Id", "BBAN", "UPIC", "PrtryAcct/Id")
+_BANK_IDS = (
+    *("BICFI", "BIC", "ClrSysMmbId/MmbId", "Nm"),
+    # before the 2009 versions
+    *("ClrSysMmbId/Id", "ClrSysMmbId/Prtry", "PrtryId/Id", "NmAndAdr/Nm", "CmbndId/BIC"),
+    *(
+        "CmbndId/ClrSysMmbId/Id",
+        "CmbndId/ClrSysMmbId/Prtry",
+        "CmbndId/PrtryId/Id",
+        "CmbndId/Nm",
+    ),
+)
+
 
 class _Scheme:
     """The element names and headings that differ between transfers and debits."""
@@ -48,16 +63,15 @@ class _Scheme:
         self.transaction = "DrctDbtTxInf" if is_debit else "CdtTrfTxInf"
         self.amounts = ("InstdAmt",) if is_debit else ("Amt/InstdAmt", "Amt/EqvtAmt/Amt")
         self.name, self.alias = f"{party}/Nm", f"{party}Acct/Prxy/Id"
-        self.accounts = (f"{party}Acct/Id/IBAN", f"{party}Acct/Id/Othr/Id")
-        bank_ids = ("BICFI", "BIC", "ClrSysMmbId/MmbId", "Nm")
-        self.banks = tuple(f"{party}Agt/FinInstnId/{name}" for name in bank_ids)
+        self.accounts = tuple(f"{party}Acct/Id/{name}" for name in _ACCOUNT_IDS)
+        self.banks = tuple(f"{party}Agt/FinInstnId/{name}" for name in _BANK_IDS)
         self.ultimate = (f"Ultmt{party}/Nm", f"Ultmt{party}/Id/OrgId/Othr/Id")
         self.routing = (
             *(f"{party}Agt", f"{party}Acct/Prxy", f"Ultmt{party}/Nm", f"Ultmt{party}/Id"),
             *("IntrmyAgt", "ChqInstr/Dlvr", "InstrForCdtrAgt/Cd", "Amt/EqvtAmt/CcyOfTrf"),
         )
         self.owner = f"{owner}/Nm"
-        self.own_accounts = (f"{owner}Acct/Id/IBAN", f"{owner}Acct/Id/Othr/Id")
+        self.own_accounts = tuple(f"{owner}Acct/Id/{name}" for name in _ACCOUNT_IDS)
         date = "ReqdColltnDt" if is_debit else "ReqdExctnDt"
         self.dates = (date, f"{date}/Dt", f"{date}/DtTm")
         decisive = (
@@ -73,12 +87,18 @@ class _Scheme:
         """The elements that determine a payment and may occur only once."""
 
 
+_TRANSFER, _DEBIT = _Scheme(is_debit=False), _Scheme(is_debit=True)
 _SCHEMES = {
-    "CstmrCdtTrfInitn": _Scheme(is_debit=False),
-    "CstmrDrctDbtInitn": _Scheme(is_debit=True),
+    "CstmrCdtTrfInitn": _TRANSFER,
+    "pain.001.001.02": _TRANSFER,
+    "CBIPaymentRequest": _TRANSFER,
+    "CBICrossBorderPaymentRequestLogMsg": _TRANSFER,
+    "CstmrDrctDbtInitn": _DEBIT,
+    "pain.008.001.01": _DEBIT,
+    "CBISDDReqLogMsg": _DEBIT,
 }
 _BLOCK = "PmtInf"
-_TRANSACTIONS = tuple(scheme.transaction for scheme in _SCHEMES.values())
+_TRANSACTIONS = (_TRANSFER.transaction, _DEBIT.transaction)
 RECORD_NAMES = frozenset((*_SCHEMES, _BLOCK, *_TRANSACTIONS))
 """The names of the XML elements that must be parsed into separate records."""
 
@@ -94,6 +114,12 @@ _IBAN = re.compile(r"[A-Z]{2}[0-9]{2}[A-Z0-9]{1,30}", re.ASCII)
 _STEP = re.compile(r"(?:[^/]*:)?([^/\[]*)(?:\[[0-9]+\])?")
 _AT_THE_TOP = re.compile(r"(?:[^/]*:)?Document/[^/\[]*")
 _IN_AN_ENVELOPE = re.compile(rf"[^/]*/{_AT_THE_TOP.pattern}")
+_CBI_AT_THE_TOP = re.compile(r"(?:[^/]*:)?CBI\w+")
+_IN_A_CBI_BODY = re.compile(r"(?:[^/]*:)?CBIBdy\w+/CBIEnvel\w+(?:\[[0-9]+\])?/CBI\w+")
+_CBI_BODY_FIELD = re.compile(
+    r"[^/]*(?:/(?:PhyMsgInf\b.*|#comment|CBIEnvel[^/]*(?:@[^/]*|/#comment)))?"
+)
+_CBI_BODY_NAMESPACE = re.compile(r"urn:CBI:xsd:CBIBdy\w+(\.[0-9.]+)")
 _ENVELOPE_FIELD = re.compile(r"[^/]*(?:/(?:[^/]*:)?(?:AppHdr\b.*|Document@[^/]*|#comment))?")
 _Row = tuple[FieldRecord, tuple[Value, ...]]
 
@@ -105,6 +131,16 @@ class _Block:
     record: FieldRecord
     scheme: _Scheme
     payments: Sequence[Payment]
+
+
+def content_namespace(name: str, namespace: str) -> str:
+    """Return the namespace in which the children of a record's element are expected.
+
+    This is the element's own, except that an order in a CBI body has a separate schema.
+    """
+    if name.startswith("CBI") and (body := _CBI_BODY_NAMESPACE.fullmatch(namespace)):
+        return f"urn:CBI:xsd:{name}{body[1]}"
+    return namespace
 
 
 def read_order(
@@ -170,7 +206,7 @@ def read_order(
         ),
         traits=_traits(blocks, payments, is_debit=is_debit),
         doubts=tuple(doubts),
-        checks=_check_totals(totals, payments, rows),
+        checks=(*_check_totals(totals, payments, rows), *_check_accounts(blocks, rows)),
         looks_like_payments=True,
         has_unread_payments=bool(uncounted),
     )
@@ -199,11 +235,13 @@ def _count_transactions(record: FieldRecord) -> int:
 def _is_only_content(root: FieldRecord, orders: Sequence[FieldRecord]) -> bool:
     """Return whether one payment order is the document's only content.
 
-    A Business Application Header is allowed in addition.
+    A Business Application Header is allowed in addition. A CBI body can have several orders.
     """
+    if all(_IN_A_CBI_BODY.fullmatch(order.path) for order in orders):
+        return all(map(_CBI_BODY_FIELD.fullmatch, root.fields))
     if len(orders) > 1:
         return False
-    if _AT_THE_TOP.fullmatch(orders[0].path):
+    if _AT_THE_TOP.fullmatch(orders[0].path) or _CBI_AT_THE_TOP.fullmatch(orders[0].path):
         return True
     return (
         _IN_AN_ENVELOPE.fullmatch(orders[0].path) is not None
@@ -392,6 +430,24 @@ def _check_totals(
     return (*results, *skipped) if failures else skipped
 
 
+def _check_accounts(blocks: Sequence[_Block], rows: Sequence[_Row]) -> Iterator[PayloadCheck]:
+    """Yield a failed check for each account that cannot be correct."""
+    for number, block in enumerate(blocks, 1):
+        record, scheme = block.record, block.scheme
+        is_labelled = scheme.own_accounts[0] in record.fields
+        if fault := account_fault(
+            record.get(*scheme.own_accounts), is_labelled_iban=is_labelled
+        ):
+            place = say("payment block {number}").put(number=number)
+            yield failed_account(fault, place, record.get(scheme.owner), ())
+        template = say("direct debit {number}") if scheme.is_debit else say("payment {number}")
+        for payment in block.payments:
+            is_labelled = scheme.accounts[0] in rows[payment.number - 1][0].fields
+            if fault := account_fault(payment.payee.account, is_labelled_iban=is_labelled):
+                place = template.put(number=payment.number)
+                yield failed_account(fault, place, payment.payee.name, [payment.number])
+
+
 def _ambiguities(
     orders: Sequence[FieldRecord],
     blocks: Sequence[_Block],
@@ -406,8 +462,8 @@ def _ambiguities(
         if record.repeated:
             twice += (path for path in record.repeated if path in scheme.single)
         for choice in (scheme.accounts, scheme.amounts, scheme.own_accounts):
-            if len(choice) > 1 and choice[0] in record.fields and choice[-1] in record.fields:
-                twice += choice
+            if len(present := record.fields.keys() & choice) > 1:
+                twice += (path for path in choice if path in present)
     yield from duplicate_fields_warning(twice)
     message = say(
         "{field} is in a different namespace or contains stray text, so a bank may ignore it."

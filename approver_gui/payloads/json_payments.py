@@ -325,6 +325,7 @@ class _Extractor:
             paths, columns, rows, lambda at: entries[at].path or "JSON", contexts
         )
         reading = ListReading(table, len(result.payments) + 1)
+        result.checks += reading.invalid_accounts
         shown = {*paths}
         extras = [
             [(p, leaf.text) for p, leaf in row.items() if p not in shown] for row in fields

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from itertools import islice, pairwise
 
 from approver_gui.payloads import amounts, headings
+from approver_gui.payloads.account_checks import has_check_digits, is_rounded
 from approver_gui.payloads.headings import AmountRank, ColumnHeading, ColumnRole
 
 Row = Sequence[str]
@@ -68,13 +69,15 @@ def has_iban_checksum(cell: str) -> bool:
     iban = plain_account(cell)
     if not _IBAN.fullmatch(iban) or _HEX_DIGEST.fullmatch(iban):
         return False
-    return int("".join(str(int(digit, 36)) for digit in iban[4:] + iban[:4])) % 97 == 1
+    return has_check_digits(iban)
 
 
 def is_account_number(cell: str) -> bool:
     """Return whether a cell could be a bank account of any kind."""
     digits = sum(map(str.isdigit, cell[:100]))
-    return digits >= _ACCOUNT_DIGITS and not amounts.has_money_format(cell)
+    return (digits >= _ACCOUNT_DIGITS and not amounts.has_money_format(cell)) or is_rounded(
+        cell
+    )
 
 
 @dataclass(slots=True)

@@ -8,8 +8,9 @@ from functools import lru_cache
 from typing import NamedTuple, assert_never
 
 from approver_gui.payloads import amounts
+from approver_gui.payloads.account_checks import account_fault, failed_account
 from approver_gui.payloads.amounts import ColumnAmounts, Problem
-from approver_gui.payloads.headings import AmountRank
+from approver_gui.payloads.headings import AmountRank, ColumnRole
 from approver_gui.payloads.payment_columns import (
     Columns,
     Row,
@@ -94,6 +95,7 @@ class ListReading:
         payments: One payment for each row, if the table has amounts or accounts.
         ambiguities: Ways in which another program could read the table differently.
         unchecked: The checks that could not run.
+        invalid_accounts: A failed check for each account that cannot be correct.
     """
 
     def __init__(self, table: EntryTable, first_number: int = 1) -> None:
@@ -107,6 +109,7 @@ class ListReading:
         if columns.accounts or columns.amounts:
             self.payments = [self._payment(at, first_number) for at in range(len(table.rows))]
             self._check_payees()
+        self.invalid_accounts = [*self._check_accounts()] if columns.accounts else []
 
     def sums(self, index: int) -> Sums:
         """Return a column's total in each currency, or no totals if a cell is unreadable."""
@@ -273,7 +276,27 @@ class ListReading:
             tuple(routing),
             columns.is_debit,
             first_cell(row, columns.due) or context.due,
+            bool(columns.due) and columns.headings[columns.due[0]].role is not ColumnRole.DUE,
         )
+
+    def _check_accounts(self) -> Iterator[PayloadCheck]:
+        """Check every payee's account, and each distinct own account once."""
+        table, columns = self.table, self.table.columns
+        for index in columns.accounts:
+            is_labelled = "iban" in columns.headings[index].words
+            for at, row in enumerate(table.rows):
+                if fault := account_fault(row[index], is_labelled_iban=is_labelled):
+                    numbers = [self._first_number + at] if columns.amounts else []
+                    name = self.payments[at].payee.name
+                    yield failed_account(fault, table.place(at), name, numbers)
+        is_labelled = any("iban" in columns.headings[i].words for i in columns.own_accounts)
+        first_rows: dict[str, int] = {}
+        for at, payment in enumerate(self.payments):
+            first_rows.setdefault(payment.own_account, at)
+        for account, at in first_rows.items():
+            if fault := account_fault(account, is_labelled_iban=is_labelled):
+                place = say("the own account for {place}").put(place=table.place(at))
+                yield failed_account(fault, place, "", ())
 
     def _check_payees(self) -> None:
         table = self.table

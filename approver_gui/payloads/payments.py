@@ -7,6 +7,7 @@ from decimal import Decimal
 from itertools import islice
 
 from approver_gui.payloads import amounts
+from approver_gui.payloads.account_checks import has_check_digits
 from approver_gui.payloads.preview import PayloadCheck, Payment, about_rows, check_results
 from approver_gui.text import Figures, Sentence, same_name, say
 
@@ -135,7 +136,6 @@ def _ibans(text: str) -> Iterator[re.Match[str]]:
         groups = match[0].split()
         # In grouped form, the pattern can also consume a word or an amount that follows.
         for end in range(len(groups), 0, -1):
-            iban = "".join(groups[:end])
-            if int("".join(str(int(digit, 36)) for digit in iban[4:] + iban[:4])) % 97 == 1:
+            if has_check_digits("".join(groups[:end])):
                 yield match
                 break

@@ -198,6 +198,8 @@ class Payment:
     routing: tuple[Field, ...] = ()
     is_debit: bool = False
     due: str = ""  # the execution date as the file states it, if it does
+    # True if ``due`` is from a column of dates whose heading does not give their meaning
+    is_due_guessed: bool = field(default=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)

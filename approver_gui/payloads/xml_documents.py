@@ -163,7 +163,8 @@ class _Walker:
                 child = FieldRecord(path, ((f"@{key}", value) for key, value in attributes))
                 record.children.append(child)
                 if own_scope is not scope or not self._add_by_layout(element, child, depth):
-                    self.add_children(element, child, "", own_scope, own_namespace, depth + 1)
+                    inner = iso20022.content_namespace(local, own_namespace)
+                    self.add_children(element, child, "", own_scope, inner, depth + 1)
                 if not (child.fields or child.children):
                     child.fields["#text"] = ""
                 continue

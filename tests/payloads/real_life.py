@@ -34,6 +34,12 @@ SUPPLIERS: tuple[Payment, ...] = (
 # --- Payments ---
 
 
+def iban(number: int, bank: int = 50010517) -> str:
+    """Return a German IBAN with correct check digits."""
+    account = f"{bank:08}{number:010}"
+    return f"DE{98 - int(f'{account}131400') % 97:02}{account}"
+
+
 def order(*blocks: str, head: str = "") -> bytes:
     """Return an ISO 20022 payment order (pain.001.001.09) made of the given blocks.
 

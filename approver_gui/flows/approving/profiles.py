@@ -30,7 +30,6 @@ from approver_gui.flows.files import read_file
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.payloads import key_history
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.payment_columns import has_iban_checksum, is_iban
 from approver_gui.payloads.payment_runs import RunDetails, due_day, payments_of
 from approver_gui.payloads.payments import summarise
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, CheckOutcome, PayloadPreview
@@ -59,14 +58,8 @@ class BaselineFile:
 
     @property
     def warnings(self) -> tuple[Sentence, ...]:
-        """The reader's warnings, and the IBANs that are probably mistyped."""
-        message = say("The IBAN of {name} has wrong check digits: {account}")
-        mistyped = (
-            message.put(name=payee.name, account=payee.account)
-            for payee in dict.fromkeys(self.preview.traits.payees)
-            if is_iban(payee.account) and not has_iban_checksum(payee.account)
-        )
-        return (*self.preview.doubts, *mistyped)
+        """The reader's warnings, which include mistyped IBANs."""
+        return self.preview.doubts
 
 
 def read_baseline_files(paths: Iterable[Path]) -> tuple[BaselineFile, ...]:

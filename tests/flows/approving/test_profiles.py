@@ -186,7 +186,7 @@ def test_mistyped_iban_in_a_payee_list_is_a_warning(tmp_path):
     )
     (file,) = read_baseline_files([path])
     assert [*map(str, file.warnings)] == [
-        f"The IBAN of Bolt has wrong check digits: {mistyped}"
+        f"The IBAN in row 3 (Bolt) has wrong check digits: {mistyped}."
     ]
 
 

@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Finds mistyped IBANs, and account numbers that a spreadsheet has rounded.
+
+Source: ISO 13616 for the check digits, and SWIFT's IBAN Registry (release 101) for lengths.
+"""
+
+import re
+from collections.abc import Sequence
+from string import ascii_uppercase
+
+from approver_gui.payloads.preview import CheckOutcome, PayloadCheck, Value, about_rows
+from approver_gui.text import Sentence, say
+
+_LENGTHS = {
+    country: int(length)
+    for country, length in re.findall(
+        r"([A-Z]+)([0-9]+)",
+        "AD24 AE23 AL28 AT20 AZ28 BA20 BE16 BG22 BH22 BI27 BR29 BY28 CH21 CR22 CY28 CZ24 DE22"
+        " DJ27 DK18 DO28 EE20 EG29 ES24 FI18 FK18 FO18 FR27 GB22 GE22 GI23 GL18 GR27 GT28 HN28"
+        " HR21 HU28 IE22 IL23 IQ23 IS26 IT27 JO30 KW30 KZ20 LB28 LC32 LI21 LT20 LU20 LV21 LY25"
+        " MC27 MD24 ME22 MK19 MN20 MR27 MT31 MU30 NI28 NL18 NO15 OM23 PK24 PL28 PS29 PT25 QA29"
+        " RO24 RS22 RU33 SA24 SC31 SD18 SE24 SI19 SK24 SM27 SO23 ST25 SV28 TL23 TN24 TR26 UA29"
+        " VA22 VG24 XK20 YE30",
+    )
+}
+_LENGTH_TOLERANCE = 4
+"""An account that is not labelled as an IBAN is of another kind if its length differs more."""
+_AS_DIGITS = str.maketrans({letter: str(int(letter, 36)) for letter in ascii_uppercase})
+_IBAN = re.compile(r"[A-Z]{2}[0-9]{2}[A-Z0-9]*")
+_LETTER_AS_CHECK_DIGIT = re.compile(r"[A-Z]{2}(?:[A-Z][0-9]|[0-9][A-Z])")
+_SEPARATORS = re.compile(r"""^[\s="']*IBAN:?|[\s="'.-]+""")
+_ROUNDED = re.compile(r"[0-9](?:[.,][0-9]+E\+?|E\+)[0-9]{1,3}", re.IGNORECASE)
+
+
+def is_rounded(account: str) -> bool:
+    """Return whether an account number is in scientific notation, as in ``4.00112E+11``."""
+    return _ROUNDED.fullmatch(account.strip("=\"' ")) is not None
+
+
+def has_check_digits(iban: str) -> bool:
+    """Return whether an IBAN, in upper case and without spaces, has correct check digits."""
+    return (
+        _IBAN.fullmatch(iban) is not None
+        and "02" <= iban[2:4] <= "98"
+        and int((iban[4:] + iban[:4]).translate(_AS_DIGITS)) % 97 == 1
+    )
+
+
+def account_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
+    """Return a warning that still needs its ``place``, or None if no fault was found.
+
+    Only the IBANs of countries in the registry are checked.
+
+    Args:
+        account: The account as the file states it.
+        is_labelled_iban: Whether its element, key or column heading calls it an IBAN.
+    """
+    if _LENGTHS.get(account[:2]) == len(account) and has_check_digits(account):
+        return None
+    if is_rounded(account):
+        message = say(
+            "The account number in {place} is in scientific notation: {account}. A spreadsheet"
+            " has probably dropped some of its digits."
+        )
+        return message.put(account=account)
+    return _iban_fault(account, is_labelled_iban=is_labelled_iban)
+
+
+def _iban_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
+    iban = _SEPARATORS.sub("", account.upper())
+    length = _LENGTHS.get(iban[:2])
+    if length is None:
+        return None
+    is_near = abs(len(iban) - length) <= _LENGTH_TOLERANCE
+    if is_labelled_iban:
+        is_iban = _IBAN.match(iban) or (is_near and _LETTER_AS_CHECK_DIGIT.match(iban))
+    else:  # Mixed case indicates a cryptocurrency address.
+        is_one_case = account.isupper() or account[1:].islower()
+        is_iban = _IBAN.fullmatch(iban) if is_near and is_one_case else None
+    if not is_iban:
+        return None
+    if len(iban) != length:
+        message = say(
+            "The IBAN in {place} has {count} characters instead of {length}: {account}."
+        )
+        return message.put(count=len(iban), length=length, account=account)
+    if has_check_digits(iban):
+        return None
+    return say("The IBAN in {place} has wrong check digits: {account}.").put(account=account)
+
+
+def failed_account(
+    fault: Sentence, place: Value, name: str, numbers: Sequence[int]
+) -> PayloadCheck:
+    """Return the failed check for a result of ``account_fault``.
+
+    Args:
+        fault: The warning.
+        place: The row, payment or block that states the account.
+        name: The account's owner, if the file names one.
+        numbers: The payments whose rows are marked.
+    """
+    if name:
+        place = Sentence("{place} ({name})").put(place=place, name=name)
+    message = about_rows(fault.put(place=place), say("Invalid account"), numbers)
+    return PayloadCheck("accounts", CheckOutcome.FAILED, message)
