@@ -43,6 +43,13 @@ def review_transaction(
         message = say("The transaction creates a contract. Its code is not decoded.")
         builder.findings.append(doubt("X10", message))
     for delegation in transaction.delegations:
+        if delegation.clears:
+            message = say(
+                "The transaction carries an authorisation (EIP-7702) for the zero address,"
+                " which clears an account's delegation."
+            )
+            builder.findings.append(note("X12", message))
+            continue
         message = say(
             "The transaction carries a delegation (EIP-7702), which puts an account under the"
             " control of the code at {contract}."
@@ -50,7 +57,12 @@ def review_transaction(
         builder.findings.append(doubt("X12", message, contract=delegation.address))
         builder.named.append(delegation.address)
     fee = transaction.gas_limit * transaction.gas_price
-    builder.findings += (_check_fee(fee, chain.coin), _check_chain(chain, network))
+    builder.findings += (_check_fee(fee, chain), _check_chain(chain, network))
+    if chain.has_data_fee:
+        message = say(
+            "{chain} also charges a data fee, which the maximum fee does not include."
+        )
+        builder.findings.append(note("X7", message, chain=chain.label))
     builder.facts += (
         (say("Maximum fee"), chain.coin.format(fee)),
         (say("From"), grouped_address(sender)),
@@ -155,12 +167,17 @@ def _check_spelling(data: TypedData) -> Iterator[Finding]:
         yield note("X2", say("The file defines types that are not used and not signed."))
 
 
-def _check_fee(fee: int, coin: Asset) -> Finding:
+def _check_fee(fee: int, chain: EthereumNetwork) -> Finding:
+    coin, high, excessive = (
+        chain.coin,
+        _HIGH_FEE * chain.fee_scale,
+        _EXCESSIVE_FEE * chain.fee_scale,
+    )
     message = say("The fee can be up to {fee}, which is more than {limit}.")
-    if fee > _EXCESSIVE_FEE:
-        return stop("X7", message, fee=coin.format(fee), limit=coin.format(_EXCESSIVE_FEE))
-    if fee > _HIGH_FEE:
-        return doubt("X7", message, fee=coin.format(fee), limit=coin.format(_HIGH_FEE))
+    if fee > excessive:
+        return stop("X7", message, fee=coin.format(fee), limit=coin.format(excessive))
+    if fee > high:
+        return doubt("X7", message, fee=coin.format(fee), limit=coin.format(high))
     message = say("The maximum fee of {fee} is within the limits.")
     return good("X7", message, fee=coin.format(fee))
 

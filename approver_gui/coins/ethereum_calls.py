@@ -200,6 +200,8 @@ class CallReader:
         self._builder.transfers.append(Transfer(to, units, asset))
         if not units:  # Nothing is lost. Wallets cancel a transaction with such a payment.
             return
+        if not contract and self._chain.wraps_coin(to):  # The payer receives WETH in return.
+            return
         if to == contract:
             message = say("The tokens are sent to the token's own contract and will be lost.")
             self._add(stop("X8", message))

@@ -6,6 +6,7 @@ the Ethereum Yellow Paper.
 """
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import NamedTuple, Union
 
@@ -16,6 +17,7 @@ from approver_gui.signing.checks import stop
 from approver_gui.text import say
 
 ADDRESS_BYTES, WORD_BYTES = 20, 32
+ZERO_ADDRESS = "0x" + "00" * ADDRESS_BYTES
 RlpItem = Union[bytes, list["RlpItem"]]  # noqa: UP007 - the alias is recursive
 _STRING, _LIST, _LONGEST_SHORT, _MAX_DEPTH = 0x80, 0xC0, 55, 6
 _BLOB_TYPE, _DELEGATION_MAGIC = 3, 5
@@ -40,6 +42,11 @@ class Delegation(NamedTuple):
     y_parity: int
     r: int
     s: int
+
+    @property
+    def clears(self) -> bool:
+        """Whether it removes the account's delegation instead of setting one."""
+        return self.address == ZERO_ADDRESS
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +142,7 @@ def parse_transaction(untrusted: bytes) -> EthereumTransaction:
 
     Raises TransactionError if the transaction is malformed or not supported.
     """
-    kind = _type_of(untrusted[0])
+    kind = _type_of(untrusted)
     items, names = decode_rlp(untrusted[1:] if kind else untrusted), _FIELDS[kind]
     wrong_fields = say("The data does not have the fields of a transaction of type {type}.")
     if not isinstance(items, list):
@@ -175,19 +182,31 @@ def parse_transaction(untrusted: bytes) -> EthereumTransaction:
     )
 
 
-def _type_of(first: int) -> int:
+def _type_of(untrusted: bytes) -> int:
+    first = untrusted[0]
     if first >= _LIST:
         return 0
     if first == _DELEGATION_MAGIC:
-        message = say(
-            "This is a delegation (EIP-7702). It gives a contract full control of the account."
-        )
-        raise TransactionError(stop("X12", message))
+        raise _refuse_authorisation(untrusted[1:])
     if first == _BLOB_TYPE:
         raise malformed(say("Blob transactions (type 3) are not supported."))
     if first == 0 or first not in _FIELDS:
         raise malformed(say("The data is not an Ethereum transaction of type 0, 1, 2 or 4."))
     return first
+
+
+def _refuse_authorisation(untrusted: bytes) -> TransactionError:
+    with suppress(TransactionError):
+        if _list(decode_rlp(untrusted), "authorization", 3)[1] == bytes(ADDRESS_BYTES):
+            message = say(
+                "This authorisation (EIP-7702) is for the zero address, so it clears the"
+                " account's delegation. Signing an authorisation is not supported."
+            )
+            return malformed(message)
+    message = say(
+        "This is a delegation (EIP-7702). It gives a contract full control of the account."
+    )
+    return TransactionError(stop("X12", message))
 
 
 def _access(item: RlpItem) -> tuple[str, tuple[bytes, ...]]:

@@ -222,9 +222,9 @@ def test_largest_possible_fee_is_shown_in_full():
     ("chain", "network", "expected", "text"),
     [
         (11155111, "eip155:11155111", [], "only on Sepolia"),
-        (137, "eip155:137", ["X9 doubt"], "Chain 137 is unknown"),
+        (56, "eip155:56", ["X9 doubt"], "Chain 56 is unknown"),
         (1, "eip155:11155111", ["X9 stop"], "is for Ethereum, but the request is for Sepolia"),
-        (137, ETHEREUM, ["X9 stop"], "is for chain 137"),
+        (56, ETHEREUM, ["X9 stop"], "is for chain 56"),
         (0, ETHEREUM, ["X9 stop"], "would work on every chain"),
     ],
 )

@@ -64,8 +64,13 @@ class ProfileChange:
         if self.requester is not None and not is_hsm_name(self.requester):
             message = say("The requester {value} is not a valid HSM user name.")
             raise ProfileOptionError(message.put(value=self.requester))
-        chains = (*(() if "chain" in unset else profile.chains), *map(_chain, self.chains))
-        tokens = (*(() if "token" in unset else profile.tokens), *map(_token, self.tokens))
+        # A stored entry stays valid if it has since been built in, although it has no effect.
+        old_chains = {chain_text(chain): chain for chain in profile.chains}
+        old_tokens = {token_text(token): token for token in profile.tokens}
+        chains = [] if "chain" in unset else [*profile.chains]
+        tokens = [] if "token" in unset else [*profile.tokens]
+        chains += (old_chains.get(text) or _chain(text) for text in self.chains)
+        tokens += (old_tokens.get(text) or _token(text) for text in self.tokens)
         has_limit = unset.isdisjoint(("limit", "cap", "currency"))
         changed = replace(
             profile,

@@ -96,7 +96,7 @@ class NetworkChoice(QWidget):
         if self.name():
             return ""
         if self.list.thing() == _ANY_CHAIN:
-            return tr("Enter the chain ID as a decimal number, such as 137.")
+            return tr("Enter the chain ID as a decimal number, such as 56.")
         return tr("Choose the network.")
 
     def clear(self) -> None:

@@ -215,7 +215,7 @@ def test_unambiguous_amount_is_read(approver, text):
         {"requester": "user 9"},
         {"chains": ["1=Mine,ETH"]},
         {"tokens": [f"1:{USDC.lower()}=USDC,18"]},
-        {"tokens": [f"137:{USDC.replace('A', 'a')}=USDC,6"]},
+        {"tokens": [f"56:{USDC.replace('A', 'a')}=USDC,6"]},
     ],
 )
 def test_invalid_setting_changes_nothing(approver, settings):
@@ -247,11 +247,23 @@ def test_named_token_is_known_unless_it_is_built_in():
     assert str(chain.token(other).format(150)) == "1.5 XYZ (named by you)"
 
 
-def test_named_chain_is_known_and_labelled(approver):
+def test_stored_chain_that_is_now_built_in_opens_and_can_be_saved_again(approver):
+    profiles = approver.flow.profiles
+    set_profile(approver, chains=["987654=Mine,ABC"])
+    (path,) = (approver.folder / "profiles").glob("*.json")
+    path.write_text(path.read_text().replace("987654", "137"))
+    profiles.set(KEY, ProfileChange(chains=["137=Mine,ABC"], unset=["chain"]))
     transaction = Transaction(ethereum_payment(chain=137), "eip155:137", "payment.txt")
     opened = approver.flow.open(transaction.write(approver.stick)[0])
+    assert [chain.name for chain in opened.profile.chains] == ["Mine"]
+    assert (marks(opened, "X9"), "1 POL to" in str(opened.question)) == (["good"], True)
+
+
+def test_named_chain_is_known_and_labelled(approver):
+    transaction = Transaction(ethereum_payment(chain=56), "eip155:56", "payment.txt")
+    opened = approver.flow.open(transaction.write(approver.stick)[0])
     assert marks(opened, "X9") == ["doubt"]
-    set_profile(approver, chains=["137=Polygon,POL"])
+    set_profile(approver, chains=["56=BNB Chain,BNB"])
     opened = approver.flow.refresh(opened)
     assert marks(opened, "X9") == ["good"]
-    assert "POL (named by you)" in str(opened.question)
+    assert "BNB (named by you)" in str(opened.question)
