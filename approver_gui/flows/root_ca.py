@@ -95,6 +95,7 @@ class IssuedRow:
     is_revoked: bool
     verdict: Verdict
     status: Sentence
+    reason: str = ""  # of its revocation, as RFC 5280 spells it
 
 
 @dataclass(frozen=True, slots=True)
@@ -197,6 +198,8 @@ def _row(certificate: IssuedCertificate, purposes: tuple[str, ...], now: datetim
     verdict, status, expiry = Verdict.GOOD, say("Valid"), certificate.expires_at
     if certificate.revoked_at:
         status = say("Revoked on {day}").put(day=day_of(certificate.revoked_at))
+        if certificate.reason == "certificateHold":
+            status = say("On hold since {day}").put(day=day_of(certificate.revoked_at))
         verdict = Verdict.STOP
     elif expiry <= now:
         verdict, status = Verdict.STOP, say("Expired")
@@ -211,6 +214,7 @@ def _row(certificate: IssuedCertificate, purposes: tuple[str, ...], now: datetim
         certificate.revoked_at is not None,
         verdict,
         status,
+        certificate.reason,
     )
 
 

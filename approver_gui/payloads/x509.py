@@ -552,9 +552,12 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
     if start and end:
         facts.append(("days", str(round((end - start).total_seconds() / _SECONDS_PER_DAY))))
     checks = check_strength(owner, None, algorithms, is_root=False)
+    summary = say("{count} certificates revoked by {issuer}")
+    if len(lines) == 1:
+        summary = say("1 certificate revoked by {issuer}")
     return PayloadPreview(
         say("certificate revocation list (CRL)"),
-        say("{count} certificates revoked by {issuer}").put(count=len(lines), issuer=owner),
+        summary.put(count=len(lines), issuer=owner),
         (*([table] if lines else []), *_sections(rows, extensions)),
         notes=tuple(_scope_notes(extensions, lines)),
         traits=ComparableFacts(

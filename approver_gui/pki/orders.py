@@ -52,6 +52,7 @@ from approver_gui.pki.record import (
     is_from,
     read_issuer,
     read_objects,
+    revocation_reason,
     scan,
 )
 from approver_gui.text import grouped, same_name, say
@@ -85,6 +86,7 @@ REASONS = (
     *("cessationOfOperation", "privilegeWithdrawn", "aACompromise"),
 )
 """The reasons for a revocation. It is permanent, so certificateHold is not among them."""
+_HOLD_INSTRUCTION = x509.ObjectIdentifier("2.5.29.23")  # RFC 3280 5.3.2
 _HASHES = {"sha256": hashes.SHA256(), "sha384": hashes.SHA384(), "sha512": hashes.SHA512()}
 _PRIVATE_HALVES: Mapping[type, Any] = {
     rsa.RSAPublicKey: rsa.RSAPrivateKey,
@@ -470,9 +472,10 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
             " set first = true if this CA has never issued one"
         )
         raise order.error("first", message)
-    revoked = {entry.serial_number for entry in entries}
-    added = _revocations(order, issuer, min(begin, now))
-    entries += (entry for entry in added if entry.serial_number not in revoked)
+    listed = {entry.serial_number: entry for entry in entries}
+    ordered = {e.serial_number: e for e in _revocations(order, issuer, min(begin, now), listed)}
+    entries = [ordered.get(entry.serial_number, entry) for entry in entries]
+    entries += (entry for serial, entry in ordered.items() if serial not in listed)
     builder = x509.CertificateRevocationListBuilder(
         issuer.subject, revoked_certificates=entries
     )
@@ -482,25 +485,48 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
 
 
 def _revocations(
-    order: OrderTable, issuer: x509.Certificate, moment: datetime
+    order: OrderTable,
+    issuer: x509.Certificate,
+    moment: datetime,
+    listed: Mapping[int, x509.RevokedCertificate],
 ) -> Iterator[x509.RevokedCertificate]:
+    """Yield the entries that an order asks for. ``listed`` has those of the newest CRL."""
     reasons: dict[int, str] = {}
     for table in order.tables("revoke"):
         table.allow_only(("certificate", "reason"))
         serial = table.file("certificate", lambda path: _revocable_serial(path, issuer))
         reason = table.text("reason", one_of(REASONS)) if "reason" in table else REASONS[0]
+        before = revocation_reason(listed[serial]) if serial in listed else None
+        if "reason" not in table and before in REASONS[1:]:
+            message = say(
+                "the certificate is already revoked with the reason {reason}; specify a reason"
+                " to change it, or remove this entry"
+            )
+            raise table.error("reason", message.put(reason=before))
         if reasons.setdefault(serial, reason) != reason:
             message = say(
                 "an earlier entry gives a different revocation reason for the same certificate"
             )
             raise table.error("reason", message)
     for serial, reason in reasons.items():
-        entry = x509.RevokedCertificateBuilder(serial).revocation_date(moment)
-        if reason != REASONS[0]:  # RFC 5280 5.3.1 omits "unspecified"
-            entry = entry.add_extension(
-                x509.CRLReason(x509.ReasonFlags(reason)), critical=False
-            )
-        yield entry.build()
+        yield _crl_entry(serial, reason, moment, listed.get(serial))
+
+
+def _crl_entry(
+    serial: int, reason: str, moment: datetime, earlier: x509.RevokedCertificate | None
+) -> x509.RevokedCertificate:
+    """Build a CRL entry. If it replaces an earlier one, only the reason changes."""
+    kept: list[x509.Extension[x509.ExtensionType]] = []
+    if earlier is not None and (before := revocation_reason(earlier)) != "removeFromCRL":
+        if before == reason:
+            return earlier
+        moment = earlier.revocation_date_utc
+        outdated = x509.CRLReason.oid, _HOLD_INSTRUCTION
+        kept = [item for item in earlier.extensions if item.oid not in outdated]
+    entry = x509.RevokedCertificateBuilder(serial, extensions=kept).revocation_date(moment)
+    if reason != REASONS[0]:  # RFC 5280 5.3.1 omits "unspecified"
+        entry = entry.add_extension(x509.CRLReason(x509.ReasonFlags(reason)), critical=False)
+    return entry.build()
 
 
 def _revocable_serial(path: Path, issuer: x509.Certificate) -> int:

@@ -12,7 +12,7 @@ from tests.flows.approving.operation import PAYLOAD, USER, a_sheet, key_token, l
 from tests.headless.codes import DONE, FILE
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.numbered import numbered_payments
-from tests.pki.test_drafts import CA, STRANGER, certificate
+from tests.pki.test_drafts import CA, STRANGER, certificate, crl
 
 SIGNER = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 BINARY = bytes(range(256))
@@ -180,3 +180,15 @@ def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name
         "(validity: 2026-01-01"
     )
     assert expected in " ".join(output.split())
+
+
+def test_inspect_names_the_approved_certificate_that_a_crl_revokes(keyed, tmp_path):
+    data = certificate(subject="pay.example.com", key=STRANGER)
+    issued = lay_payload(tmp_path / "first", "pay.tbs", data)
+    revoking = lay_payload(tmp_path / "second", "crl.tbs", crl(1, [1]), hsms=2)
+    assert "pay.example.com" not in keyed.run("inspect", revoking).out
+    out = tmp_path / "signed.json"
+    assert keyed.run("sign", issued, *SIGNER, "--out", out, typed=(PASSPHRASE,)).code == DONE
+    output = " ".join(keyed.run("inspect", revoking).out.split())
+    assert "Revoke pay.example.com (CRL of Root: 1 revoked;" in output
+    assert "1 certificate revoked by Root" in output

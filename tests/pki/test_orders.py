@@ -281,7 +281,7 @@ def test_new_crl_keeps_the_entries_of_the_previous_crl_unchanged(ca):
         entry = entry.add_extension(value, critical=False)
     last = ca.foreign_crl("7.crl", [entry.build()])
     revoke = [
-        {"certificate": f"{n}.pem", "reason": "keyCompromise"} for n in ("old", "new", "new")
+        {"certificate": f"{n}.pem", "reason": "superseded"} for n in ("old", "new", "new")
     ]
     draft = ca.draft(CRL | {"revoke": revoke})
     kept, _added = children(children(draft.data)[5])

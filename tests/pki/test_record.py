@@ -156,3 +156,46 @@ def test_work_grows_linearly_with_the_certificates_of_an_earlier_root_of_the_sam
     (ca.folder / "root-earlier.pem").unlink()
     with pytest.raises(RefusedError, match="its signature does not verify"):
         record_of(ca)
+
+
+def list_leaf(ca, reason, *extensions):
+    """Save a CRL that has listed the leaf for nine days."""
+    values = (x509.CRLReason(x509.ReasonFlags(reason)), *extensions)
+    entry = x509.RevokedCertificateBuilder(
+        record_of(ca).certificates[0].serial,
+        NOW - timedelta(9),
+        [x509.Extension(value.oid, False, value) for value in values],
+    )
+    ca.foreign_crl("7.crl", [entry.build()])
+
+
+@pytest.mark.parametrize(
+    ("before", "ordered", "expected", "age"),
+    [
+        ("certificateHold", {"reason": "keyCompromise"}, "keyCompromise", 9),
+        ("certificateHold", {}, "unspecified", 9),
+        ("superseded", {"reason": "keyCompromise"}, "keyCompromise", 9),
+        ("superseded", {"reason": "unspecified"}, "unspecified", 9),
+        ("removeFromCRL", {"reason": "superseded"}, "superseded", 0),
+    ],
+)
+def test_revoking_a_listed_certificate_changes_its_reason(ca, before, ordered, expected, age):
+    list_leaf(ca, before)
+    ca.issue("8.crl", CRL | {"revoke": [{"certificate": "leaf.pem", **ordered}]})
+    record = record_of(ca)
+    leaf = record.certificates[0]
+    assert (leaf.reason, leaf.revoked_at) == (expected, NOW - timedelta(age))
+    assert (record.crl.number, record.crl.entries) == (8, 1)
+
+
+def test_changed_revocation_keeps_its_invalidity_date_but_not_its_hold_instruction(ca):
+    since = x509.InvalidityDate(NOW.replace(year=2029, tzinfo=None))
+    hold = x509.UnrecognizedExtension(x509.ObjectIdentifier("2.5.29.23"), b"\6\1\1")
+    list_leaf(ca, "certificateHold", since, hold)
+    (entry,) = ca.draft(CRL | {"revoke": [{"certificate": "leaf.pem"}]}).parsed
+    assert [item.value for item in entry.extensions] == [since]
+
+
+def test_revoking_a_revoked_certificate_without_a_reason_is_refused(ca):
+    with pytest.raises(RefusedError, match="already revoked with the reason superseded"):
+        ca.draft(CRL | {"revoke": [{"certificate": "leaf.pem"}]})

@@ -238,13 +238,25 @@ class PublishCrlDialog(OrderDialog):
         question = tr("Revoke a certificate") if revoked else tr("Publish the next CRL")
         super().__init__(question, context, ca, parent)
         self._revoked, self.reason = revoked, ComboBox()
-        self.reason.offer([(code, translate(name)) for code, name in root_ca.REASONS.items()])
+        reasons = {code: translate(name) for code, name in root_ca.REASONS.items()}
+        before = reasons.pop(revoked.reason, revoked.reason) if revoked else ""
+        if before:  # a change should not lose information by default
+            reasons.pop("unspecified", None)
+        self.reason.offer([*reasons.items()])
         if revoked:
             text = tr(
                 "The next CRL will revoke {subject} (serial number {serial}). A revocation is"
                 " permanent, and takes effect when you distribute that CRL."
             )
-            self.note(text.format(subject=revoked.subject, serial=revoked.serial))
+            if before:
+                text = tr(
+                    "{subject} (serial number {serial}) is already in the CRL, with the reason:"
+                    " {reason}. The next CRL will change the reason and keep the date. A"
+                    " revocation is permanent."
+                )
+            self.note(
+                text.format(subject=revoked.subject, serial=revoked.serial, reason=before)
+            )
             self.field(tr("Reason"), self.reason)
         if ca.crl:
             text = tr("CRL {next} includes all revocations from CRL {last}.")

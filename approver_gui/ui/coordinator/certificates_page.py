@@ -258,7 +258,7 @@ class CertificatesPage(Page):
             action.setEnabled(is_logged_in)
         has_rows = bool(self.ca and self.ca.issued)
         self.revoke.setVisible(has_rows)
-        self.revoke.setEnabled(is_logged_in and row is not None and not row.is_revoked)
+        self.revoke.setEnabled(is_logged_in and row is not None)
         self._hint.tell(
             tr("Select a certificate to revoke it.") if has_rows and not row else ""
         )

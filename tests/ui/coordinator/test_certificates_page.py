@@ -128,6 +128,19 @@ def create_root(operator: Operator, folder: Path) -> None:
     assert page.crl_status.mark == "doubt"
 
 
+def change_reason(operator: Operator) -> None:
+    page = operator.certificates()
+    page.issued.view.choose(0)
+    operator.press(page.revoke)
+    dialog = operator.stage.dialog(PublishCrlDialog)
+    assert "already in the CRL, with the reason: Superseded" in told(dialog)
+    assert dialog.reason.findText("Superseded") == -1
+    dialog.reason.choose("keyCompromise")
+    operator.submit(dialog)
+    operator.approve_and_execute()
+    assert [row.reason for row in operator.certificates().ca.issued] == ["keyCompromise"]
+
+
 def issue_intermediate(operator: Operator, folder: Path) -> None:
     stage = operator.stage
     operator.openssl(f"req -new {NEW_KEY} -keyout ca.key -subj /CN=Issuing -out ca.csr")
@@ -195,12 +208,13 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     page.issued.view.choose(0)
     operator.press(page.revoke)
     dialog = stage.dialog(PublishCrlDialog)
-    dialog.reason.choose("cACompromise")
+    dialog.reason.choose("superseded")
     operator.submit(dialog)
     operator.approve_and_execute()
     assert "certificate revoked" in operator.openssl(f"{verify} ca/crl-2.crl leaf.pem")
     (row,) = operator.certificates().ca.issued
     assert row.is_revoked
+    change_reason(operator)
 
     # The saved orders work with `prepare` and with the signing form.
     (order,) = folder.glob("orders/*-issuing.toml")
