@@ -5,10 +5,14 @@ A change output is recognised only by its script. Derivation paths and other lab
 are not signed, so they are never used to classify an output as change.
 """
 
+import json
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 
+from approver_gui.coins.bitcoin_rpc import RpcFields
 from approver_gui.coins.bitcoin_scripts import OP_RETURN, key_scripts, script_address
 from approver_gui.coins.bitcoin_signing import Spend, input_digests, verify_inputs
+from approver_gui.coins.bitcoin_size import FeeRate, estimate_fee_rate
 from approver_gui.coins.hashes import sha256
 from approver_gui.coins.networks import BITCOIN, BTC, BitcoinNetwork
 from approver_gui.coins.psbt import (
@@ -27,7 +31,7 @@ from approver_gui.coins.review import ReviewBuilder, TransactionReview, Transfer
 from approver_gui.payloads.display import grouped_address
 from approver_gui.payloads.preview import Field, PreviewSection, Value, moment
 from approver_gui.signing.checks import Finding, doubt, good, stop
-from approver_gui.text import Sentence, grouped, say
+from approver_gui.text import Figures, Sentence, grouped, say
 
 COIN = 10**8
 _ALL_COINS = 21_000_000 * COIN
@@ -39,7 +43,9 @@ _SHOWN_ELSEWHERE: dict[type[FieldType], Collection[FieldType]] = {
 }
 
 
-def review_psbt(psbt: Psbt, public_key: bytes, network: BitcoinNetwork) -> TransactionReview:
+def review_psbt(
+    psbt: Psbt, public_key: bytes, network: BitcoinNetwork, rpc_fields: RpcFields = ()
+) -> TransactionReview:
     """Review a PSBT for one key. Raises TransactionError if the key cannot sign it safely."""
     spends = verify_inputs(psbt, public_key)
     ours = [spend for spend in spends if spend.is_ours]
@@ -69,20 +75,41 @@ def review_psbt(psbt: Psbt, public_key: bytes, network: BitcoinNetwork) -> Trans
     builder.findings += (_check_fee(fee, paid or change), *_check_network(network))
     message = say("The amounts of all inputs are verified.")
     builder.findings.append(good("X3", message))
+    rate = estimate_fee_rate(psbt, spends, fee)
     builder.facts += (
         (say("Fee"), BTC.format(fee)),
+        (say("Estimated fee rate"), _format_rate(rate)),
         (say("Back to the same wallet"), BTC.format(change)),
         *_sources(ours, network),
     )
     builder.sections += (_input_table(psbt, spends, network), *_other_sections(psbt))
-    detail = say("Fee {fee}. Back to the same wallet {change}.")
-    return builder.build(
+    _read_rpc_fields(builder, rpc_fields, fee)
+    detail = say("Fee {fee}. Back to the same wallet {change}. Estimated fee rate {rate}.")
+    review = builder.build(
         say("Bitcoin transaction (PSBT)"),
         input_digests(psbt.transaction, ours),
-        detail.put(fee=BTC.format(fee), change=BTC.format(change)),
+        detail.put(fee=BTC.format(fee), change=BTC.format(change), rate=_format_rate(rate)),
         fee=fee,
         change=change,
     )
+    return review if rate.is_upper_bound else replace(review, fee_rate=rate.sat_per_vbyte)
+
+
+def _format_rate(rate: FeeRate) -> Sentence:
+    message = say("at most {rate} sat/vB") if rate.is_upper_bound else Sentence("{rate} sat/vB")
+    return message.put(rate=Figures(f"{rate.sat_per_vbyte:,f}"))
+
+
+def _read_rpc_fields(builder: ReviewBuilder, fields: RpcFields, fee: int) -> None:
+    """Show the JSON fields around a PSBT, and warn if they state a different fee."""
+    if not fields:
+        return
+    rows = tuple((json.dumps(name), json.dumps(value)) for name, value in fields)
+    builder.sections.append(PreviewSection(say("Other JSON fields (not signed)"), rows))
+    stated = [value for name, value in fields if name == "fee"]
+    if any(isinstance(value, int | float) and value != fee / COIN for value in stated):
+        message = say("The JSON states a different fee. The transaction pays a fee of {fee}.")
+        builder.findings.append(doubt("X7", message, fee=BTC.format(fee)))
 
 
 def _change_scripts(

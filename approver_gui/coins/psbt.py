@@ -243,8 +243,8 @@ def read_number(fields: Fields, name: FieldType, default: int | None = None) -> 
 
 
 def parse_psbt(untrusted: bytes) -> Psbt:
-    """Parse a binary PSBT. Raises TransactionError."""
-    reader = ByteReader(untrusted)
+    """Parse a binary PSBT, ignoring line breaks after it. Raises TransactionError."""
+    reader = ByteReader(untrusted.rstrip(b"\r\n"))  # A PSBT always ends with a zero byte.
     if reader.take(len(MAGIC)) != MAGIC:
         raise malformed(say("The file is not a PSBT."))
     top = reader.fields()

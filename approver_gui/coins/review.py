@@ -4,6 +4,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from decimal import Decimal
 
 from approver_gui.coins.networks import Asset, Network
 from approver_gui.payloads.display import grouped_address
@@ -49,6 +50,9 @@ class TransactionReview:
     fee: int | None  # for Ethereum, the maximum; None for typed data
     change: int  # the satoshis that return to the same wallet
     preview: PayloadPreview = field(repr=False)
+    fee_rate: Decimal | None = (
+        None  # in sat/vB, if a Bitcoin transaction's size can be estimated
+    )
 
     @property
     def verdict(self) -> Verdict:

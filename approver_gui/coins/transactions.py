@@ -14,6 +14,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from approver_gui.coins import bitcoin, ethereum, psbt
+from approver_gui.coins.bitcoin_rpc import RpcFields, parse_response
 from approver_gui.coins.bitcoin_scripts import key_scripts, script_address
 from approver_gui.coins.bitcoin_signing import add_signatures
 from approver_gui.coins.ethereum_transaction import (
@@ -74,7 +75,8 @@ def _read(
     if names and isinstance(network, EthereumNetwork):
         network = replace(network, names=names)
     if isinstance(network, BitcoinNetwork):
-        review = bitcoin.review_psbt(_parse_bitcoin(untrusted)[0], public_key, network)
+        unsigned, _encode, rpc_fields = _parse_bitcoin(untrusted)
+        review = bitcoin.review_psbt(unsigned, public_key, network, rpc_fields)
     elif isinstance(content := _parse_ethereum(untrusted), TypedData):
         review = ethereum.review_typed_data(content, public_key, network)
         review = replace(review, preview=with_text_check(review.preview))
@@ -103,7 +105,8 @@ def finish_transaction(
 ) -> SignedTransaction:
     """Verify the cluster's signatures, one for each digest, and add them to the transaction.
 
-    A PSBT keeps its encoding and is not finalised. Ethereum results are written in hex.
+    A PSBT keeps its encoding, without any JSON around it, and is not finalised. Ethereum
+    results are written in hex.
     Raises TransactionError if a signature is missing or does not verify.
     """
     digests = read_transaction(untrusted, public_key, network).digests
@@ -118,7 +121,7 @@ def finish_transaction(
     pairs = zip(digests, signatures, strict=True)
     verified = [normalise(public_key, digest, raw) for digest, raw in pairs]
     if isinstance(parse_network(network), BitcoinNetwork):
-        unsigned, encode = _parse_bitcoin(untrusted)
+        unsigned, encode, _rpc_fields = _parse_bitcoin(untrusted)
         data = encode(add_signatures(unsigned, public_key, verified).encode())
         return SignedTransaction(data, say("Signed PSBT"), ".signed.psbt")
     content, (signature,) = _parse_ethereum(untrusted), verified
@@ -153,23 +156,28 @@ def require_size(size: int, network: str) -> None:
 # --- Encodings ---
 
 
-def _parse_bitcoin(untrusted: bytes) -> tuple[psbt.Psbt, Callable[[bytes], bytes]]:
-    """Parse a PSBT in binary, base64 or hex.
+def _parse_bitcoin(untrusted: bytes) -> tuple[psbt.Psbt, Callable[[bytes], bytes], RpcFields]:
+    """Parse a PSBT in binary, base64 or hex, or in a JSON response of Bitcoin Core.
 
-    Returns the PSBT and a function that encodes the signed result in the same way.
+    Returns the PSBT, a function that encodes the signed result in the same way, and the
+    response's other fields.
     """
     require_size(len(untrusted), "bitcoin")
     if untrusted.startswith(psbt.MAGIC):
-        return psbt.parse_psbt(untrusted), bytes
+        return psbt.parse_psbt(untrusted), bytes, ()
     text = _compact(_text(untrusted))
+    fields: RpcFields = ()
+    if text.startswith("{"):
+        encoded, fields = parse_response(untrusted)
+        text = _compact(encoded)
     if text.startswith(_PSBT_IN_BASE64):
         try:
             data = base64.b64decode(text + "=" * (-len(text) % 4), validate=True)
         except (binascii.Error, ValueError) as error:
             raise malformed(say("The base64 text of the PSBT is damaged.")) from error
-        return psbt.parse_psbt(data), lambda signed: base64.b64encode(signed) + b"\n"
+        return psbt.parse_psbt(data), lambda signed: base64.b64encode(signed) + b"\n", fields
     if (data := _from_hex(text)).startswith(psbt.MAGIC):
-        return psbt.parse_psbt(data), _hex_line
+        return psbt.parse_psbt(data), _hex_line, fields
     message = say("The file is not a PSBT in binary, base64 or hex.")
     hint = say("Export the transaction as a PSBT, or choose the network that the file is for.")
     raise TransactionError(stop("X2", message), hint)

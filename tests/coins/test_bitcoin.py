@@ -68,6 +68,40 @@ def double_hash(data):
     return hashlib.sha256(hashlib.sha256(data).digest()).digest()
 
 
+# --- The fee rate ---
+
+
+@pytest.mark.parametrize(
+    ("form", "vbytes"),
+    [
+        ("p2wpkh", 110),
+        ("p2sh-p2wpkh", 133),
+        ("p2sh-p2wpkh without its script", 133),
+        ("p2pkh", 189),
+        ("p2wsh", 138),
+        ("p2sh-p2wsh", 173),
+    ],
+)
+def test_fee_rate_is_estimated_from_the_signed_size(form, vbytes):
+    result = review([(COIN, *FORMS[form])], [(COIN - 25 * vbytes, PAYEE_SCRIPT)])
+    assert str(result.preview.transaction.detail).endswith("Estimated fee rate 25.00 sat/vB.")
+    assert result.fee_rate == 25
+
+
+def test_fee_rate_is_an_upper_bound_if_another_input_has_an_unknown_script():
+    result = review([OURS, (2000, p2wsh(b"unknown"))], [(COIN, PAYEE_SCRIPT)])
+    assert "Estimated fee rate | at most 13.25 sat/vB" in shown(result.preview)
+    assert result.fee_rate is None
+
+
+def test_padded_signature_of_another_input_does_not_lower_the_fee_rate():
+    plain, padded = (
+        review([OURS, (2000, OTHER.p2wpkh, fields)], [(COIN, PAYEE_SCRIPT)]).fee_rate
+        for fields in ({}, {b"\x08": b"\1" + sized(bytes(9000))})
+    )
+    assert str(plain) == str(padded) == "11.24"
+
+
 # --- Honest files ---
 
 
@@ -82,6 +116,7 @@ def test_payment_from_each_input_type_causes_no_warning(form, version):
     assert headline(result) == f"Pay 1.5 BTC to {in_groups(PAYEE_ADDRESS)}"
     facts = {str(name): str(value) for name, value in result.preview.transaction.key_facts}
     signers = "2 of 2 keys" if "p2wsh" in form else "only this key"
+    assert facts.pop("Estimated fee rate") == f"{result.fee_rate} sat/vB"
     assert facts == {
         "Fee": "0.00003 BTC",
         "Back to the same wallet": "0.49997 BTC",

@@ -110,7 +110,7 @@ def test_two_transactions_in_one_file_are_refused(kind):
         (PSBT.hex().encode(), ETHEREUM, "neither an Ethereum transaction"),
         (base64.b64encode(PSBT), ETHEREUM, "neither an Ethereum transaction"),
         (ethereum_payment(), BITCOIN, "not a PSBT in binary, base64 or hex"),
-        (safe_transaction(), BITCOIN, "not a PSBT in binary, base64 or hex"),
+        (safe_transaction(), BITCOIN, 'does not have exactly one "psbt" string'),
         (b"cHNidP8\xc3\xa4", BITCOIN, "base64 text of the PSBT is damaged"),
         (b"PK\3\4", BITCOIN, "zip archive"),
     ],

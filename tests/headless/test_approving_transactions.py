@@ -56,6 +56,7 @@ def test_inspect_json_describes_the_whole_transaction(console, paths):
         "payments": [{"address": ADDRESS, "units": "150000000", "asset": "BTC", "decimals": 8}],
         "fee": "3000",
         "change": "149997000",
+        "estimated_fee_rate": "10.83",
     }
 
 
