@@ -11,6 +11,7 @@ from approver_gui.coins.ethereum_calls import CallReader
 from approver_gui.coins.ethereum_transaction import EthereumTransaction, key_address
 from approver_gui.coins.networks import Asset, EthereumNetwork
 from approver_gui.coins.review import ReviewBuilder, TransactionReview
+from approver_gui.coins.safe_batches import SafeCall, SafeCallReader
 from approver_gui.coins.typed_data import TypedData
 from approver_gui.payloads.display import grouped_address
 from approver_gui.payloads.preview import PreviewSection, Value, filled, listed
@@ -116,19 +117,10 @@ def _read_safe_transaction(
     call_data = bytes.fromhex(str(data.values["message.data"]).removeprefix("0x"))
     builder.familiar.append(safe)
     builder.exempt.add(safe)
-    if data.number("message.operation"):
-        # The data is not decoded, because it can be made to look like a transfer.
-        message = say(
-            "This is a delegatecall. The code at {contract} can do anything with the Safe,"
-            " including taking all its funds and replacing its owners."
-        )
-        builder.findings.append(stop("X12", message, contract=to))
-        headline = say("Delegatecall: give {contract} full control of the Safe")
-        builder.headline = headline.put(contract=grouped_address(to))
-    elif to == safe and call_data:
-        CallReader(builder, chain).call_safe_itself(call_data)
-    else:
-        CallReader(builder, chain).call(to, data.number("message.value"), call_data)
+    call = SafeCall(
+        data.number("message.operation"), to, data.number("message.value"), call_data
+    )
+    SafeCallReader(builder, chain, safe).read(call)
     if data.number("message.gasPrice"):
         message = say("The Safe pays a gas refund, which can be of any size.")
         builder.findings.append(stop("X12", message))

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Decodes what an Ethereum call does: payments, ERC-20 calls and changes to a Safe's owners.
+"""Decodes what an Ethereum call does: payments, ERC-20 calls and changes to a Safe.
 
 A call that is not decoded always produces a warning or a stop that names it.
 """
@@ -9,7 +9,7 @@ from approver_gui.coins.networks import Asset, EthereumNetwork
 from approver_gui.coins.review import ReviewBuilder, Transfer
 from approver_gui.payloads.display import grouped_address
 from approver_gui.payloads.preview import PreviewSection, Value
-from approver_gui.signing.checks import doubt, good, stop
+from approver_gui.signing.checks import doubt, good, note, stop
 from approver_gui.text import Sentence, grouped, say
 
 UNLIMITED = 2**96 - 1  # Some tokens store allowances in 96 bits.
@@ -43,10 +43,49 @@ _OTHER_FUNCTIONS = {
     "8d80ff0a": "multiSend",
     "ac9650d8": "multicall",
     "610b5925": "enableModule",
+    "e009cfde": "disableModule",
     "e19a9dd9": "setGuard",
+    "e068df37": "setModuleGuard",
+    "7de7edef": "changeMasterCopy",
     "f08a0323": "setFallbackHandler",
 }
-_THRESHOLD = "threshold"  # the only parameter below that is not an address
+_THRESHOLD, _HASH = "threshold", "hash"  # the only parameters below that are not addresses
+_APPROVE_HASH = "d4d9bdcd"
+_SAFE_SETTINGS = {
+    "610b5925": (
+        ("module",),
+        say(
+            "The Safe enables the module {module}. A module can take all funds without the"
+            " owners' signatures."
+        ),
+    ),
+    "e009cfde": (
+        ("prevModule", "module"),
+        say(
+            "The Safe disables the module {module}. Anything that depends on it, such as"
+            " recovery, stops working."
+        ),
+    ),
+    "e19a9dd9": (
+        ("guard",),
+        say("The Safe's guard changes to {guard}. A guard can block every transaction."),
+    ),
+    "e068df37": (
+        ("guard",),
+        say("The Safe's module guard changes to {guard}. It can block or allow every module."),
+    ),
+    "f08a0323": (
+        ("handler",),
+        say(
+            "The Safe's fallback handler changes to {handler}. A handler can accept signatures"
+            " in the Safe's name."
+        ),
+    ),
+    "7de7edef": (
+        ("masterCopy",),
+        say("The Safe's code is replaced by the code at {masterCopy}."),
+    ),
+}
 _OWNER_CHANGES = {
     "0d582f13": (
         ("owner", _THRESHOLD),
@@ -92,6 +131,8 @@ def _arguments(data: bytes, names: tuple[str, ...]) -> dict[str, str | int] | No
         word = data[start : start + WORD_BYTES]
         if name in ("amount", _THRESHOLD):
             values[name] = int.from_bytes(word)
+        elif name == _HASH:
+            values[name] = f"0x{word.hex()}"
         elif any(word[:-ADDRESS_BYTES]):
             return None
         else:
@@ -115,10 +156,12 @@ class CallReader:
         arguments = None if value else _arguments(data, ("address", "amount"))
         if selector in _TOKEN_CALLS and arguments:
             address, units = str(arguments["address"]), int(arguments["amount"])
-            if selector == _APPROVE:
+            if selector == _TRANSFER:
+                self._pay(address, units, self._token(to), to)
+            elif to in self._chain.token_contracts:
                 self.allow(to, address, units)
             else:
-                self._pay(address, units, self._token(to), to)
+                self._approve_unknown(to, address, units)
             return
         if selector in _TOKEN_CALLS:  # Contracts ignore the irregularity and act anyway.
             message = say(
@@ -126,6 +169,13 @@ class CallReader:
                 " sends coins, so its effect cannot be shown."
             )
             self._add(stop("X2", message, contract=to, **values))
+        elif selector == _APPROVE_HASH and (arguments := _arguments(data, (_HASH,))):
+            message = say(
+                "The call of approveHash signs the transaction {hash} of the Safe {safe}. What"
+                " that transaction does cannot be shown."
+            )
+            self._add(stop("X12", message, safe=to, **arguments))
+            self._show(say("Arguments"), arguments)
         elif selector in _RIGHTS:
             message = say(
                 "The call of {function} at {contract} grants rights to someone else. These"
@@ -139,6 +189,8 @@ class CallReader:
                 " anything that this contract allows."
             )
             self._add(doubt("X10", message, contract=to, size=grouped(len(data)), **values))
+            if selector in _SAFE_SETTINGS:  # Other contracts have modules too.
+                self._show(say("Arguments"), _arguments(data, _SAFE_SETTINGS[selector][0]))
         headline = say("Call {function} at {contract}")
         if value:
             headline = say("Call {function} at {contract} and pay it {amount}")
@@ -169,23 +221,56 @@ class CallReader:
         rows = ((say("Spender"), spender), (say("Amount"), token.format(units)))
         self._builder.sections.append(PreviewSection(say("Allowance"), rows))
 
+    def _approve_unknown(self, contract: str, spender: str, number: int) -> None:
+        """Review ``approve``, whose number is an amount in ERC-20 but a token ID in ERC-721."""
+        if number:
+            self.allow(contract, spender, number)
+            message = say(
+                "If {contract} is an NFT contract, {spender} can take NFT number {number}."
+            )
+            self._add(
+                note("X11", message, contract=contract, spender=spender, number=str(number))
+            )
+            return
+        self._token(contract)
+        self._builder.named += (contract, spender)
+        message = say(
+            "If {contract} is an NFT contract, {spender} can take NFT number 0 later, without"
+            " any approval. If it is an ERC-20 token, the allowance is set to zero."
+        )
+        self._add(doubt("X11", message, contract=contract, spender=spender))
+        headline = say("Approve {spender} at an unknown contract")
+        self._builder.headline = headline.put(spender=grouped_address(spender))
+        self._show(say("Arguments"), {"contract": contract, "spender": spender, "number": 0})
+
     def call_safe_itself(self, data: bytes) -> None:
         """Review a call from a Safe to itself. Such calls change the Safe's configuration."""
-        names, message = _OWNER_CHANGES.get(data[:_SELECTOR_BYTES].hex(), ((), Sentence("")))
+        selector, changes = data[:_SELECTOR_BYTES].hex(), _OWNER_CHANGES | _SAFE_SETTINGS
+        names, message = changes.get(selector, ((), Sentence("")))
         arguments = _arguments(data, names) if names else None
+        self._builder.headline = say("Change how the Safe works")
         if arguments is None:
             message = say(
                 "The Safe calls {function} on itself. This can change who controls it, and the"
                 " change cannot be shown."
             )
             self._add(stop("X12", message, function=function_name(data)))
-            self._builder.headline = say("Change how the Safe works")
-            return
-        self._add(doubt("X12", message, **arguments))
-        self._builder.headline = say("Change who controls the Safe")
-        self._builder.named += [str(arguments["owner"])] if "owner" in arguments else []
-        rows: tuple[tuple[Value, Value], ...] = tuple((n, str(v)) for n, v in arguments.items())
-        self._builder.sections.append(PreviewSection(say("Change of owners"), rows))
+            if selector == _APPROVE_HASH:
+                self._show(say("Arguments"), _arguments(data, (_HASH,)))
+        elif selector in _SAFE_SETTINGS:
+            self._add(stop("X12", message, **arguments))
+            self._builder.named.append(str(arguments[names[-1]]))
+            self._show(say("Arguments"), {"function": function_name(data), **arguments})
+        else:
+            self._add(doubt("X12", message, **arguments))
+            self._builder.headline = say("Change who controls the Safe")
+            self._builder.named += [str(arguments["owner"])] if "owner" in arguments else []
+            self._show(say("Change of owners"), arguments)
+
+    def _show(self, title: Sentence, arguments: dict[str, str | int] | None) -> None:
+        if arguments:
+            rows: list[tuple[Value, Value]] = [(n, str(v)) for n, v in arguments.items()]
+            self._builder.sections.append(PreviewSection(title, tuple(rows)))
 
     def _token(self, contract: str) -> Asset:
         if contract not in self._chain.token_contracts:

@@ -28,6 +28,7 @@ from approver_gui.text import Sentence, grouped, say
 
 _PREFIX = re.compile(r"0x|(?:bc|tb|bcrt)1.|.")  # the part that all addresses of a form share
 _END_CHARACTERS = 4
+_MOST_ASSETS = 3  # in a headline
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,7 +102,6 @@ class ReviewBuilder:
     ) -> TransactionReview:
         """Return the review. ``detail`` is shown next to the headline."""
         addresses = self._addresses()
-        headline = self.headline or self._summarise_transfers()
         allowed = say("one signature") if len(digests) == 1 else say("{count} signatures")
         facts = (
             *self.facts,
@@ -112,7 +112,7 @@ class ReviewBuilder:
         rows = tuple((label.put(number=n), d.hex()) for n, d in enumerate(digests, 1))
         preview = PayloadPreview(
             kind,
-            headline,
+            self.summary(),
             (
                 *self._transfer_table(),
                 PreviewSection(say("Summary"), facts),
@@ -162,8 +162,18 @@ class ReviewBuilder:
         sums = ((f"sum:{asset.symbol}", f"{asset.value(units):,f}") for asset, units in totals)
         return (("payments", str(len(self.transfers))), *sums)
 
-    def _summarise_transfers(self) -> Sentence:
-        total = tuple(asset.format(units) for asset, units in self._totals().items())
+    def total(self) -> Sentence | tuple[Sentence, ...]:
+        """Return the sum paid in each asset, or the number of assets if there are many."""
+        totals = self._totals()
+        if len(totals) > _MOST_ASSETS:
+            return say("{count} different assets").put(count=len(totals))
+        return tuple(asset.format(units) for asset, units in totals.items())
+
+    def summary(self) -> Sentence:
+        """Return the headline, or a summary of the transfers if none is set."""
+        if self.headline:
+            return self.headline
+        total = self.total()
         if len(self.transfers) == 1:
             address = grouped_address(self.transfers[0].address)
             return say("Pay {amount} to {address}").put(amount=total, address=address)

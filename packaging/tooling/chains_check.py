@@ -24,7 +24,14 @@ LOCK = ROOT / "packaging/locks/requirements-chains.lock"
 BUILD_LOCK = ROOT / "packaging/locks/requirements-chains-build.lock"
 TOOLS_VARIABLE = "APPROVER_CHAIN_TOOLS"
 """The environment variable that gives the tests the folder of the installed tools."""
-_FROM_NPM = ("anvil", "ERC20Token.json", "Safe.json", "SafeProxy.json")
+_FROM_NPM = (
+    "anvil",
+    "ERC20Token.json",
+    "MultiSendCallOnly.json",
+    "Safe.json",
+    "SafeProxy.json",
+)
+_DEPLOYMENTS = "@safe-global/safe-deployments"
 
 
 def check(python: str, rest: Sequence[str]) -> list[str]:
@@ -63,6 +70,8 @@ def install(folder: Path) -> Path:
     _install_python_packages(base, folder)
     for package in packages:
         npm_source.extract(cache / package.file, _FROM_NPM, folder)
+        if package.name == _DEPLOYMENTS:  # Its files have the same names in every version.
+            shutil.copy(cache / package.file, folder / "safe-deployments.tgz")
     (folder / "anvil").chmod(0o755)
     stamp.write_text(digest, "utf-8")
     return folder

@@ -13,7 +13,7 @@ from eth_utils import to_checksum_address
 
 from tests.chains.ethereum_wallet import call_data
 
-CHAIN_ID = 31337
+CHAIN_ID = 11155111  # Sepolia's, because Safe lists no contracts for anvil's default ID
 _HOST = "127.0.0.1"
 _READY = f"Listening on {_HOST}:"
 
@@ -49,6 +49,12 @@ class Anvil:
         receipt = self.send(None, bytes.fromhex(code[2:]) + arguments)
         assert succeeded(receipt)
         return to_checksum_address(receipt["contractAddress"])
+
+    def install(self, contract: str, address: str) -> bytes:
+        """Put a contract of the Safe package at an address, and return its code."""
+        code = self.request("eth_getCode", self.deploy(contract), "latest")
+        self.request("anvil_setCode", address, code)
+        return bytes.fromhex(code[2:])
 
     def read(self, contract: str, signature: str, *arguments) -> int:
         call = {"to": contract, "data": f"0x{call_data(signature, *arguments).hex()}"}

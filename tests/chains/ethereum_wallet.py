@@ -5,6 +5,7 @@ import json
 
 import eth_abi
 import rlp
+from eth_abi.packed import encode_packed
 from eth_account._utils.legacy_transactions import serializable_unsigned_transaction_from_dict
 from eth_utils import function_signature_to_4byte_selector, to_checksum_address
 
@@ -67,8 +68,17 @@ def members(fields: dict[str, str]) -> list[dict[str, str]]:
     return [{"name": name, "type": kind} for name, kind in fields.items()]
 
 
-def safe_transaction(chain: int, safe: str, to: str, value: int, data: bytes, nonce: int):
-    values = (to, value, data, 0, 0, 0, 0, ZERO_ADDRESS, ZERO_ADDRESS, nonce)
+def multi_send(calls) -> bytes:
+    """Encode a batch. Each call has an operation, a recipient, a value and data."""
+    types = ("uint8", "address", "uint256", "uint256", "bytes")
+    packed = (encode_packed(types, (*head, len(data), data)) for *head, data in calls)
+    return call_data("multiSend(bytes)", b"".join(packed))
+
+
+def safe_transaction(
+    chain: int, safe: str, to: str, value: int, data: bytes, nonce: int, operation: int = 0
+):
+    values = (to, value, data, operation, 0, 0, 0, ZERO_ADDRESS, ZERO_ADDRESS, nonce)
     return {
         "types": {
             "EIP712Domain": members({"chainId": "uint256", "verifyingContract": "address"}),

@@ -8,11 +8,14 @@ themselves.
 import eth_abi
 import pytest
 from eth_account import Account
+from eth_utils import keccak
 
+from approver_gui.coins.transactions import read_transaction
 from tests.chains import ethereum_wallet as wallet
 from tests.chains.anvil import CHAIN_ID, Anvil, running_anvil, succeeded
 from tests.chains.ceremony import Custodian, SignedFile
 from tests.chains.ethereum_wallet import ZERO_ADDRESS, call_data, random_address
+from tests.chains.test_against_eth_abi import published
 
 ETHER, GWEI = 10**18, 10**9
 TOKENS = 10**9  # the initial balance, in base units
@@ -115,16 +118,23 @@ def test_allowance_is_granted_and_revoked(account, dice):
     assert account.tokens(spender, account.address) == [0, TOKENS]
 
 
-def test_safe_executes_a_cosigned_transaction_and_refuses_a_changed_amount(account, dice):
-    chain, cosigner = account.chain, Account.from_key(dice.randbytes(32))
-    safe = chain.deploy("SafeProxy", eth_abi.encode(["address"], [chain.deploy("Safe")]))
-    owners, unused = [account.address, cosigner.address], (ZERO_ADDRESS, b"", ZERO_ADDRESS)
-    setup = call_data(SETUP, owners, 2, *unused, ZERO_ADDRESS, 0, ZERO_ADDRESS)
-    assert succeeded(chain.send(safe, setup))
-    account.fund(safe)
+class SharedSafe:
+    """A funded Safe that needs the signatures of the cluster's account and of a cosigner."""
 
-    def execute(call, changed_call) -> None:
-        document = wallet.safe_transaction(CHAIN_ID, safe, *call, chain.read(safe, "nonce()"))
+    def __init__(self, account: ClusterAccount, dice) -> None:
+        self._account, self._cosigner = account, Account.from_key(dice.randbytes(32))
+        chain, owners = account.chain, [account.address, self._cosigner.address]
+        code = eth_abi.encode(["address"], [chain.deploy("Safe")])
+        self.address = chain.deploy("SafeProxy", code)
+        unused = (ZERO_ADDRESS, b"", ZERO_ADDRESS, ZERO_ADDRESS, 0, ZERO_ADDRESS)
+        assert succeeded(chain.send(self.address, call_data(SETUP, owners, 2, *unused)))
+        account.fund(self.address)
+
+    def execute(self, call, changed_call, operation: int = 0) -> dict:
+        """Sign a call, check that only that call is executed, and return its typed data."""
+        account, cosigner, safe = self._account, self._cosigner, self.address
+        chain, nonce = account.chain, account.chain.read(safe, "nonce()")
+        document = wallet.safe_transaction(CHAIN_ID, safe, *call, nonce, operation)
         signatures = {
             account.address.lower(): account.sign_typed_data(document),
             cosigner.address.lower(): cosigner.sign_typed_data(full_message=document).signature,
@@ -133,7 +143,30 @@ def test_safe_executes_a_cosigned_transaction_and_refuses_a_changed_amount(accou
         rest.append(b"".join(signatures[owner] for owner in sorted(signatures)))
         assert not succeeded(chain.send(safe, call_data(EXECUTE, *changed_call, *rest)))
         assert succeeded(chain.send(safe, call_data(EXECUTE, *call, *rest)))
+        return document
 
+
+def test_safe_executes_the_two_token_payments_that_a_batch_shows(account, dice, tools):
+    safe, payees = SharedSafe(account, dice), [random_address(dice), random_address(dice)]
+    official = published(tools)["v1.4.1/multi_send_call_only"]["deployments"]["canonical"]
+    code = account.chain.install("MultiSendCallOnly", official["address"])
+    assert f"0x{keccak(code).hex()}" == official["codeHash"]
+
+    def batch(*amounts):
+        transfers = (call_data(TRANSFER, *pair) for pair in zip(payees, amounts, strict=True))
+        data = wallet.multi_send((0, account.token, 0, data) for data in transfers)
+        return official["address"], 0, data
+
+    document = safe.execute(batch(700, 55), batch(700, 56), operation=1)
+    assert account.tokens(*payees, safe.address) == [700, 55, TOKENS - 755]
+    file, custodian = wallet.typed_data_file(document), account.custodian
+    shown = read_transaction(file, custodian.point, custodian.network).transfers
+    assert [(it.address, it.units) for it in shown] == [(payees[0], 700), (payees[1], 55)]
+
+
+def test_safe_executes_a_cosigned_transaction_and_refuses_a_changed_amount(account, dice):
+    shared = SharedSafe(account, dice)
+    chain, safe, execute = account.chain, shared.address, shared.execute
     payee, paid = random_address(dice), 0
     execute(*((account.token, 0, call_data(TRANSFER, payee, units)) for units in (700, 701)))
     assert account.tokens(payee, safe) == [700, TOKENS - 700]

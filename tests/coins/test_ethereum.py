@@ -60,7 +60,10 @@ OTHER_FUNCTIONS = (
     "multiSend(bytes)",
     "multicall(bytes[])",
     "enableModule(address)",
+    "disableModule(address,address)",
     "setGuard(address)",
+    "setModuleGuard(address)",
+    "changeMasterCopy(address)",
     "setFallbackHandler(address)",
 )
 OWNER_CHANGES = (
@@ -369,7 +372,7 @@ def test_verdict_of_an_allowance_depends_on_its_amount(call, units, expected, te
 
 def test_allowance_of_zero_is_a_warning_if_the_contract_is_unknown(call):
     # For an NFT contract, the same call gives away the token with the number 0.
-    assert alarms(call(PAYEE, 0, call_data(APPROVE, OWN, 0))) == ["X10 doubt"]
+    assert alarms(call(PAYEE, 0, call_data(APPROVE, OWN, 0))) == ["X10 doubt", "X11 doubt"]
 
 
 # --- Delegations and look-alikes ---

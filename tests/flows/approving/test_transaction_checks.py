@@ -12,6 +12,7 @@ from approver_gui.flows.approving.aggregate_history import MOST_ENTRIES
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.builders import ISSUED_AT, approval_data
+from tests.coins.batches import batch, transfer
 from tests.coins.wallet import (
     COIN,
     COSIGNER,
@@ -193,6 +194,19 @@ def test_payee_is_compared_with_the_stored_history(approver, earlier, transactio
     if earlier:
         approver.approve(open_new(approver, earlier), AT_ANY_RATE)
     assert problems(open_new(approver, transaction)) == expected
+
+
+def test_payees_of_a_batch_are_stored_in_and_compared_with_the_history(approver):
+    other = "0x" + "34" * 20
+
+    def paying(*payees):
+        calls = (transfer(payee, 5) for payee in payees)
+        return open_new(approver, Transaction(batch(*calls), "eip155:1", "safe.json"))
+
+    assert problems(opened := paying(other, PAYEE)) == NEW_PAYEE
+    approver.approve(opened, AT_ANY_RATE)
+    assert problems(paying(PAYEE, other)) == problems(open_new(approver, ether())) == {}
+    assert problems(paying(other, LOOK_ALIKE)) == {"X13": "stop"}
 
 
 def test_bitcoin_output_without_value_does_not_make_a_payee_known(approver):

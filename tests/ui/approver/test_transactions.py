@@ -18,6 +18,7 @@ from approver_gui.ui.theme import colours
 from approver_gui.ui.widgets import breakable
 from tests.builders import ISSUED_AT, a_file
 from tests.coins import wallet
+from tests.coins.batches import batch, transfer
 from tests.coins.wallet import COIN, KEY, PAYEE, SAFE, USDC, call_data, ethereum_payment
 from tests.flows.approving.transactions import Transaction
 from tests.keys.stand_ins import PASSPHRASE
@@ -176,6 +177,14 @@ def test_first_screen_shows_the_fields_of_an_ethereum_call_or_message_without_pa
     content = open_transaction(stage, on_ethereum(payload)).content
     assert content.table is None
     assert fields in joined(first_screen(content)).lower()
+
+
+def test_first_screen_lists_the_payments_of_a_batch(stage):
+    payload = batch(transfer("0x" + "34" * 20, 1_500_000), transfer(PAYEE, 250_000))
+    review = open_transaction(stage, on_ethereum(payload))
+    assert "Pay 1.75 USDC in 2 payments" in first_screen(review)
+    cells = joined("".join(visible_cells(review.content.table, 1)))
+    assert cells.lower() == f"{PAYEE}0.25usdcnewpayee"
 
 
 def test_new_payees_are_accepted_by_ticking_their_rows(stage):
