@@ -30,8 +30,9 @@ from approver_gui.coins.networks import (
 )
 from approver_gui.coins.refusals import TransactionError, malformed
 from approver_gui.coins.review import TransactionReview
+from approver_gui.coins.safe_exports import SafeExport, read_safe_export, refuse_safe_table
 from approver_gui.coins.secp256k1 import normalise, parse_public_key
-from approver_gui.coins.typed_data import TypedData, parse_typed_data
+from approver_gui.coins.typed_data import TypedData, hash_typed_data, parse_document
 from approver_gui.incoming.text import CURLY_QUOTES, ODD_BLANKS, ParseError, decode_text
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview, with_text_check
@@ -77,14 +78,28 @@ def _read(
     if isinstance(network, BitcoinNetwork):
         unsigned, _encode, rpc_fields = _parse_bitcoin(untrusted)
         review = bitcoin.review_psbt(unsigned, public_key, network, rpc_fields)
-    elif isinstance(content := _parse_ethereum(untrusted), TypedData):
-        review = ethereum.review_typed_data(content, public_key, network)
-        review = replace(review, preview=with_text_check(review.preview))
     else:
-        review = ethereum.review_transaction(content, public_key, network)
+        review = _review_ethereum(untrusted, public_key, network)
     text = None if untrusted.startswith(psbt.MAGIC) else decode_text(untrusted)
     preview = replace(review.preview, size=len(untrusted), raw=untrusted, raw_text=text)
     return replace(review, preview=preview)
+
+
+def _review_ethereum(
+    untrusted: bytes, public_key: bytes, network: EthereumNetwork
+) -> TransactionReview:
+    content = _parse_ethereum(untrusted, network)
+    if isinstance(content, EthereumTransaction):
+        return ethereum.review_transaction(content, public_key, network)
+    data, findings = (
+        (content.typed_data, content.findings)
+        if isinstance(content, SafeExport)
+        else (content, ())
+    )
+    review = ethereum.review_typed_data(data, public_key, network)
+    return replace(
+        review, findings=(*review.findings, *findings), preview=with_text_check(review.preview)
+    )
 
 
 def preview_transaction(untrusted: bytes, public_key: str, network: str) -> PayloadPreview:
@@ -120,11 +135,11 @@ def finish_transaction(
         )
     pairs = zip(digests, signatures, strict=True)
     verified = [normalise(public_key, digest, raw) for digest, raw in pairs]
-    if isinstance(parse_network(network), BitcoinNetwork):
+    if isinstance(chain := parse_network(network), BitcoinNetwork):
         unsigned, encode, _rpc_fields = _parse_bitcoin(untrusted)
         data = encode(add_signatures(unsigned, public_key, verified).encode())
         return SignedTransaction(data, say("Signed PSBT"), ".signed.psbt")
-    content, (signature,) = _parse_ethereum(untrusted), verified
+    content, (signature,) = _parse_ethereum(untrusted, chain), verified
     if isinstance(content, EthereumTransaction):
         data = b"0x" + _hex_line(content.signed(signature))
         return SignedTransaction(data, say("Signed transaction"), ".signed.txt")
@@ -183,18 +198,27 @@ def _parse_bitcoin(untrusted: bytes) -> tuple[psbt.Psbt, Callable[[bytes], bytes
     raise TransactionError(stop("X2", message), hint)
 
 
-def _parse_ethereum(untrusted: bytes) -> EthereumTransaction | TypedData:
+def _parse_ethereum(
+    untrusted: bytes, network: EthereumNetwork
+) -> EthereumTransaction | TypedData | SafeExport:
     require_size(len(untrusted), "eip155:1")
     text = "" if untrusted.startswith(psbt.MAGIC) else _text(untrusted)
     compact = _compact(text)
-    is_json = compact.startswith("{")
+    is_json = compact.startswith(("{", "["))
     data = text.encode() if is_json else _from_hex(compact)
+    document = parse_document(data) if is_json else None
+    # The service adds long unsigned fields, so only the call data counts towards the limit.
+    if export := read_safe_export(document, network):
+        if len(str(export.typed_data.values["message.data"])) > MAX_ETHEREUM_BYTES:
+            raise _too_large(MAX_ETHEREUM_BYTES)
+        return export
     if len(data) > MAX_ETHEREUM_BYTES:
         raise _too_large(MAX_ETHEREUM_BYTES)
     if is_json:
-        return parse_typed_data(data)
+        return hash_typed_data(document)
     if data and not data.startswith(psbt.MAGIC):
         return parse_transaction(data)
+    refuse_safe_table(text)
     message = say("The file is neither an Ethereum transaction in hex nor typed data in JSON.")
     raise TransactionError(
         stop("X2", message),

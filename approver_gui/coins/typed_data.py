@@ -93,6 +93,11 @@ class TypedData:
 
 def parse_typed_data(untrusted: bytes) -> TypedData:
     """Parse typed data and compute its digest. Raises TransactionError."""
+    return hash_typed_data(parse_document(untrusted))
+
+
+def parse_document(untrusted: bytes) -> object:
+    """Parse JSON, which may be wrapped in a JSON string. Raises TransactionError."""
     parse = partial(strict_json, may_be_mail=False, max_depth=MAX_DEPTH)
     try:
         document = parse(untrusted)
@@ -100,10 +105,16 @@ def parse_typed_data(untrusted: bytes) -> TypedData:
             document = parse(document.encode(errors="surrogatepass"))
     except ParseError as error:
         raise malformed(say("The typed data cannot be read: {why}."), why=error.what) from error
+    return document
+
+
+def hash_typed_data(document: object) -> TypedData:
+    """Validate parsed JSON as typed data and compute its digest. Raises TransactionError."""
     if not isinstance(document, dict) or "primaryType" not in document:
         message = say(
-            "The JSON is not typed data (EIP-712), because it has no primaryType. A"
-            " transaction must be exported in hex."
+            "The JSON is not typed data (EIP-712), because it has no primaryType, and not a"
+            " transaction from the Safe Transaction Service. Any other transaction must be"
+            " exported in hex."
         )
         raise malformed(message)
     top = _fields(document, _TOP_LEVEL, "")

@@ -5,6 +5,7 @@ The signature store has the signatures but not the transaction, so the user prov
 unsigned file again. This module imports ``coins``, so it is itself imported on first use.
 """
 
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -15,11 +16,12 @@ from approver_gui.coins.transactions import (
     finish_transaction,
     read_transaction,
 )
-from approver_gui.errors import RefusedError
+from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.flows.ceremony.payload import read_source
 from approver_gui.flows.ceremony.receipts import save_receipt_next_to
 from approver_gui.flows.ceremony.signatures import KeptSignature, SignatureStore
 from approver_gui.flows.files import write_and_record
+from approver_gui.flows.receipt import parse as parse_receipt
 from approver_gui.journal import Act, Journal
 from approver_gui.text import say
 
@@ -42,6 +44,19 @@ class RecoveredTransaction:
         store.dismiss(self.parts[0])
 
 
+def _ethereum_network(kept: KeptSignature, store: SignatureStore) -> str:
+    """Return the network in a signature's receipt, or Ethereum if there is no receipt.
+
+    Only a file from the Safe Transaction Service for a chain that is not built in needs it.
+    Any other file gives the same digests on every chain.
+    """
+    with suppress(TokenFileError):
+        return parse_receipt(store.receipt(kept.ceremony) or b"").sheet.sheet.argument(
+            "network"
+        )
+    return "eip155:1"
+
+
 def recover_transaction(
     kept: KeptSignature, file: Path, store: SignatureStore
 ) -> RecoveredTransaction:
@@ -57,12 +72,11 @@ def recover_transaction(
         message = say("The file is not the one that was signed as {name}.")
         hint = say("Choose the unsigned file that the wallet created.")
         raise RefusedError(title, message.put(name=kept.file), hint)
-    # All networks of one kind give the same digests and the same result.
     data, public_key, network = source.data or b"", public_key_of(kept.public_pem), "bitcoin"
     try:
         digests = read_transaction(data, public_key, network).digests
     except TransactionError:
-        network = "eip155:1"
+        network = _ethereum_network(kept, store)
         digests = read_transaction(data, public_key, network).digests
     stored = {
         other.digest: other

@@ -35,6 +35,7 @@ from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.coordinator.transaction_form import ConfirmStopDialog
 from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.coordinator.window import EndSessionDialog
+from tests.coins.test_safe_exports import file, pending
 from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
 from tests.flows.cluster_harness import before, refused
 from tests.flows.harness import Harness
@@ -104,11 +105,11 @@ def test_form_explains_missing_key(seated):
 
 
 def test_form_accepts_any_chain_id_and_previews_a_stop_for_the_wrong_chain(window):
-    window.prepare(ethereum_payment(chain=137), "eip155:", "payment.txt")
+    window.prepare(ethereum_payment(chain=56), "eip155:", "payment.txt")
     page, chain = window.operation, window.form.network.chain
     chain.setText("0x89")
     assert page.missing.text().startswith("Enter the chain ID as a decimal number")
-    for chain_id, mark in (("137", "doubt"), ("10", "stop")):
+    for chain_id, mark in (("56", "doubt"), ("10", "stop")):
         chain.setText(chain_id)
         window.settle()
         assert window.form.transaction.network == f"eip155:{chain_id}"
@@ -425,13 +426,21 @@ def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
     assert window.form.isVisible()
 
 
-@pytest.mark.parametrize("network", ["bitcoin-test", "eip155:137"])
-def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(known, network):
+@pytest.mark.parametrize(
+    ("network", "unsigned"),
+    [
+        ("bitcoin-test", None),
+        ("eip155:56", ethereum_payment(chain=56)),
+        ("eip155:56", file(pending(56))),
+    ],
+    ids=["PSBT", "Ethereum", "Safe service"],
+)
+def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(known, network, unsigned):
     known.open_window().log_in()
     window, is_bitcoin = TransactionWindow(known), network.startswith("bitcoin")
-    unsigned = bitcoin_payment(window.point, 3) if is_bitcoin else ethereum_payment(chain=137)
-    window.form.network.chain.setText("137")
-    window.begin(unsigned, network.removesuffix("137"), "payment")
+    unsigned = unsigned or bitcoin_payment(window.point, 3)
+    window.form.network.chain.setText("56")
+    window.begin(unsigned, network.removesuffix("56"), "payment")
     window.approve("user2", "user3")
     window.press(window.view.act)
     expected, path = expected_result(window, unsigned, network), known.folder / "x"
