@@ -11,7 +11,7 @@ from functools import cached_property
 
 from approver_gui.incoming.file_types import SEQUENCE
 from approver_gui.incoming.text import plain_bytes
-from approver_gui.payloads import plain_text
+from approver_gui.payloads import fixed_width, plain_text
 from approver_gui.payloads.preview import Coverage, PayloadPreview, TransactionFacts
 from approver_gui.text import Sentence, say
 
@@ -142,6 +142,14 @@ def _signed_data(source: RawPayload) -> PayloadPreview | None:
     return attributes(source.data) or signed_keys(source.data)
 
 
+def _nacha(source: RawPayload) -> PayloadPreview | None:
+    if not fixed_width.NACHA_HEADER.match(source.whole_text):
+        return None
+    from approver_gui.payloads.nacha import read_nacha
+
+    return read_nacha(source.text)
+
+
 def _xml(source: RawPayload) -> PayloadPreview | None:
     if "<" not in source.whole_text:
         return None
@@ -207,6 +215,7 @@ FORMATS = (
         is_list=True,
     ),
     PayloadFormat("cms", _signed_data),
+    PayloadFormat("nacha", _nacha, Purpose.PAYMENTS, PAYMENTS, allows_carriage_returns=True),
     PayloadFormat(
         "pain.001",
         _xml,

@@ -9,7 +9,7 @@ from dataclasses import replace
 from itertools import chain
 
 from approver_gui.incoming.text import plain_bytes
-from approver_gui.payloads import payments, plain_text
+from approver_gui.payloads import fixed_width, payments, plain_text
 from approver_gui.payloads.formats import PEM_START, READERS, RawPayload, format_of
 from approver_gui.payloads.preview import (
     HEAD_BYTES,
@@ -151,7 +151,11 @@ def _with_source_checks(
     looks_like_payments = preview.looks_like_payments or bool(preview.traits.payees)
     if not (preview.traits.payments or looks_like_payments):
         text = source.text or _damaged_text(source)
-        looks_like_payments = payments.resembles_payments(text)
+        looks_like_payments = (
+            payments.resembles_payments(text)
+            or fixed_width.is_bank_file(text)
+            or (not source.magic[0] and fixed_width.is_ebcdic_bank_file(source.data))
+        )
         if looks_like_payments or (source.text and payments.has_account_numbers(text)):
             message = say(
                 "Payees and totals were not checked: the file contains account numbers or"

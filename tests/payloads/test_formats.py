@@ -34,7 +34,7 @@ def test_purpose_follows_content(payload: bytes, purpose: Purpose) -> None:
 
 def test_stored_families_are_unchanged() -> None:
     families = {
-        "payments": "pain.001,pain.008",
+        "payments": "pain.001,pain.008,nacha",
         "certificates": "certificate,certificates,request,csr,tbs,crl",
         "opaque": "magic 1f8b,magic ,u-boot,fit,data",
         **{
