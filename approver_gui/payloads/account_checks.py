@@ -29,6 +29,8 @@ _AS_DIGITS = str.maketrans({letter: str(int(letter, 36)) for letter in ascii_upp
 _IBAN = re.compile(r"[A-Z]{2}[0-9]{2}[A-Z0-9]*")
 _LETTER_AS_CHECK_DIGIT = re.compile(r"[A-Z]{2}(?:[A-Z][0-9]|[0-9][A-Z])")
 _SEPARATORS = re.compile(r"""^[\s="']*IBAN:?|[\s="'.-]+""")
+_FOLLOWING_WORD = re.compile(r"[ /,][(/]? ?[A-Za-z]{3}")  # such as a currency or a BIC
+_LONGEST_WITH_WORDS = 60
 _ROUNDED = re.compile(r"[0-9](?:[.,][0-9]+E\+?|E\+)[0-9]{1,3}", re.IGNORECASE)
 
 
@@ -39,11 +41,13 @@ def is_rounded(account: str) -> bool:
 
 def has_check_digits(iban: str) -> bool:
     """Return whether an IBAN, in upper case and without spaces, has correct check digits."""
-    return (
-        _IBAN.fullmatch(iban) is not None
-        and "02" <= iban[2:4] <= "98"
-        and int((iban[4:] + iban[:4]).translate(_AS_DIGITS)) % 97 == 1
-    )
+    if not _IBAN.fullmatch(iban):
+        return False
+    domestic = iban[4:]
+    if not domestic.isdigit():  # Translating is the slowest step.
+        domestic = domestic.translate(_AS_DIGITS)
+    country = _AS_DIGITS[ord(iban[0])] + _AS_DIGITS[ord(iban[1])]
+    return 98 - int(f"{domestic}{country}00") % 97 == int(iban[2:4])
 
 
 def account_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
@@ -71,6 +75,9 @@ def _iban_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
     length = _LENGTHS.get(iban[:2])
     if length is None:
         return None
+    for word in _FOLLOWING_WORD.finditer(account[:_LONGEST_WITH_WORDS]):
+        if len(_SEPARATORS.sub("", account[: word.start()].upper())) == length:
+            iban = iban[:length]
     is_near = abs(len(iban) - length) <= _LENGTH_TOLERANCE
     if is_labelled_iban:
         is_iban = _IBAN.match(iban) or (is_near and _LETTER_AS_CHECK_DIGIT.match(iban))

@@ -448,6 +448,14 @@ def _check_accounts(blocks: Sequence[_Block], rows: Sequence[_Row]) -> Iterator[
                 yield failed_account(fault, place, payment.payee.name, [payment.number])
 
 
+@lru_cache(maxsize=64)
+def _conflicting_choices(scheme: _Scheme, paths: tuple[str, ...]) -> list[str]:
+    """Return the paths that occur together although the format allows only one of them."""
+    choices = (scheme.accounts, scheme.amounts, scheme.own_accounts)
+    present = ([path for path in choice if path in paths] for choice in choices)
+    return [path for group in present if len(group) > 1 for path in group]
+
+
 def _ambiguities(
     orders: Sequence[FieldRecord],
     blocks: Sequence[_Block],
@@ -461,9 +469,7 @@ def _ambiguities(
     for record, scheme in schemes.items():
         if record.repeated:
             twice += (path for path in record.repeated if path in scheme.single)
-        for choice in (scheme.accounts, scheme.amounts, scheme.own_accounts):
-            if len(present := record.fields.keys() & choice) > 1:
-                twice += (path for path in choice if path in present)
+        twice += _conflicting_choices(scheme, tuple(record.fields))
     yield from duplicate_fields_warning(twice)
     message = say(
         "{field} is in a different namespace or contains stray text, so a bank may ignore it."

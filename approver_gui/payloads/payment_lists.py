@@ -291,8 +291,11 @@ class ListReading:
                     yield failed_account(fault, table.place(at), name, numbers)
         is_labelled = any("iban" in columns.headings[i].words for i in columns.own_accounts)
         first_rows: dict[str, int] = {}
-        for at, payment in enumerate(self.payments):
-            first_rows.setdefault(payment.own_account, at)
+        for at, row in enumerate(table.rows):
+            own_account = (
+                first_cell(row, columns.own_accounts) or table.contexts[at].own_account
+            )
+            first_rows.setdefault(own_account, at)
         for account, at in first_rows.items():
             if fault := account_fault(account, is_labelled_iban=is_labelled):
                 place = say("the own account for {place}").put(place=table.place(at))

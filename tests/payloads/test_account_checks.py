@@ -111,3 +111,14 @@ def test_column_with_only_rounded_accounts_is_reported(heading, account):
 def test_rounded_account_in_a_json_number_is_reported():
     (warning,) = warnings(b'[{"name": "Acme", "account_number": 4.00112e+11, "amount": 5.25}]')
     assert "scientific notation" in warning
+
+
+@pytest.mark.parametrize(("last", "count"), [("3201", 0), ("3210", 1)])
+def test_word_after_an_iban_is_not_part_of_it(last, count):
+    account = f"AT61 1904 3002 3457 {last}"
+    table = f"Name;IBAN;Amount\nAcme;{GOOD};10.00\nBolt;{OTHER_IBAN};20.00\n"
+    for data in (
+        f"Account: {account} BIC BKAUATWW\n\n{table}".encode(),
+        as_csv(f"{account} (BKAUATWW)"),
+    ):
+        assert ["wrong check digits" in text for text in warnings(data)] == [True] * count
