@@ -37,7 +37,14 @@ from approver_gui.journal import Journal
 from approver_gui.keys.pem import public_der
 from approver_gui.pki.ca_folder import CsrSummary, RootFile, find_root, purposes_by_serial
 from approver_gui.pki.drafts import DraftKind
-from approver_gui.pki.order_file import OrderError, dump_order, read_order
+from approver_gui.pki.order_file import (
+    OrderError,
+    dump_order,
+    is_whole_subject,
+    read_order,
+    split_urls,
+)
+from approver_gui.pki.order_warnings import csr_warnings, order_warnings
 from approver_gui.pki.orders import prepare_order
 from approver_gui.pki.record import MAX_FILE_BYTES, IssuedCertificate, NewestCrl, read_record
 from approver_gui.signing.checks import Verdict
@@ -111,7 +118,7 @@ class CaFolder:
     under_review: tuple[str, ...] = ()  # the names of the drafts
     has_crl_under_review: bool = False
     key_reference: str = ""  # of the key that the latest order was written for
-    crl_url: str = ""  # from the latest order that has one
+    crl_url: str = ""  # from the latest order that has any; several are separated by spaces
 
     def days_left(self, now: datetime) -> int:
         """Return the number of full days until the root expires, with a one-hour margin."""
@@ -225,7 +232,8 @@ def _defaults(folder: Path) -> tuple[str, str]:
         with suppress(ApproverError):  # these are only suggestions
             comment = _KEY_COMMENT.match(read_file(path, MAX_FILE_BYTES))
             key = key or (comment[1].decode() if comment else "")
-            url = url or str(read_order(path).get("crl_url", ""))
+            urls = url or read_order(path).get("crl_url", "")
+            url = " ".join(map(str, urls)) if isinstance(urls, list) else str(urls)
         if key and url:
             break
     return key, url
@@ -269,12 +277,15 @@ class PreparedDraft:
     key: KeyName | None = None
     certificate: bytes = field(default=b"", repr=False)  # the issuer's; empty for a root or CSR
     certificate_name: str = ""
+    warnings: tuple[Sentence, ...] = ()
 
 
-def subject_fault(common_name: str, country: str) -> Sentence | None:
+def subject_fault(common_name: str, country: str, organisation: str = "") -> Sentence | None:
     """Return an error message if a root certificate's subject is invalid, otherwise None."""
     if not common_name.strip():
         return say("Enter the common name.")
+    if is_whole_subject(common_name) or is_whole_subject(organisation):
+        return say("Enter each part of the name in its own field, without CN=, O= or C=.")
     if not re.fullmatch("([A-Za-z]{2})?", country.strip()):
         return say("Enter the country as two letters, such as DE, or leave it empty.")
     return None
@@ -310,8 +321,8 @@ def certificate_order(
         values["purposes"] = [_PURPOSES[profile]]
     if listed and profile is not CertificateProfile.CODE_SIGNING:
         values["permitted_dns" if "ca" in values else "dns_names"] = listed
-    if url.strip():
-        values["crl_url"] = url.strip()
+    if urls := split_urls(url):
+        values["crl_url"] = urls if len(urls) > 1 else urls[0]
     captions = {
         **dict.fromkeys(("for", "subject"), say("CSR")),
         **dict.fromkeys(("ca", "path_length"), say("Kind")),
@@ -323,6 +334,14 @@ def certificate_order(
     stem = re.sub(r"[\W_]+", "-", csr.common_name.lower())[:_MAX_STEM].strip("-")
     stem = portable_file_name(stem) if stem not in ("", "root") else "certificate"
     return DraftOrder(stem, values, csr.pem, captions)
+
+
+def name_warnings(
+    csr: CsrSummary, profile: CertificateProfile, names: str
+) -> tuple[Sentence, ...]:
+    """Return warnings about the names that a CSR requests and the form leaves out."""
+    has_names = profile in (CertificateProfile.TLS_SERVER, CertificateProfile.TLS_CLIENT)
+    return csr_warnings(csr.pem, names.replace(",", " ").split() if has_names else ())
 
 
 def crl_order(ca: CaFolder, days: int, revoked: IssuedRow | None, reason: str) -> DraftOrder:
@@ -361,6 +380,7 @@ def prepare_draft(
             values[input_key] = trial = Path(scratch, order.name + ending)
             trial.write_bytes(data)
         draft = _with_captions(lambda: prepare_order(values, folder, now), order.captions)
+        warnings = order_warnings(values, folder, draft)
     path = free_name(folder, f"{now:%Y%m%d-%H%M%S}-{order.name}", ".toml")
     if data:
         values[input_key] = path.with_suffix(ending).name
@@ -368,7 +388,7 @@ def prepare_draft(
     write_file(path, f"# Cluster key: {key.short}\n{dump_order(values)}".encode())
     write_file(path.with_suffix(".der"), draft)
     issuer = (ca.root.pem, ca.root.path.name) if ca.root else (b"", "")
-    return PreparedDraft(path, of_bytes(f"{order.name}.der", draft), key, *issuer)
+    return PreparedDraft(path, of_bytes(f"{order.name}.der", draft), key, *issuer, warnings)
 
 
 def _public_key(flow: CoordinateFlow, ca: CaFolder, key: KeyName) -> bytes:
@@ -408,11 +428,13 @@ def _with_captions(prepare: Callable[[], bytes], captions: Mapping[str, Sentence
 def prepare_file(path: Path, now: datetime) -> PreparedDraft:
     """Prepare the draft for an order file, and read the issuer's certificate that it names."""
     values = read_order(path)
-    source = of_bytes(f"{path.stem}.der", prepare_order(values, path.parent, now))
+    draft = prepare_order(values, path.parent, now)
+    source = of_bytes(f"{path.stem}.der", draft)
+    warnings = order_warnings(values, path.parent, draft)
     if "issuer" not in values:
-        return PreparedDraft(path, source)
+        return PreparedDraft(path, source, warnings=warnings)
     issuer = path.parent / str(values["issuer"])
-    return PreparedDraft(path, source, None, read_certificate(issuer), issuer.name)
+    return PreparedDraft(path, source, None, read_certificate(issuer), issuer.name, warnings)
 
 
 # --- Finished artefacts ---

@@ -12,6 +12,8 @@ from approver_gui.headless.exit_codes import ExitCode, fail
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_rows
 from approver_gui.pki import orders
+from approver_gui.pki.order_file import read_order
+from approver_gui.pki.order_warnings import order_warnings
 from approver_gui.pki.record import CaRecord, IssuedCertificate, read_record
 from approver_gui.text import safe_text, utc
 
@@ -21,12 +23,16 @@ FORMAT = "approver-gui/issued/1"
 def prepare(terminal: Terminal, arguments: Namespace, now: datetime) -> ExitCode:
     """Build the unsigned draft that an order file describes, and write it to a new file."""
     try:
-        draft = orders.prepare(arguments.order, now)
+        values, folder = read_order(arguments.order), arguments.order.parent
+        draft = orders.prepare_order(values, folder, now)
+        warnings = order_warnings(values, folder, draft)
         write_file(arguments.out, draft)
     except ApproverError as error:
         return fail(terminal, error, None, is_locked=False)
     terminal.show(f"Saved the draft as {safe_text(str(arguments.out))}. It is not signed yet.")
     show_rows(terminal, [("SHA-256", sha256(draft).hexdigest())])
+    for warning in warnings:
+        terminal.remark(f"Warning: {warning}")
     return ExitCode.DONE
 
 

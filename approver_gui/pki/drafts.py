@@ -16,10 +16,11 @@ from enum import Enum
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.types import PublicKeyTypes
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+from cryptography.x509.oid import ExtendedKeyUsageOID
 
 from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
 from approver_gui.keys.certifying import NOT_UNDERSTOOD, find_extension
-from approver_gui.signing.checks import Finding, good, stop
+from approver_gui.signing.checks import Finding, doubt, good, stop
 from approver_gui.text import say
 
 BIT_STRING = 0x03
@@ -139,7 +140,7 @@ def _read_as(kind: DraftKind, untrusted: bytes) -> Draft:
 def check_draft(
     draft: Draft, algorithm: Algorithm, key_sha256: bytes | None
 ) -> Iterator[Finding]:
-    """Run checks K1 to K3 on a draft.
+    """Run checks K1 to K3 and K6 on a draft.
 
     ``algorithm`` is the algorithm that will be used to sign it, and ``key_sha256`` is the
     fingerprint of the signing key.
@@ -157,6 +158,22 @@ def check_draft(
         yield _check_own_key(draft, key_sha256)
     if draft.is_root and draft.is_for_key(key_sha256):
         yield _check_authority_key(draft)
+    yield from check_server_names(draft)
+
+
+def check_server_names(draft: Draft) -> Iterator[Finding]:
+    """Run check K6: TLS clients identify a server only by its Subject Alternative Names."""
+    purposes = extension(draft.parsed, x509.ExtendedKeyUsage) or ()
+    constraints = extension(draft.parsed, x509.BasicConstraints)
+    if ExtendedKeyUsageOID.SERVER_AUTH not in purposes or (constraints and constraints.ca):
+        return
+    names = extension(draft.parsed, x509.SubjectAlternativeName) or ()
+    if not any(isinstance(name, x509.DNSName | x509.IPAddress) for name in names):
+        message = say(
+            "The draft is for a TLS server, but has no DNS name. Most clients ignore the common"
+            " name and will reject the certificate."
+        )
+        yield doubt("K6", message)
 
 
 def _pss_algorithm(draft: Draft) -> Algorithm | None:

@@ -21,19 +21,33 @@ from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.incoming.file_types import nearest
 from approver_gui.incoming.text import ParseError, toml_problem, toml_text
 from approver_gui.pki.record import about, read_file
-from approver_gui.text import Sentence, is_one_line, say
+from approver_gui.text import Sentence, is_one_line, say, verbatim
 
 _HINT = say("Correct the order file and try again. Nothing was written.")
 _FIRST_YEAR, _MOST_DAYS, _MAX_DNS_NAME = 1950, 36_525, 253
 _LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 _DNS_NAME = re.compile(rf"(?:{_LABEL}\.)*(?![0-9]+\Z){_LABEL}", re.ASCII | re.IGNORECASE)
 _URL = re.compile(
-    r"(?:https?|ldap)://(?P<host>[^/:\[]+|\[[0-9A-Fa-f:]+\])(?::[1-9][0-9]{0,4})?"
+    r"(?:(?:https?|ldap)://(?P<host>[^/:\[]+|\[[0-9A-Fa-f:]+\])(?::[1-9][0-9]{0,4})?"
+    r"|ldap://(?=/[^/?]))"  # RFC 4516 allows an empty host, as Active Directory uses
     r"(?:/(?:[A-Za-z0-9._~:/?@!$&'()*+,;=-]|%[0-9A-Fa-f]{2})*)?"
 )
+_BETWEEN_URLS = re.compile(r"(?<![\s,;])[\s,;]+(?=(?:https?|ldap)://)")
 _OID = re.compile(r"[0-2](?:\.(?:0|[1-9][0-9]*))+")
 _SEPARATOR = re.compile(r"(\\.)| *([,+]) *([A-Za-z0-9.]+) *= *")
 _ATTRIBUTES = {"emailAddress": NameOID.EMAIL_ADDRESS, "serialNumber": NameOID.SERIAL_NUMBER}
+_SLASH = re.compile(r"/ *(?:C|ST|L|O|OU|CN|DC|UID|STREET|emailAddress|serialNumber) *=")
+_SLASH_PARTS = re.compile(r'\\.|[/,+] *[A-Za-z0-9.]+ *=|/\Z|[,+;<>"]')
+_LEVELS = (  # from the most general attribute to the most specific one
+    NameOID.COUNTRY_NAME,
+    NameOID.DOMAIN_COMPONENT,
+    NameOID.STATE_OR_PROVINCE_NAME,
+    NameOID.LOCALITY_NAME,
+    NameOID.ORGANIZATION_NAME,
+    NameOID.ORGANIZATIONAL_UNIT_NAME,
+    NameOID.COMMON_NAME,
+)
+_TOP_LEVEL_DOMAIN = re.compile("[a-z]{2}|com|org|net|edu|gov|local|internal", re.IGNORECASE)
 _LONGEST = {  # RFC 5280, appendix A.1
     NameOID.COMMON_NAME: 64,
     NameOID.ORGANIZATION_NAME: 64,
@@ -70,8 +84,6 @@ def read_order(path: Path) -> dict[str, object]:
         return tomllib.loads(text)
     except ParseError as error:
         raise OrderError("", about(path.name, error.what), error.next_step(_HINT)) from error
-    except RecursionError:
-        raise OrderError("", about(path.name, say("the file is nested too deeply"))) from None
     except ValueError as error:
         key, words = toml_problem(text, str(error))
         place = f"{path.name}: {key}" if key else path.name
@@ -143,6 +155,53 @@ class OrderTable:
         if not isinstance(values, list | tuple) or not all(isinstance(v, str) for v in values):
             raise self.error(key, say("it must be a list of quoted strings"))
         return list(dict.fromkeys(self._convert(key, value, parse) for value in values))
+
+    def urls(self, key: str) -> list[x509.UniformResourceIdentifier]:
+        """Return the URL or the list of URLs at the optional ``key``."""
+        if isinstance(self._values.get(key), str):
+            return [self.text(key, parse_url)]
+        urls = self.texts(key, parse_url)
+        if key in self and not urls:
+            raise self.error(key, say("it is empty"))
+        return urls
+
+    def subject(self) -> x509.Name:
+        """Return the subject. One that looks like OpenSSL's requires ``subject_order``.
+
+        OpenSSL writes the attributes in the order of their encoding, and RFC 4514 in reverse.
+        """
+        stated = ""
+        if "subject_order" in self:
+            stated = self.text("subject_order", one_of(("rfc4514", "openssl")))
+        text = self.text("subject", str).lstrip()
+        has_slashes = text[0] == "/" or (stated != "rfc4514" and bool(_SLASH.search(text)))
+        name = self.text(
+            "subject", lambda text: parse_subject(_with_commas(text) if has_slashes else text)
+        )
+        reverse = x509.Name(name.rdns[::-1])
+        if stated == "openssl":
+            return reverse
+        is_backwards = not stated and _is_backwards(name)
+        if not has_slashes and not is_backwards:
+            return name
+        labels = {oid: label for label, oid in _ATTRIBUTES.items()}
+        form = (reverse if _is_backwards(name) else name).rfc4514_string(labels)
+        if has_slashes:
+            problem = say("it has slashes, as in OpenSSL; write {line}")
+            hint = say(
+                "To encode the attributes from left to right as OpenSSL does, set"
+                ' subject_order = "openssl" instead. Nothing was written.'
+            )
+        else:
+            problem = say(
+                "it is in OpenSSL's order and would be encoded backwards; write {line}"
+            )
+            hint = say(
+                "To renew a certificate whose name really is encoded backwards, keep the"
+                ' subject and add subject_order = "rfc4514". Nothing was written.'
+            )
+        detail = about("subject", problem.put(line=verbatim(f"subject = {_toml(form)}")))
+        raise OrderError("subject", detail, hint)
 
     def _convert(self, key: str, value: object, parse: Callable[[str], _Value]) -> _Value:
         if isinstance(value, PurePath):
@@ -269,6 +328,38 @@ def parse_subject(text: str) -> x509.Name:
     return check_subject(name)
 
 
+def _with_commas(text: str) -> str:
+    """Rewrite a name such as ``/C=DE/O=Example, Inc.`` with commas, in the same order."""
+
+    def replace(match: re.Match[str]) -> str:
+        part = match[0]
+        if part[0] == "/":
+            return "," + part[1:] if part[1:] else ""
+        return "/" if part == "\\/" else part if part[1:] else f"\\{part}"
+
+    return _SLASH_PARTS.sub(replace, text.strip()).removeprefix(",")
+
+
+def _is_backwards(name: x509.Name) -> bool:
+    """Return whether a name's first encoded attribute is more specific than its last."""
+    items = [item for item in name if item.oid in _LEVELS]
+    if len({item.oid for item in items}) == 1 and items[0].oid != NameOID.COMMON_NAME:
+        items = list(name)  # any other attribute then identifies the holder, as CN does
+    if len(name.rdns) == 1 or not items:
+        return False
+    first, last = items[0], items[-1]
+    if first.oid == last.oid == NameOID.DOMAIN_COMPONENT:
+        is_top = [bool(_TOP_LEVEL_DOMAIN.fullmatch(str(item.value))) for item in (first, last)]
+        return is_top == [False, True]
+    start, end = ((*_LEVELS, item.oid).index(item.oid) for item in (first, last))
+    return start > end
+
+
+def is_whole_subject(text: str) -> bool:
+    """Return whether text that should be one attribute's value starts like a whole subject."""
+    return _SLASH.match("/" + text.strip().removeprefix("/")) is not None
+
+
 def check_subject(name: x509.Name) -> x509.Name:
     for item in name:
         value, attribute = item.value, item.rfc4514_attribute_name
@@ -307,10 +398,19 @@ def parse_host(text: str) -> str:
 
 def parse_url(text: str) -> x509.UniformResourceIdentifier:
     url = _URL.fullmatch(text)
-    if url and (is_dns_name(url["host"]) or _is_address(url["host"])):
+    if len(urls := split_urls(text)) > 1:
+        raise ParseError(say("write several URLs as a list: {urls}").put(urls=_toml(urls)))
+    if url and (not url["host"] or is_dns_name(url["host"]) or _is_address(url["host"])):
         return x509.UniformResourceIdentifier(text)
+    if _URL.fullmatch(text.strip().replace(" ", "%20")) and " " in text.strip():
+        raise ParseError(say("{value} is not a URL; write each space as %20").put(value=text))
     message = say("{value} is not a URL such as http://pki.example.com/root.crl")
     raise ParseError(message.put(value=text))
+
+
+def split_urls(text: str) -> list[str]:
+    """Split URLs that are separated by spaces or commas. An LDAP URL keeps its own commas."""
+    return [url for url in _BETWEEN_URLS.split(text.strip()) if url]
 
 
 def _is_address(host: str) -> bool:

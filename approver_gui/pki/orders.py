@@ -21,7 +21,9 @@ from cryptography.hazmat.primitives.asymmetric import ec, ed25519, mldsa, rsa
 from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKeyTypes
 from cryptography.x509.oid import AuthorityInformationAccessOID, ExtendedKeyUsageOID, NameOID
 
-from approver_gui.incoming.text import ParseError
+from approver_gui.incoming.mail import out_of_mail
+from approver_gui.incoming.pem import blocks
+from approver_gui.incoming.text import ParseError, base64_bytes, decode_text
 from approver_gui.keys.algorithms import Curve, Mechanism
 from approver_gui.keys.certifying import (
     KEY_USES,
@@ -42,14 +44,13 @@ from approver_gui.pki.order_file import (
     parse_domain,
     parse_host,
     parse_oid,
-    parse_subject,
-    parse_url,
     read_order,
 )
 from approver_gui.pki.record import (
     as_chain,
     crl_number,
     is_from,
+    read_file,
     read_issuer,
     read_objects,
     revocation_reason,
@@ -67,14 +68,15 @@ __all__ = [
     "prepare_order",
 ]
 
+_SUBJECT = ("subject", "subject_order")
 _VALIDITY = ("days", "not_before", "not_after")
 _CA_PROFILE = ("path_length", "permitted_dns", "policies")
 _PROFILE = ("ca", *_CA_PROFILE, "key_usage", "purposes", "dns_names")
 _URLS = ("crl_url", "issuer_url", "ocsp_url")
 KEYS = {
-    "root": ("public_key", "subject", *_VALIDITY, *_CA_PROFILE),
-    "request": ("public_key", "subject", *_PROFILE),
-    "certificate": ("issuer", "for", "subject", *_VALIDITY, *_PROFILE, *_URLS),
+    "root": ("public_key", *_SUBJECT, *_VALIDITY, *_CA_PROFILE),
+    "request": ("public_key", *_SUBJECT, *_PROFILE),
+    "certificate": ("issuer", "for", *_SUBJECT, *_VALIDITY, *_PROFILE, *_URLS),
     "crl": ("issuer", "record", "first", "revoke", *_VALIDITY),
 }
 """The keys of each kind of order, in addition to ``kind`` and ``hash``."""
@@ -98,6 +100,8 @@ _PRIVATE_HALVES: Mapping[type, Any] = {
 }
 _SIGNING_USES = ("digital_signature", "content_commitment", "key_cert_sign", "crl_sign")
 _AGREEMENT_LIMITS = {"encipher_only", "decipher_only"}
+_PKI_DATA = bytes.fromhex("06082b06010505070c02")  # the OID id-cct-PKIData
+_CMC_HEADER_BYTES = 128
 _LEAST_RSA_BITS, _MOST_PATH_LENGTH = 2048, 255
 
 _Key = CertificatePublicKeyTypes
@@ -130,8 +134,10 @@ def prepare_order(values: Mapping[str, object], folder: Path, now: datetime) -> 
 def _prepare(order: OrderTable, now: datetime) -> bytes:
     kind = order.text("kind", one_of(KEYS))
     order.allow_only(("kind", *KEYS[kind], "hash"))
+    if "subject_order" in order and "subject" not in order:
+        raise order.error("subject_order", say("this field requires subject"))
     if kind in ("root", "request"):
-        key, name = order.file("public_key", _read_key), order.text("subject", parse_subject)
+        key, name = order.file("public_key", _read_key), order.subject()
         if kind == "request":
             csr = x509.CertificateSigningRequestBuilder(name)
             return _draft(order, csr, _profile(order, name, key, is_ca=order.flag("ca")), key)
@@ -215,7 +221,16 @@ def _strong(key: _Key) -> _Key:
 
 def read_holder(path: Path) -> tuple[_Holder, _Key]:
     """Return the CSR or certificate that supplies the subject, and its public key."""
-    objects = read_objects(path)
+    try:
+        objects = read_objects(path)
+    except ParseError as error:
+        if _is_cmc(read_file(path)):
+            message = say(
+                "this is a CMC request; ask for a PKCS #10 request (RequestType = PKCS10 in"
+                " the INF file for certreq)"
+            )
+            raise ParseError(message) from error
+        raise
     csrs = {item for item in objects if isinstance(item, x509.CertificateSigningRequest)}
     has_certificate = any(isinstance(item, x509.Certificate) for item in objects)
     if len(csrs) + has_certificate != 1:
@@ -232,6 +247,15 @@ def read_holder(path: Path) -> tuple[_Holder, _Key]:
     if isinstance(holder, x509.CertificateSigningRequest) and not _is_self_signed(holder):
         raise ParseError(say("the CSR's signature does not verify, or uses SHA-1 or MD5"))
     return holder, _strong(cast("_Key", key))
+
+
+def _is_cmc(untrusted: bytes) -> bool:
+    """Return whether a PEM, DER or base64 file contains a full PKI request (RFC 5272)."""
+    parts = [untrusted]
+    with suppress(ParseError, ValueError):
+        text = decode_text(out_of_mail(untrusted))
+        parts = [block.der for block in blocks(text)] or [base64_bytes(text)]
+    return any(_PKI_DATA in der[:_CMC_HEADER_BYTES] for der in parts)
 
 
 def _is_self_signed(csr: x509.CertificateSigningRequest) -> bool:
@@ -259,17 +283,17 @@ def _profile(order: OrderTable, name: x509.Name, key: _Key, *, is_ca: bool) -> _
         raise order.error("permitted_dns", say("it is empty"))
     if policies := order.texts("policies", parse_oid):
         yield x509.CertificatePolicies(x509.PolicyInformation(p, None) for p in policies), False
-    if "crl_url" in order:
-        point = x509.DistributionPoint([order.text("crl_url", parse_url)], None, None, None)
+    if urls := order.urls("crl_url"):  # RFC 5280 4.2.1.13: one point for the same CRL
+        point = x509.DistributionPoint(urls, None, None, None)
         yield x509.CRLDistributionPoints([point]), False
     methods = {
         "ocsp_url": AuthorityInformationAccessOID.OCSP,
         "issuer_url": AuthorityInformationAccessOID.CA_ISSUERS,
     }
     if access := [
-        x509.AccessDescription(method, order.text(url_key, parse_url))
+        x509.AccessDescription(method, url)
         for url_key, method in methods.items()
-        if url_key in order
+        for url in order.urls(url_key)
     ]:
         yield x509.AuthorityInformationAccess(access), False
 
@@ -368,7 +392,7 @@ def _subject(order: OrderTable, holder: _Holder) -> x509.Name:
             )
         return holder.subject
     if "subject" in order:
-        return order.text("subject", parse_subject)
+        return order.subject()
     try:
         return check_subject(holder.subject)
     except ParseError as error:

@@ -124,7 +124,8 @@ class CreateRootDialog(OrderDialog):
         return self.common_name.text(), self.organisation.text(), self.country.text()
 
     def lacks(self) -> str:
-        fault = root_ca.subject_fault(self.common_name.text(), self.country.text())
+        common_name, organisation, country = self._subject()
+        fault = root_ca.subject_fault(common_name, country, organisation)
         return translate(fault) if fault else super().lacks()
 
     def order(self) -> Callable[[], DraftOrder]:
@@ -156,9 +157,13 @@ class IssueCertificateDialog(OrderDialog):
         self.kind.offer([(profile, translate(profile.value)) for profile in CertificateProfile])
         self.days = self.days_field(tr("Validity in days"), 1)
         self.names = self.field(tr("DNS names"), QLineEdit(), optional=True)
+        self.left_out = MessagePanel("doubt")
+        self.form.addRow(self.left_out)
         example = tr("Recommended, such as http://pki.example.com/root.crl")
         url = QLineEdit(ca.crl_url, placeholderText=example)
         self.crl_url = self.field(tr("CRL URL"), url, optional=True)
+        url.setToolTip(tr("Separate several URLs with spaces."))
+        self.names.textChanged.connect(lambda _text: self._show_left_out())
         self.file.chosen.connect(self._read)
         self.kind.currentIndexChanged.connect(lambda _at: self._on_kind())
         self._show_csr(None)
@@ -183,7 +188,14 @@ class IssueCertificateDialog(OrderDialog):
         if not self.names.isModified():
             is_server = self._profile() is CertificateProfile.TLS_SERVER
             self.names.setText(self._csr.host_name if self._csr and is_server else "")
+        self._show_left_out()
         self.refresh()
+
+    def _show_left_out(self) -> None:
+        csr, names = self._csr, self.names.text()
+        warnings = root_ca.name_warnings(csr, self._profile(), names) if csr else ()
+        self.left_out.tell(" ".join(map(translate, warnings)))
+        self.form.setRowVisible(self.left_out, bool(warnings))
 
     def _read(self, path: Path | None) -> None:
         def done(csr: CsrSummary) -> None:

@@ -194,7 +194,7 @@ class SignForm(OperationForm):
         self._certificate_row = hbox(self.choose_certificate, self.certificate, grows=1)
         caption = tr("Key's certificate")
         self.form.captioned(caption, self.choose_certificate, self._certificate_row)
-        self._add_transaction_note()
+        self._add_notes()
         options = FormRows(details := QWidget())
         self.options = Disclosure(tr("Signing options and technical details"), details)
         self.form.addRow(self.options)
@@ -225,7 +225,10 @@ class SignForm(OperationForm):
         self.is_digest.toggled.connect(lambda _on: self._hash_again())
         self._draw()
 
-    def _add_transaction_note(self) -> None:
+    def _add_notes(self) -> None:
+        self._prepared: PreparedDraft | None = None
+        self.order_warnings = MessagePanel("doubt")
+        self.form.addRow(self.order_warnings)
         self.as_transaction = button(tr("Sign as a transaction"))
         self.transaction_note = MessagePanel("note")
         hint = vbox(None, self.transaction_note, FlowLayout(self.as_transaction))
@@ -324,6 +327,7 @@ class SignForm(OperationForm):
     def take_draft(self, draft: "PreparedDraft") -> None:
         """Select a draft with its key and certificate, replacing any other input."""
         self.clear()
+        self._prepared = draft
         self.default_key.reset(draft.key, only_for=Purpose.CERTIFICATES)
         self._set_certificate(draft.certificate_name, draft.certificate)
         self.files.read([draft.path], self._payload_factory(), {draft.path: draft.source})
@@ -445,6 +449,10 @@ class SignForm(OperationForm):
         self._draw_transaction_note()
         only = self.files.only
         source, payload = (only.source, only.payload) if only else (None, None)
+        draft = self._prepared
+        warnings = draft.warnings if draft and source == draft.source else ()
+        self.order_warnings.tell(" ".join(map(translate, warnings)))
+        self.form.setRowVisible(self.order_warnings, bool(warnings))
         text = tr("No file selected")
         if source:
             size = grouped(source.size).localised(tr)

@@ -237,3 +237,31 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
         stage.pass_time(days * DAY_S)
         operator.press(operator.certificates().refresh)
         assert page.crl_status.mark == mark
+
+
+def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
+    stage, folder = operator.stage, tmp_path / "ca"
+    folder.mkdir()
+    create_root(operator, folder)
+    operator.openssl(
+        f"req -new {NEW_KEY} -keyout web.key -subj /CN=elm.example -out web.csr"
+        " -addext subjectAltName=DNS:elm.example,DNS:www.elm.example,DNS:shop.elm.example"
+    )
+    operator.press(operator.certificates().issue)
+    dialog = stage.dialog(IssueCertificateDialog)
+    stage.choose(stage.folder / "web.csr")
+    operator.press(dialog.file.choose)
+    dialog.kind.choose(CertificateProfile.TLS_SERVER)
+    assert ": DNS:www.elm.example, DNS:shop.elm.example" in told(dialog)
+    dialog.names.setText("elm.example, www.elm.example shop.elm.example")
+    assert not dialog.left_out.isVisible()
+    dialog.names.setText("elm.example, www.elm.example")
+    operator.press(dialog.primary)
+    form = stage.controller.operation.sign
+    assert ": DNS:shop.elm.example" in told(form)
+
+    (order,) = folder.glob("orders/*-elm-example.toml")
+    for path, button in ((stage.folder / "web.csr", form.choose), (order, form.from_order)):
+        stage.choose(path)
+        operator.press(button)
+        assert form.order_warnings.isVisible() == (path == order)
