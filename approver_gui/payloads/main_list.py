@@ -49,6 +49,7 @@ class MainList:
                     self._places.append((section, line))
         currencies = {payment.currency for payment in self.payments}
         self.currency = currencies.pop() if len(currencies) == 1 else None
+        self._has_transfers = not all(payment.is_debit for payment in self.payments)
         self.comes_first = True
         self.is_transaction = preview.transaction is not None
         if not self.sections and not self.is_transaction:
@@ -95,6 +96,8 @@ class MainList:
         for path, name in payment.routing:
             if path in ("UltmtCdtr/Nm", "UltmtDbtr/Nm"):
                 return say("{name}, for {ultimate}").put(name=payment.payee.name, ultimate=name)
+        if payment.is_debit and self._has_transfers:
+            return say("{name} (direct debit)").put(name=payment.payee.name)
         return payment.payee.name
 
     def account(self, row: int) -> str:

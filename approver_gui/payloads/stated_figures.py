@@ -89,8 +89,13 @@ def contradictions(reason: str, payments: Sequence[Payment]) -> Iterator[tuple[S
     if not payments:
         return
     text = " ".join(reason.lower().split())
-    yield from _check_amounts(list(_amounts(text)), payments)
-    yield from _check_counts(text, payments)
+    stated = list(_amounts(text))
+    findings = [*_check_amounts(stated, payments), *_check_counts(text, payments)]
+    # The reason for a file with transfers and direct debits may describe only the transfers.
+    transfers = [payment for payment in payments if not payment.is_debit]
+    if findings and 0 < len(transfers) < len(payments):
+        findings = findings if any(contradictions(reason, transfers)) else []
+    yield from findings
 
 
 def _is_qualified(text: str, start: int, end: int) -> bool:

@@ -212,7 +212,8 @@ def _payments(enclosed: AttachedSheet, preview: PayloadPreview, name: str) -> Op
     )
     sums = sums_by_currency(payments)
     has_negative = any(payment.amount and payment.amount < 0 for payment in payments)
-    if not 0 < len(sums) <= _MOST_VALUES or has_negative or preview.has_unread_payments:
+    is_mixed = has_negative or any(payment.is_debit != is_debit for payment in payments)
+    if not 0 < len(sums) <= _MOST_VALUES or is_mixed or preview.has_unread_payments:
         # A plain total would mislead, and the reader's summary explains why.
         return OperationOverview(kicker, preview.summary or count, preview.kind, facts)
     totals = (f"{currency} {amounts.shown(sums[currency])}".strip() for currency in sums)
