@@ -122,7 +122,9 @@ class SafeCallReader:
             to_itself = contract.replaces_zero_address and not int(call.to, 16)
             parts.append(part := ReviewBuilder(self._chain))
             self._read_single(part, replace(call, to=self._safe) if to_itself else call)
-        builder.sections.append(self._table(calls, parts))
+        label = say("Call {number}")
+        rows = tuple((label.put(number=n), part.summary()) for n, part in enumerate(parts, 1))
+        builder.sections.append(PreviewSection(say("Calls in the batch"), rows))
         title = say("Call {number}: {title}")
         for number, part in enumerate(parts, 1):
             builder.transfers += part.transfers
@@ -131,12 +133,16 @@ class SafeCallReader:
                 replace(section, title=title.put(number=number, title=section.title))
                 for section in part.sections
             )
+        builder.sections.append(_raw_calls(calls))
         builder.findings += dict.fromkeys(item for part in parts for item in part.findings)
         name = f"{contract.name} {contract.version}"
         if all(call.operation == _CALL for call in calls):
             message = say("The batch uses Safe's official {contract}. Each call was checked.")
             builder.findings.append(good("X12", message, contract=name))
         builder.facts.append((say("Calls in the batch"), f"{len(calls)} ({name})"))
+        if builder.transfers:  # The first screen then lists only the payments.
+            others = (part.headline for part in parts if part.headline)
+            builder.facts += ((say("Other calls"), headline) for headline in others)
         builder.headline = self._headline(calls, parts)
 
     def _headline(self, calls: Sequence[SafeCall], parts: Sequence[ReviewBuilder]) -> Sentence:
@@ -151,15 +157,14 @@ class SafeCallReader:
         headline = say("Run a batch of {count} calls, with payments of {amount}")
         return headline.put(count=count, amount=self._builder.total())
 
-    @staticmethod
-    def _table(calls: Sequence[SafeCall], parts: Sequence[ReviewBuilder]) -> PreviewSection:
-        return PreviewSection(
-            say("Calls in the batch"),
-            columns=(say("Call"), say("Effect")),
-            lines=tuple((str(n), part.summary()) for n, part in enumerate(parts, 1)),
-            whole_columns=2,
-            other_fields=tuple(
-                (("to", call.to), ("value", str(call.value)), ("data", f"0x{call.data.hex()}"))
-                for call in calls
-            ),
-        )
+
+def _raw_calls(calls: Sequence[SafeCall]) -> PreviewSection:
+    return PreviewSection(
+        say("Fields of the calls"),
+        columns=(say("Call"), "to", "operation", "value", "data"),
+        lines=tuple(
+            (str(number), call.to, str(call.operation), str(call.value), f"0x{call.data.hex()}")
+            for number, call in enumerate(calls, 1)
+        ),
+        whole_columns=2,
+    )

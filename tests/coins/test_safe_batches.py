@@ -71,7 +71,7 @@ def test_call_in_a_batch_is_checked_as_if_it_stood_alone(name):
     result = review(batch(PAYMENTS[0], CALLS[name], PAYMENTS[0]))
     assert (alarms(result), result.transfers[1:-1]) == (alarms(alone), alone.transfers)
     assert {str(it.words) for it in alone.findings} < {str(it.words) for it in result.findings}
-    assert f"\n2 | {headline(alone)}\n" in shown(result.preview)
+    assert f"\nCall 2 | {headline(alone)}\n" in shown(result.preview)
     assert headline(review(batch(CALLS[name]))) == headline(alone)
 
 
@@ -85,6 +85,12 @@ def test_call_in_a_batch_is_checked_as_if_it_stood_alone(name):
 )
 def test_headline_mentions_calls_that_are_not_payments(names, expected):
     assert headline(review(batch(*map(CALLS.get, names)))) == expected
+
+
+def test_call_that_is_not_a_payment_is_a_key_fact():
+    facts = review(batch(*PAYMENTS, CALLS["revocation"])).preview.transaction.key_facts
+    (other,) = (str(value) for label, value in facts if str(label) == "Other calls")
+    assert other.startswith("Revoke the allowance")
 
 
 def test_headline_counts_many_assets():

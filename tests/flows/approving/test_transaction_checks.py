@@ -203,7 +203,8 @@ def test_payees_of_a_batch_are_stored_in_and_compared_with_the_history(approver)
         calls = (transfer(payee, 5) for payee in payees)
         return open_new(approver, Transaction(batch(*calls), "eip155:1", "safe.json"))
 
-    assert problems(opened := paying(other, PAYEE)) == NEW_PAYEE
+    opened = paying(other, PAYEE)
+    assert problems(opened) == NEW_PAYEE
     approver.approve(opened, AT_ANY_RATE)
     assert problems(paying(PAYEE, other)) == problems(open_new(approver, ether())) == {}
     assert problems(paying(other, LOOK_ALIKE)) == {"X13": "stop"}
