@@ -64,13 +64,16 @@ MAX_PEM_BYTES = 64 * 1024
 MakePayload = Callable[[FileSource], Payload]
 KnownFiles = Mapping[Path, FileSource | None]
 _PSBT = re.compile(rb'psbt\xff|(?:\xef\xbb\xbf)?[\s"]*(?:cHNidP|(?:0x)?70736274(?:ff|FF))')
+_PSBT_IN_JSON = re.compile(rb'"(?:psbt|result)"\s*:\s*"cHNidP')
 _HEAD_BYTES = 64 * 1024
 
 
 def looks_like_transaction(untrusted: bytes) -> bool:
     """Return whether a file appears to be a PSBT or typed data, without parsing it."""
-    head = untrusted[:_HEAD_BYTES]
-    return bool(_PSBT.match(head)) or (b'"primaryType"' in head and b'"domain"' in head)
+    head = untrusted[:_HEAD_BYTES].replace(b"\0", b"")  # PowerShell saves text as UTF-16.
+    return bool(_PSBT.match(head) or _PSBT_IN_JSON.search(head)) or (
+        b'"primaryType"' in head and b'"domain"' in head
+    )
 
 
 class OutputChoice(ComboBox):

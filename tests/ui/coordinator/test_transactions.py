@@ -32,6 +32,7 @@ from approver_gui.ui.coordinator.certificate_dialogs import CreateRootDialog
 from approver_gui.ui.coordinator.controller import CLUSTER
 from approver_gui.ui.coordinator.operation_forms import KeyChoice
 from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
+from approver_gui.ui.coordinator.signing_form import looks_like_transaction
 from approver_gui.ui.coordinator.transaction_form import ConfirmStopDialog
 from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.coordinator.window import EndSessionDialog
@@ -519,3 +520,9 @@ def test_transaction_key_is_not_the_default_for_ordinary_files(seated):
     assert choice.name() not in (None, window.key)
     choice.choose(window.key)
     assert choice.name() == window.key
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+def test_json_response_looks_like_a_transaction_only_if_it_contains_a_psbt(encoding):
+    assert looks_like_transaction('{\n  "psbt": "cHNidP8BAH"}'.encode(encoding))
+    assert not looks_like_transaction('{"result": "passed"}'.encode(encoding))
