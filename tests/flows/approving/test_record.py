@@ -17,7 +17,13 @@ from approver_gui.tokens.operation_file import new
 from approver_gui.tokens.sheet import SheetKey
 from tests.flows.approving.operation import PAYLOAD
 from tests.flows.approving.receipts import HSM_PEM, a_receipt
-from tests.flows.approving.test_earlier_payloads import DATA, SWAPPED, history_file, salary_file
+from tests.flows.approving.test_earlier_payloads import (
+    DATA,
+    SWAPPED,
+    history_file,
+    released_salaries,
+    salary_file,
+)
 from tests.flows.approving.test_receipt_matching import receive
 from tests.flows.approving.test_reviews import (
     HONEST,
@@ -313,11 +319,12 @@ def test_acceptance_by_0_2_0_is_confirmed_with_its_payload_and_accepted_warnings
 
 def test_receipt_and_approval_recorded_by_0_2_0_warn_of_a_repeat(upgraded):
     assert marks(open_request(upgraded, PAYLOAD, key=KEY), "V5") == ["doubt"]
-    assert warnings(open_request(upgraded, salary_file(count=12), key=KEY)) == {"V3"}
+    opened = open_request(upgraded, released_salaries(count=12), key=KEY)
+    assert warnings(opened) == {"V3", "S9"}  # S9 reports the made-up IBANs
     (pending,) = records_of(upgraded.journal).pending()
     assert "salaries.xml" in pending.operation
 
 
 def test_history_stored_by_0_2_0_is_compared(upgraded):
-    changed = salary_file(("Person 7", "NL7"), count=12)
+    changed = released_salaries(("Person 7", "NL7"), count=12)
     assert "account of Person 7 has changed" in history_warnings(upgraded, changed, key=KEY)
