@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from approver_gui.payloads.formats import Purpose, purpose_of
-from approver_gui.payloads.preview import Coverage, Payee, full_text
+from approver_gui.payloads.preview import CheckOutcome, Coverage, Payee, full_text
 from approver_gui.payloads.readers import build_preview
 from tests.cases import cases
 from tests.payloads.ach_files import (
@@ -246,4 +246,7 @@ def test_payments_equal_those_that_were_written(batches, end):
         for rows in batches
         for name, cents, code in rows
     ]
-    assert all("are the same" in str(doubt) for doubt in preview.doubts)
+    failed = {
+        check.name for check in preview.checks if check.outcome is not CheckOutcome.PASSED
+    }
+    assert failed <= {"duplicates"}
