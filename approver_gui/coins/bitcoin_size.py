@@ -13,9 +13,7 @@ from approver_gui.coins.bitcoin_scripts import key_scripts, parse_multisig
 from approver_gui.coins.bitcoin_signing import Spend
 from approver_gui.coins.psbt import Fields, InputField, Psbt, compact_size, sized
 
-_SIGNATURE = bytes(
-    72
-)  # DER with a low s, and the signature type; about half are a byte shorter
+_SIGNATURE = bytes(72)  # DER with a low s, and the signature type; half are a byte shorter
 _PUBLIC_KEY = bytes(33)
 _SCALE = 4  # the weight of a byte outside the witnesses
 _VERSION_AND_LOCK_TIME, _OUTPOINT_AND_SEQUENCE, _SEGWIT_MARKER = 8, 40, 2

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Checks K1 to K5, for a payload that is the draft of a certificate, CSR or CRL."""
+"""Checks K1 to K6, for a payload that is the draft of a certificate, CSR or CRL."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -64,7 +64,7 @@ def check_draft_payload(enclosed: AttachedSheet) -> Iterator[Finding]:
         yield from checked.findings
     elif enclosed.picture and enclosed.picture.draft:
         message = say(
-            "Checks K1 to K5 did not run: the payload looks like an unsigned certificate, CSR"
+            "Checks K1 to K6 did not run: the payload looks like an unsigned certificate, CSR"
             " or CRL, but is not well-formed DER."
         )
         yield doubt("K1", message)

@@ -73,7 +73,7 @@ def test_root_certificate_for_the_signing_key_passes_and_is_identified_in_the_ov
 
 def test_draft_that_cannot_be_checked_is_a_warning(approver):
     opened = open_draft(approver, certificate(CA, key=STRANGER) + b"\0")
-    assert "K1 to K5 did not run" in concerns(opened)["K1 doubt"]
+    assert "K1 to K6 did not run" in concerns(opened)["K1 doubt"]
 
 
 @pytest.mark.parametrize(
