@@ -35,6 +35,8 @@ _URL = re.compile(
 _BETWEEN_URLS = re.compile(r"(?<![\s,;])[\s,;]+(?=(?:https?|ldap)://)")
 _OID = re.compile(r"[0-2](?:\.(?:0|[1-9][0-9]*))+")
 _SEPARATOR = re.compile(r"(\\.)| *([,+]) *([A-Za-z0-9.]+) *= *")
+_QUOTED = re.compile(r'\\.|([,+] *[A-Za-z0-9.]+ *=) *"((?:\\.|[^"\\])*)" *(?=[,+]|\Z)')
+_SPECIAL = re.compile(r"(\\.)|[,+;<>]|\A[ #]| \Z")
 _ATTRIBUTES = {"emailAddress": NameOID.EMAIL_ADDRESS, "serialNumber": NameOID.SERIAL_NUMBER}
 _SLASH = re.compile(r"/ *(?:C|ST|L|O|OU|CN|DC|UID|STREET|emailAddress|serialNumber) *=")
 _SLASH_PARTS = re.compile(r'\\.|[/,+] *[A-Za-z0-9.]+ *=|/\Z|[,+;<>"]')
@@ -315,8 +317,9 @@ def one_of(choices: Iterable[str]) -> Callable[[str], str]:
 
 
 def parse_subject(text: str) -> x509.Name:
-    """Parse a name in the format of RFC 4514, allowing spaces around its separators."""
-    tight = _SEPARATOR.sub(lambda part: part[1] or f"{part[2]}{part[3]}=", f",{text}")[1:]
+    """Parse a name in the format of RFC 4514, allowing quotes and spaces around separators."""
+    escaped = _QUOTED.sub(_without_quotes, f",{text}")
+    tight = _SEPARATOR.sub(lambda part: part[1] or f"{part[2]}{part[3]}=", escaped)[1:]
     try:
         name = x509.Name.from_rfc4514_string(tight, _ATTRIBUTES)
     except (ValueError, TypeError) as error:
@@ -326,6 +329,13 @@ def parse_subject(text: str) -> x509.Name:
         )
         raise ParseError(message) from error
     return check_subject(name)
+
+
+def _without_quotes(match: re.Match[str]) -> str:
+    """Rewrite a quoted value, as OpenSSL prints ``O = "Example, Inc."``, with backslashes."""
+    if not match[1]:
+        return match[0]
+    return match[1] + _SPECIAL.sub(lambda part: part[1] or f"\\{part[0]}", match[2])
 
 
 def _with_commas(text: str) -> str:

@@ -47,6 +47,8 @@ def encoded(ca, values):
         ("C=FR,O=Elm,CN=One", ["FR", "Elm", "One"]),
         ("C = FR, O = Elm, CN = One", ["FR", "Elm", "One"]),
         ("/C=FR/O=Elm, Inc./CN=A\\/B+/", ["FR", "Elm, Inc.", "A/B+"]),
+        ('C = FR, O = "Elm, Inc.", CN = One', ["FR", "Elm, Inc.", "One"]),
+        ('O = "#1, OU=A+B", CN = "\\"One\\"; <2>"', ["#1, OU=A+B", '"One"; <2>']),
         ("O=Elm/CN=One", ["Elm", "One"]),
         ("O=Elm,OU=PKI", ["Elm", "PKI"]),
         ("/CN=One", ["One"]),
