@@ -188,7 +188,16 @@ class OrderTable:
             return name
         labels = {oid: label for label, oid in _ATTRIBUTES.items()}
         form = (reverse if _is_backwards(name) else name).rfc4514_string(labels)
-        if has_slashes:
+        if has_slashes and _is_backwards(reverse):
+            problem = say(
+                "it has slashes, and OpenSSL would encode it backwards; for the usual order,"
+                " write {line}"
+            )
+            hint = say(
+                "To renew a certificate that OpenSSL made with this subject, keep the subject"
+                ' and add subject_order = "openssl". Nothing was written.'
+            )
+        elif has_slashes:
             problem = say("it has slashes, as in OpenSSL; write {line}")
             hint = say(
                 "To encode the attributes from left to right as OpenSSL does, set"

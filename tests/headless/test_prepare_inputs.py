@@ -65,6 +65,14 @@ def test_openssl_subject_is_refused_with_a_line_that_works(ca, order, subject, e
     assert encoded(ca, values | {"subject_order": "openssl"}) == expected
 
 
+def test_refusal_says_if_its_line_differs_from_what_openssl_would_encode(ca):
+    values = ROOT | {"subject": "/CN=One/O=Elm/C=FR"}
+    problem, _separator, line = refusal(ca, values).partition(", write subject")
+    assert problem.endswith("OpenSSL would encode it backwards; for the usual order")
+    assert encoded(ca, ROOT | tomllib.loads(f"subject{line[:-1]}")) == ["FR", "Elm", "One"]
+    assert encoded(ca, values | {"subject_order": "openssl"}) == ["One", "Elm", "FR"]
+
+
 @pytest.mark.parametrize(
     "subject",
     [
