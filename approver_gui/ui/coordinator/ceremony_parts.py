@@ -161,7 +161,8 @@ _WIDEST, _TALL, _LOW = 1200, 800, 580
 """A screen's maximum content width, and the heights at which its layout changes."""
 
 
-def _side_margin(width: int) -> int:
+def side_margin(width: int) -> int:
+    """Return the margin that centres a screen's content in a window of this width."""
     return max(MARGIN, (width - scaled(_WIDEST)) // 2)
 
 
@@ -184,22 +185,51 @@ class CeremonyStep(IntEnum):
     PREPARE, REVIEW, COLLECT, SIGN, RECEIPT = range(5)
 
 
-class CeremonyStepBar(QWidget):
-    """The steps of a ceremony. If space is short, only the current step is named."""
+class StepBar(QWidget):
+    """A row of steps. If space is short, only the current step is named."""
 
-    def __init__(self) -> None:
+    def __init__(self, count: int) -> None:
         super().__init__()
-        self._icons = [Icon("waiting", size=18) for _ in CeremonyStep]
-        self.labels = [Label() for _ in CeremonyStep]
-        self._current = CeremonyStep.PREPARE
+        self._icons = [Icon("waiting", size=18) for _ in range(count)]
+        self.labels = [Label() for _ in range(count)]
+        self._current = 0
         line = hbox()
-        for step in CeremonyStep:
-            if step:
+        for at in range(count):
+            if at:
                 line.addWidget(Rule(), 1)
-            line.addWidget(self._icons[step])
-            line.addWidget(self.labels[step])
+            line.addWidget(self._icons[at])
+            line.addWidget(self.labels[at])
         self.setLayout(line)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+
+    def show_steps(self, names: Sequence[str], marks: Sequence[str], current: int) -> None:
+        """Show each step's name and icon. The icon ``next`` marks a skipped step."""
+        self._current = current
+        for at, (name, mark) in enumerate(zip(names, marks, strict=True)):
+            self._icons[at].draw(mark, (lambda: colours().muted) if mark == "next" else None)
+            set_property(self.labels[at], "role", "strong" if at == current else "muted")
+            self.labels[at].show_text(name)
+        text = tr("Step {number} of {count}: {name}")
+        self.setAccessibleName(
+            text.format(number=current + 1, count=len(names), name=names[current])
+        )
+        self._fit()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit()
+
+    def _fit(self) -> None:
+        needed = sum(label.sizeHint().width() + scaled(52) for label in self.labels)
+        for at, label in enumerate(self.labels):
+            label.setVisible(at == self._current or needed <= self.width())
+
+
+class CeremonyStepBar(StepBar):
+    """The steps of a ceremony."""
+
+    def __init__(self) -> None:
+        super().__init__(len(CeremonyStep))
 
     def show_step(
         self, current: CeremonyStep, *, is_reviewed: bool, signs: bool, mark: str = "clock"
@@ -213,31 +243,11 @@ class CeremonyStepBar(QWidget):
             tr("Sign") if signs else tr("Execute"),
             tr("Receipt"),
         )
-        self._current = current
-        for step, name in zip(CeremonyStep, names, strict=True):
-            icon, label = self._icons[step], self.labels[step]
-            if step is current:
-                icon.draw(mark, (lambda: colours().accent) if mark == "clock" else None)
-            elif step is CeremonyStep.REVIEW and is_skipped:
-                icon.draw("next", lambda: colours().muted)
-            else:
-                icon.draw("good" if step < current else "waiting")
-            set_property(label, "role", "strong" if step is current else "muted")
-            label.show_text(name)
-        text = tr("Step {number} of {count}: {name}")
-        self.setAccessibleName(
-            text.format(number=current + 1, count=len(CeremonyStep), name=names[current])
-        )
-        self._fit()
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        self._fit()
-
-    def _fit(self) -> None:
-        needed = sum(label.sizeHint().width() + scaled(52) for label in self.labels)
-        for step, label in zip(CeremonyStep, self.labels, strict=True):
-            label.setVisible(step is self._current or needed <= self.width())
+        marks = ["good" if step < current else "waiting" for step in CeremonyStep]
+        marks[current] = mark
+        if is_skipped:
+            marks[CeremonyStep.REVIEW] = "next"
+        self.show_steps(names, marks, current)
 
 
 class ApprovalSegments(QWidget):
@@ -329,8 +339,9 @@ class ApproverCard(QWidget):
 class ApproverCards(QWidget):
     """A list with one row per approver."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, has_rules: bool = True) -> None:
         super().__init__()
+        self._has_rules = has_rules
         self.cards: list[ApproverCard] = []
         self._rows, self._more = vbox(spacing=_ROW_GAP), Label(role="muted")
         vbox(self, self._rows, self._more)
@@ -339,7 +350,7 @@ class ApproverCards(QWidget):
     def show_lines(self, lines: Sequence[ApproverLine]) -> None:
         shown = lines[:MAX_SEATS]
         while len(self.cards) < len(shown):
-            self.cards.append(ApproverCard(is_first=not self.cards))
+            self.cards.append(ApproverCard(is_first=not (self.cards and self._has_rules)))
             self._rows.addWidget(self.cards[-1])
             self.cards[-1].show()
         while len(self.cards) > len(shown):
@@ -450,7 +461,7 @@ class Footer(EdgeFrame):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        side = _side_margin(self.width())
+        side = side_margin(self.width())
         self.lines.setContentsMargins(side, 8, side, 8)
 
 
@@ -500,7 +511,7 @@ class ScrolledView(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Centre the content in a wide window, and use smaller gaps in a short one."""
         super().resizeEvent(event)
-        side, gap = _side_margin(self.width()), 8 if self._is_low else GAP
+        side, gap = side_margin(self.width()), 8 if self._is_low else GAP
         top = 3 * GAP if self.height() > scaled(_TALL) else gap
         self._inside.setContentsMargins(side, top, side, gap)
         self._inside.setSpacing(gap)
