@@ -4,7 +4,7 @@
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.errors import ApproverError, WrongPassphraseError
@@ -43,6 +43,7 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportDialog,
     MakeDialog,
 )
+from approver_gui.ui.coordinator.setup.dialogs import PasteDialog
 from approver_gui.ui.coordinator.setup.step_panel import (
     FinalDialog,
     SetupController,
@@ -205,8 +206,6 @@ class RootDialog(SetupDialog):
 
 # --- Certificate files -------------------------------------------------------------------
 
-MAX_PASTED = 64 * 1024
-
 
 class CertificateFilesPanel(StepPanel):
     """The panel that imports the CSR and certificates, without verifying them yet."""
@@ -220,7 +219,7 @@ class CertificateFilesPanel(StepPanel):
         super().__init__(SetupStep.PAPERS, acts, ask, about)
         self.files = button(tr("Choose files..."), self._choose_files)
         self.folder = button(tr("Choose a folder..."), self._choose_folder)
-        self.paste = button(tr("Paste text..."), lambda: PasteDialog(self.acts, self).open())
+        self.paste = button(tr("Paste text..."), self._paste)
         text = tr("Drop the certificate files or their folder here")
         self.drop = FilesDrop(text, self.files, self.folder, self.paste)
         self.drop.dropped.connect(self.take)
@@ -267,37 +266,20 @@ class CertificateFilesPanel(StepPanel):
         if paths and self.acts.flow:
             self.run(lambda flow: flow.take_files(paths))
 
+    def _paste(self) -> None:
+        dialog = PasteDialog(self)
+        dialog.open_for(
+            lambda pasted: self.acts.do(
+                lambda flow: flow.take_pasted(*pasted), dialog.succeed, dialog.fail
+            )
+        )
+
     def _choose_files(self) -> None:
         self.take(ask_files(self, tr("Certificate files")))
 
     def _choose_folder(self) -> None:
         if chosen := ask_folder(self, tr("Folder with the certificate files")):
             self.take([chosen])
-
-
-class PasteDialog(SetupDialog):
-    """A dialog that imports one certificate or CSR from pasted text."""
-
-    def __init__(self, acts: SetupController, parent: QWidget | None) -> None:
-        super().__init__(acts, tr("Paste a certificate"), tr("Import"), parent)
-        self.note(tr("Paste the whole text, including the BEGIN and END lines."))
-        self._kinds: tuple[CertificateRole | Root, ...] = (*FILE_NAMES, *ROOT_FILE_NAMES)
-        names = [*FILE_NAMES.values(), *ROOT_FILE_NAMES.values()]
-        self.kind = self.field(tr("Certificate type"), ComboBox(items=names))
-        self.text = self.field(tr("PEM text"), QPlainTextEdit(tabChangesFocus=True))
-        set_property(self.text, "fixed", value=True)
-        self.text.setMinimumHeight(220)
-        self.text.textChanged.connect(self.refresh)
-
-    def lacks(self) -> str:
-        pasted = len(self.text.toPlainText().strip())
-        if pasted > MAX_PASTED:
-            return tr("The text is too long for a single certificate.")
-        return "" if pasted else tr("Paste the text of the certificate.")
-
-    def act(self) -> None:
-        kind, text = self._kinds[self.kind.currentIndex()], self.text.toPlainText()
-        self.do(lambda flow: flow.take_pasted(kind, text))
 
 
 def _day(certificate: CertificateFile) -> str:

@@ -6,8 +6,6 @@ Also contains the cost meter and the dialogs that create or delete clusters and 
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from decimal import Decimal, InvalidOperation
-from threading import Event
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Signal
@@ -27,7 +25,7 @@ from approver_gui.flows.cluster_connection import (
 )
 from approver_gui.flows.embedded_cluster import HSM_TYPE, ZONE
 from approver_gui.flows.setup import by_hand, cost
-from approver_gui.flows.setup.cluster import TearDownPlan, TearDownResult, is_at_work
+from approver_gui.flows.setup.cluster import is_at_work
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.steps import SetupStep
@@ -39,7 +37,6 @@ from approver_gui.flows.setup.target import (
     aws,
     choice_by_hand,
 )
-from approver_gui.settings import HIGHEST_HSM_PRICE, LONGEST_REMINDER_H, Settings
 from approver_gui.ui.coordinator.connect_page import (
     EMBEDDED,
     INDENT,
@@ -47,16 +44,15 @@ from approver_gui.ui.coordinator.connect_page import (
     SshDestinationField,
 )
 from approver_gui.ui.coordinator.fields import CommandLines, Fields
+from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
 from approver_gui.ui.coordinator.setup.step_panel import (
-    FinalDialog,
     SetupController,
     SetupDialog,
     StepPanel,
 )
-from approver_gui.ui.dialogs import TaskDialog
-from approver_gui.ui.fields import ComboBox, NumberField
+from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import hbox, vbox, widget_of
-from approver_gui.ui.panels import EdgeFrame, MessagePanel
+from approver_gui.ui.panels import EdgeFrame
 from approver_gui.ui.theme import colours, tr, translate
 from approver_gui.ui.widgets import Icon, Label, button, plain_tip
 from approver_gui.ui.worker import Timer
@@ -197,7 +193,6 @@ class ToolFields(Fields):
 # --- Cost ---
 
 TICK_MS = 60_000
-_SMALLEST = Decimal("0.0001")
 
 
 class CostLine(EdgeFrame):
@@ -216,7 +211,7 @@ class CostLine(EdgeFrame):
         self._seen_at: datetime | None = None
         self._mark = Icon("waiting", self._colour, 14)
         self.words = Label(wrap=True)
-        self.price = button(tr("Price..."), lambda: PriceDialog(self._acts, self).open())
+        self.price = button(tr("Price..."), lambda: PriceDialog(acts.context, self).open())
         delete = tr("Delete cluster...")
         self.tear_down = button(delete, self.tear_down_asked.emit, role="stop")
         parts = (self._mark, self.words, self.price, self.tear_down)
@@ -269,135 +264,6 @@ class CostLine(EdgeFrame):
         """Dismiss the cost reminder until the configured interval has passed again."""
         self._seen_at = self._acts.context.clock()
         self.reminded.emit("")
-
-
-class PriceDialog(TaskDialog):
-    """A dialog for the hourly HSM price, its date and the reminder interval."""
-
-    def __init__(self, acts: SetupController, parent: QWidget | None) -> None:
-        super().__init__(tr("HSM price"), tr("Save price"), parent)
-        self._context = acts.context
-        settings = acts.context.settings
-        text = tr(
-            'Look up the price for your region on the "AWS CloudHSM pricing" page. The cost'
-            " shown is an estimate and can differ from your AWS bill."
-        )
-        self.note(text)
-        self.price = QLineEdit(settings.hsm_hour_price, maxLength=12)
-        self.currency = QLineEdit(settings.price_currency, maxLength=3)
-        self.noted_on = QLineEdit(settings.price_noted_on)
-        every = settings.cost_reminder_h
-        self.every = NumberField(1, LONGEST_REMINDER_H, every, tr(" hours"))
-        self.field(tr("Price per HSM per hour"), self.price)
-        self.field(tr("Currency (three letters)"), self.currency)
-        self.field(tr("Price date (such as 2026-11-25)"), self.noted_on)
-        self.field(tr("Cost reminder interval"), self.every)
-
-    def lacks(self) -> str:
-        lacking = tr("Enter the price as a number, such as 1.50.")
-        with suppress(ValueError):
-            _price(self.price.text())
-            lacking = tr("Enter a currency such as EUR and a date such as 2026-11-25.")
-            self._changed()
-            return ""
-        return lacking
-
-    def act(self) -> None:
-        self._context.change_settings(self._changed())
-        self.succeed()
-
-    def _changed(self) -> Settings:
-        """Return the settings updated with the entered values.
-
-        Raises ValueError if a value is not allowed in the settings file.
-        """
-        changed = self._context.settings.with_price(
-            _price(self.price.text()),
-            self.currency.text().strip().upper(),
-            self.noted_on.text().strip(),
-        )
-        return changed.with_cost_reminder(self.every.value())
-
-
-def _price(text: str) -> str:
-    """Convert an entered price to the format used in the settings.
-
-    Raises ValueError if the text is not a valid price.
-    """
-    try:
-        value = Decimal(text.strip().replace(",", "."))
-    except InvalidOperation:
-        raise ValueError(text) from None
-    if not (value.is_finite() and 0 <= value <= HIGHEST_HSM_PRICE):
-        raise ValueError(text)
-    return f"{abs(value).quantize(_SMALLEST).normalize():f}"  # abs() turns -0 into 0
-
-
-# --- Deleting the cluster ---
-
-
-class TearDownDialog(FinalDialog):
-    """A dialog that deletes a cluster and its HSMs.
-
-    The user can stop waiting, but AWS completes any deletion that it has started.
-    """
-
-    told = Signal(str)
-
-    def __init__(
-        self, acts: SetupController, plan: TearDownPlan, parent: QWidget | None
-    ) -> None:
-        question = tr("Delete {cluster}?").format(cluster=plan.cluster_id)
-        super().__init__(acts, plan.cluster_id, question, tr("Delete the cluster"), parent)
-        self._plan, self._cancelled = plan, Event()
-        parts = {tr("What will happen"): plan.steps(), tr("What will remain"): plan.stays()}
-        for caption, lines in parts.items():
-            bullets = (Label(f"\u2022 {translate(line)}", wrap=True) for line in lines)
-            self.put_above(vbox(None, Label(caption, role="strong"), *bullets, spacing=4))
-        self.put_above(MessagePanel("stop", words=translate(plan.undo())))
-        self.progress = Label(role="muted", wrap=True)
-        self.stop = button(tr("Stop waiting"), self._cancelled.set)
-        for widget in (self.progress, self.stop):
-            widget.hide()
-            self.show_below(widget)
-        self.told.connect(self.progress.show_text)
-
-    def act(self) -> None:
-        typed, plan = self.typed.text().strip(), self._plan
-        self._cancelled.clear()
-        self.progress.show_text(tr("Requesting the first deletion..."))
-        for widget in (self.progress, self.stop):
-            widget.show()
-
-        def step(flow: SetupFlow) -> TearDownResult:
-            return flow.tear_down(plan, typed, self._cancelled.wait, self._report_progress)
-
-        self._acts.do(step, self._done, self._failed)
-
-    def _report_progress(self, described: Description, seconds: float) -> None:
-        template = tr("{cluster}: {state}, {hsms} remaining. Waiting for {seconds} s so far...")
-        cluster, hsms = described.cluster_id, translate(cost.hsm_words(len(described.hsms)))
-        text = template.format(
-            cluster=cluster, state=described.state, hsms=hsms, seconds=int(seconds)
-        )
-        self.told.emit(text)
-
-    def _done(self, result: TearDownResult) -> None:
-        self.stop.hide()
-        if result.is_gone:
-            self.succeed()
-            return
-        self.go_on()
-        text = tr(
-            "You stopped waiting. Deletions that were already requested will continue. Open"
-            " this dialog again to delete what remains."
-        )
-        self.progress.show_text(text)
-
-    def _failed(self, error: ApproverError) -> None:
-        for widget in (self.progress, self.stop):
-            widget.hide()
-        self.fail(error)
 
 
 # --- Creating a cluster or an HSM ---

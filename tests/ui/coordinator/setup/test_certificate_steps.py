@@ -22,10 +22,10 @@ from approver_gui.ui.coordinator.fields import agreement
 from approver_gui.ui.coordinator.setup.authority_dialogs import ImportDialog, MakeDialog
 from approver_gui.ui.coordinator.setup.certificate_steps import (
     InitialiseDialog,
-    PasteDialog,
     RootDialog,
     SignOnOtherMachineDialog,
 )
+from approver_gui.ui.coordinator.setup.dialogs import PasteDialog
 from tests.flows.setup.harness import authority_pair
 from tests.flows.setup.stage import DOUBT, SIGNED, STOP, TAKEN
 from tests.keys.stand_ins import PASSPHRASE

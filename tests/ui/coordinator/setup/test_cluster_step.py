@@ -13,7 +13,6 @@ from approver_gui.errors import HsmUnreachableError
 from approver_gui.flows.cluster_connection import OverSsh
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.flows.setup.target import AwsChoice, ByHandChoice
-from approver_gui.settings import load, save
 from approver_gui.text import say
 from approver_gui.ui.coordinator.setup.cluster_step import (
     AWS,
@@ -21,9 +20,8 @@ from approver_gui.ui.coordinator.setup.cluster_step import (
     OVER_SSH,
     ClusterDialog,
     HsmDialog,
-    PriceDialog,
-    TearDownDialog,
 )
+from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
 from tests.flows.setup.memory_plane import MemoryPlane
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import told
@@ -164,40 +162,6 @@ def test_embedded_cluster_is_free_and_causes_no_reminder(begun):
     begun.page.cost.read()
     begun.settle()
     assert set(reminded) == {""}
-
-
-def test_price_dialog_validates_and_saves_price_and_date(begun):
-    begun.page.cost.price.click()
-    dialog = begun.dialog(PriceDialog)
-    for wrong in ("", "much", "-1", "1e9", "nan"):
-        dialog.price.setText(wrong)
-        assert not dialog.primary.isEnabled(), wrong
-    dialog.price.setText("2,25")
-    dialog.currency.setText("US")
-    assert not dialog.primary.isEnabled()
-    dialog.currency.setText("usd")
-    dialog.noted_on.setText("yesterday")
-    assert not dialog.primary.isEnabled()
-    dialog.noted_on.setText("2026-03-14")
-    dialog.every.setValue(3)
-    begun.confirm(dialog)
-    settings = begun.context.settings
-    assert (settings.hsm_hour_price, settings.price_currency) == ("2.25", "USD")
-    assert (settings.price_noted_on, settings.cost_reminder_h) == ("2026-03-14", 3)
-    assert "USD" in begun.page.cost.words.text()
-
-
-def test_accepted_price_survives_saving_and_loading_settings(begun, tmp_path):
-    prices = {"-0": "0", "-0,00": "0", "1e2": "100", "1000": "1000", " .5 ": "0.5"}
-    for typed, kept in prices.items():
-        begun.page.cost.price.click()
-        dialog = begun.dialog(PriceDialog)
-        dialog.price.setText(typed)
-        begun.confirm(dialog)
-        save(tmp_path / "kept.json", begun.context.settings)
-        loaded = load(tmp_path / "kept.json").settings
-        assert loaded.hsm_hour_price == kept
-        assert loaded == begun.context.settings
 
 
 def test_cost_reminder_is_shown_on_all_pages_until_dismissed(stage):
