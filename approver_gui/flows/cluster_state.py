@@ -44,6 +44,14 @@ Facts = dict[str, Fact]
 
 UNKNOWN = "unknown"  # the coverage value if cloudhsm-cli does not report one
 DISAGREED = say("inconsistent")
+PASSWORD_REPLACES_KEY = say(
+    "Anyone who knows this password can replace the user's approval key and then approve in"
+    " their name. Let the user type it, and never collect several people's passwords."
+)
+"""The warning for every place that sets a user's password.
+
+``user change-quorum token-sign register`` needs only a login and takes no approval.
+"""
 _LISTS = {
     requests.DescribeHsms: say("HSMs"),
     requests.ListUsers: say("users"),
@@ -173,11 +181,9 @@ class ClusterState:
         """Yield a message with repair advice for each item that differs across HSMs."""
         for user in self.users:
             if not user.is_consistent:
-                message = say(
-                    "User {user} ({role}) is inconsistent across HSMs. Repeat the last change"
-                    " to this user when all HSMs are reachable."
-                )
-                yield _with_fields(message.put(user=user.username, role=user.role), user)
+                message = say("User {user} ({role}) is inconsistent across HSMs.")
+                problem = _with_fields(message.put(user=user.username, role=user.role), user)
+                yield _JOINED.put(first=problem, second=repair_advice(user))
         for anchor in self.trust_anchors or ():
             if anchor.coverage == INCONSISTENT:
                 message = say(
@@ -192,6 +198,37 @@ class ClusterState:
                     " to this key when all HSMs are reachable."
                 )
                 yield _with_fields(message.put(label=key.label, key=key.reference), key)
+
+
+_JOINED = Sentence("{first} {second}")
+_REPAIRS = {
+    "role": say("Delete the user in both roles, then create it again with the correct role."),
+    "cluster-coverage": say(
+        "Repeat the last change to this user (creation or deletion) when all HSMs are"
+        " reachable."
+    ),
+    "locked": say("Have an admin change the user's password, which unlocks it on every HSM."),
+    "mfa": say(
+        "Have an admin reset the user's password and remove its MFA. The user can then set up"
+        " MFA again."
+    ),
+    "quorum": say("Have the user register their key again when all HSMs are reachable."),
+}
+
+
+def repair_advice(user: User) -> Sentence:
+    """Return the steps that repair an inconsistent user, in the order in which to take them.
+
+    Source: AWS CloudHSM User Guide, "Client SDK 5 user or policy contains inconsistent values".
+    It does not cover ``quorum``, which only a registration changes.
+    """
+    if user.role == INCONSISTENT:  # creating the user again also replaces the other attributes
+        return _REPAIRS["role"]
+    coverage = ("cluster-coverage",) if user.coverage != FULL else ()
+    advice, *later = [_REPAIRS[name] for name in (*coverage, *user.inconsistent_fields)]
+    for step in later:
+        advice = _JOINED.put(first=advice, second=step)
+    return advice
 
 
 def _with_fields(message: Sentence, subject: User | Key) -> Sentence:

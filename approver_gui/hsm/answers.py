@@ -56,6 +56,11 @@ class User:
         return self.coverage == FULL and not self.inconsistent_fields
 
     @property
+    def is_repaired_by_repeating(self) -> bool:
+        """Whether the user is missing from some HSMs, so that creating it again repairs it."""
+        return self.coverage != FULL and self.role != INCONSISTENT
+
+    @property
     def inconsistent_fields(self) -> tuple[str, ...]:
         """The attributes on which the HSMs disagree, named as the cluster names them."""
         disagreements = {
