@@ -4,29 +4,39 @@
 The methods mirror those of ``cluster.authority.CaStore``, but take files instead of bytes.
 """
 
+import os
+from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
 from approver_gui.cluster import chains, issuing, reading
 from approver_gui.cluster.authority import YEARS, AuthorityInventory, CaInfo, CaStore, Subject
 from approver_gui.cluster.certificates import ClusterCertificates, TrustedRoots, fingerprint
-from approver_gui.errors import RefusedError
+from approver_gui.errors import JournalError, RefusedError
 from approver_gui.flows.files import (
     companion_file,
+    names_in,
     read_file,
     require_free,
     write_file,
     write_private_file,
+    writing,
 )
 from approver_gui.flows.key_management import (
+    NOT_WRITTEN_DOWN,
+    GivenBackup,
+    LastBackup,
     ShowCode,
+    inspect_backup,
     journalled_task,
     record_backup,
     require_typed,
     show_or_discard,
 )
-from approver_gui.journal import Act, Entry, Journal, Task
+from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, SUBJECT, refuse_secret_in
+from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.smart_cards import Card, SmartCardKey
 from approver_gui.keys.store import Protection
 from approver_gui.signing.checks import Finding
@@ -143,6 +153,13 @@ def texts_of(subject: Subject) -> tuple[tuple[Sentence, str], ...]:
 
 
 MAX_KEY_FILE_BYTES = 64 * 1024
+_NEW_CA = (
+    Act.AUTHORITY_MADE,
+    Act.AUTHORITY_COMPLETED,
+    Act.AUTHORITY_IMPORTED,
+    Act.AUTHORITY_DELETED,
+)
+"""The events after which earlier backups with the same name belong to another CA."""
 
 
 class AuthorityManager:
@@ -311,12 +328,48 @@ class AuthorityManager:
         self._journal.record(Act.AUTHORITY_EXPORTED, authority=name, file=str(path))
         return ca_info
 
+    def last_backups(self) -> Mapping[str, LastBackup]:
+        """Return the last confirmed or restored backup of every CA that has one, by name."""
+        backups: dict[str, LastBackup] = {}
+        events = (*_NEW_CA, Act.AUTHORITY_BACKED_UP, Act.AUTHORITY_RESTORED)
+        for entry in self._journal.find(*events):
+            name = entry.text("authority")
+            if entry.act in _NEW_CA:
+                backups.pop(name, None)
+            else:
+                was_used = entry.act == Act.AUTHORITY_RESTORED
+                backups[name] = LastBackup(entry.at, was_used=was_used)
+        return backups
+
+    def needs_backup(self, name: str) -> bool:
+        """Return whether a CA has a key file but no confirmed backup.
+
+        If the journal cannot be read, no CA counts as backed up.
+        """
+        if self._authorities.card(name).protection is Protection.CARD:
+            return False
+        with suppress(JournalError):
+            return name not in self.last_backups()
+        return True
+
     def back_up(
         self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
     ) -> Secret:
         """Write a backup with the CA certificate next to it, and return the recovery code.
 
         The backup is kept and recorded only if ``show_code`` succeeds.
+        """
+        code = self.begin_backup(name, passphrase, path, show_code)
+        self.confirm_backup(name, path)
+        return code
+
+    def begin_backup(
+        self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
+    ) -> Secret:
+        """Write a backup like :meth:`back_up`, but do not record it as complete.
+
+        The certificate file includes the chain, so the two files are enough to sign on another
+        computer. Call :meth:`confirm_backup` or :meth:`discard_backup` next.
         """
         ca_info = self._authorities.card(name)
         refuse_secret_in(passphrase, (FILE_NAME, path.name))
@@ -326,8 +379,19 @@ class AuthorityManager:
             with companion_file(backup_certificate_path(path), ca_info.certificate):
                 write_private_file(path, backup.data)
                 show_or_discard(show_code, backup.code, path)
-        record_backup(self._journal, Act.AUTHORITY_BACKED_UP, path, authority=name)
         return backup.code
+
+    def confirm_backup(self, name: str, path: Path) -> None:
+        """Record a backup in the journal once its recovery code is written down."""
+        record_backup(self._journal, Act.AUTHORITY_BACKED_UP, path, authority=name)
+
+    def discard_backup(self, name: str, path: Path) -> None:
+        """Delete both files of a backup whose recovery code was not written down."""
+        failed = act_of(Task.AUTHORITY_BACKUP, TaskOutcome.FAILED)
+        self._journal.record(failed, authority=name, why=str(NOT_WRITTEN_DOWN))
+        with writing(path):
+            path.unlink(missing_ok=True)
+            backup_certificate_path(path).unlink(missing_ok=True)
 
     def restore(
         self,
@@ -391,6 +455,20 @@ def _with_implied_proof(entry: Entry) -> Entry:
     if entry.act != Act.CSR_SIGNED or not entry.text("cluster"):
         return entry
     return replace(entry, facts={"key_proven_by": chains.Proof.PAPERS.value, **entry.facts})
+
+
+def inspect_ca_backup(path: Path) -> GivenBackup:
+    """Read the metadata of a CA backup without decrypting it."""
+    return inspect_backup(path, AUTHORITY)
+
+
+def free_backup_path(folder: Path, name: str) -> Path:
+    """Return an unused path for a CA's backup and its certificate. Raises FileAccessError."""
+    return next(
+        path
+        for path in names_in(folder, name, ".ca-backup.json")
+        if not (os.path.lexists(path) or os.path.lexists(backup_certificate_path(path)))
+    )
 
 
 def backup_certificate_path(backup: Path) -> Path:

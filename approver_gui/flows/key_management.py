@@ -15,7 +15,13 @@ from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.journal import Act, Fact, Journal, Task, TaskOutcome, act_of, log_task
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
 from approver_gui.keys.pem import private_block
-from approver_gui.keys.sealed import MAX_NAME_CHARACTERS, check_name, read_backup
+from approver_gui.keys.sealed import (
+    GROUP_CHARACTERS,
+    MAX_NAME_CHARACTERS,
+    check_name,
+    is_last_group,
+    read_backup,
+)
 from approver_gui.keys.smart_cards import Card, SmartCardKey
 from approver_gui.keys.store import (
     KEY_SUFFIX,
@@ -26,6 +32,7 @@ from approver_gui.keys.store import (
     name_taken_error,
 )
 from approver_gui.signing.messages import Secret
+from approver_gui.signing.rsa_key import APPROVER, KeyPurpose
 from approver_gui.system import IS_WINDOWS
 from approver_gui.text import Sentence, say
 
@@ -58,9 +65,9 @@ def inspect_key(path: Path) -> GivenKey:
     return GivenKey(path, block.is_encrypted)
 
 
-def inspect_backup(path: Path) -> GivenBackup:
-    """Read the metadata of an approver's key backup without decrypting it."""
-    header = read_backup(files.read_file(path, MAX_KEY_FILE_BYTES)).header
+def inspect_backup(path: Path, purpose: KeyPurpose = APPROVER) -> GivenBackup:
+    """Read the metadata of a key backup without decrypting it."""
+    header = read_backup(files.read_file(path, MAX_KEY_FILE_BYTES), purpose).header
     return GivenBackup(path, header.name, header.public.fingerprint(), header.made_at)
 
 
@@ -171,6 +178,24 @@ def show_or_discard(show_code: ShowCode | None, code: Secret, path: Path) -> Non
         with suppress(OSError):
             path.unlink()
         raise
+
+
+NOT_WRITTEN_DOWN = say("The recovery code was not written down")
+_NOT_LAST_GROUP = say("These are not the last {count} characters of the recovery code.")
+
+
+def confirmation_problem(typed: str, code: Secret) -> Sentence | None:
+    """Return a message unless ``typed`` is the last group of a recovery code."""
+    if is_last_group(typed, code.reveal()[-GROUP_CHARACTERS:].decode("ascii")):
+        return None
+    return _NOT_LAST_GROUP.put(count=GROUP_CHARACTERS)
+
+
+def require_written_down(typed: str, code: Secret) -> None:
+    """Raise RefusedError unless ``typed`` is the last group of a recovery code."""
+    if problem := confirmation_problem(typed, code):
+        hint = say("Compare the recovery code with your written copy, character by character.")
+        raise RefusedError(say("The recovery code is mistyped"), problem, hint)
 
 
 def require_typed(name: str, typed: str, title: Sentence, hint: Sentence) -> None:
@@ -311,7 +336,7 @@ class KeyManager:
 
     def discard_backup(self, name: str, path: Path) -> None:
         """Delete a backup whose recovery code was not written down, as it is unusable."""
-        why = str(say("The recovery code was not written down"))
+        why = str(NOT_WRITTEN_DOWN)
         self._journal.record(act_of(Task.BACKUP, TaskOutcome.FAILED), key=name, why=why)
         with files.writing(path):
             path.unlink(missing_ok=True)
