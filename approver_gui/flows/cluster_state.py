@@ -181,9 +181,7 @@ class ClusterState:
         """Yield a message with repair advice for each item that differs across HSMs."""
         for user in self.users:
             if not user.is_consistent:
-                message = say("User {user} ({role}) is inconsistent across HSMs.")
-                problem = _with_fields(message.put(user=user.username, role=user.role), user)
-                yield _JOINED.put(first=problem, second=repair_advice(user))
+                yield _JOINED.put(first=_inconsistency(user), second=repair_advice(user))
         for anchor in self.trust_anchors or ():
             if anchor.coverage == INCONSISTENT:
                 message = say(
@@ -229,6 +227,18 @@ def repair_advice(user: User) -> Sentence:
     for step in later:
         advice = _JOINED.put(first=advice, second=step)
     return advice
+
+
+def require_repaired_by_creation(user: User | None) -> None:
+    """Raise RefusedError for an inconsistent user whom another creation would not repair."""
+    if user and not (user.is_consistent or user.is_repaired_by_repeating):
+        title = say("The user is inconsistent")
+        raise RefusedError(title, _inconsistency(user), repair_advice(user))
+
+
+def _inconsistency(user: User) -> Sentence:
+    message = say("User {user} ({role}) is inconsistent across HSMs.")
+    return _with_fields(message.put(user=user.username, role=user.role), user)
 
 
 def _with_fields(message: Sentence, subject: User | Key) -> Sentence:

@@ -3,6 +3,7 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 import pytest
@@ -20,7 +21,8 @@ from approver_gui.flows.ceremony.ceremony import (
     SignedOut,
     VoidReason,
 )
-from approver_gui.flows.ceremony.operations import KeyName
+from approver_gui.flows.ceremony.checks import require_allowed
+from approver_gui.flows.ceremony.operations import CreateUserOperation, KeyName
 from approver_gui.flows.cluster_state import (
     MAX_PAGES,
     ClusterState,
@@ -33,10 +35,12 @@ from approver_gui.flows.cluster_state import (
     roster_with_cluster,
 )
 from approver_gui.hsm import requests
-from approver_gui.hsm.answers import KeyPage, LiveToken, User
+from approver_gui.hsm.answers import KeyPage, LiveToken, User, UserRef
 from approver_gui.hsm.refusals import refusal
+from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.checks import known_service
+from approver_gui.signing.messages import Secret
 from approver_gui.text import say
 from tests.flows.cluster_harness import a_key, a_who, before, lost
 from tests.keys.stand_ins import Clock
@@ -141,7 +145,44 @@ def test_inconsistent_users_and_keys_are_reported_with_repair_advice():
         messages, ("two (admin)", "x", "four", "five", "half-key"), strict=True
     ):
         assert what in message
-    assert all("when all HSMs are reachable" in message for message in messages)
+
+
+REPAIRS = (
+    "Delete the user",
+    "Repeat the last",
+    "change the user's password",
+    "remove its MFA",
+    "register",
+)
+
+
+@pytest.mark.parametrize(
+    ("changed", "expected"),
+    [
+        ({"role": "inconsistent"}, [0]),
+        ({"coverage": "inconsistent"}, [1]),
+        ({"is_locked": None}, [2]),
+        ({"has_mfa": None}, [3]),
+        ({"quorum": ("inconsistent",)}, [4]),
+        ({"has_mfa": None, "is_locked": None, "coverage": "inconsistent"}, [1, 2, 3]),
+        ({"role": "inconsistent", "is_locked": None, "coverage": "inconsistent"}, [0]),
+    ],
+)
+def test_repair_advice_depends_on_the_inconsistent_attributes(changed, expected):
+    user = a_user("two", **changed)
+    (message,) = map(str, ClusterState(NOW, users=(user,)).differing())
+    advised = sorted((repair for repair in REPAIRS if repair in message), key=message.index)
+    assert advised == [REPAIRS[index] for index in expected]
+
+    creation = CreateUserOperation("two", Role.ADMIN, Secret("a-new-password"))
+    cluster_state = ClusterState(NOW, users=(a_user("one"), user))
+    check = partial(require_allowed, creation, cluster_state, UserRef("one", "admin"))
+    if expected[0] == 1:
+        check()
+    else:
+        with pytest.raises(RefusedError) as refused:
+            check()
+        assert REPAIRS[expected[0]] in str(refused.value.hint)
 
 
 def test_user_lookup_ignores_case_and_inconsistent_user_cannot_approve():

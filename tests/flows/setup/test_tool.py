@@ -121,6 +121,15 @@ def test_inconsistent_user_is_created_again(env):
     assert env.users()["user1"].coverage == "full"
 
 
+def test_user_with_inconsistent_mfa_is_not_created_again(env):
+    env.activated()
+    create(env.founding, "user1")
+    env.cluster.set_fault(Fault(FaultKind.INCONSISTENT_ATTRIBUTES, 1))
+    with pytest.raises(RefusedError) as refused:
+        create(env.founding, "user1")
+    assert "remove its MFA" in str(refused.value.hint)
+
+
 def test_invalid_password_or_user_name_is_not_sent(env):
     for action in (
         lambda: env.founding.activate(Secret("two\nlines")),
