@@ -30,7 +30,13 @@ from approver_gui.flows.ceremony.transactions import (
     transaction_operations,
 )
 from approver_gui.flows.ceremony.trust_anchors import AnchorChain, read_anchor
-from approver_gui.flows.cluster_state import KeyName, number_in, number_of, public_half
+from approver_gui.flows.cluster_state import (
+    PASSWORD_REPLACES_KEY,
+    KeyName,
+    number_in,
+    number_of,
+    public_half,
+)
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.headless.exit_codes import UsageError
 from approver_gui.headless.passphrases import ask_new_secret
@@ -162,9 +168,7 @@ class RequestedOperation:
             prompt = (
                 "Password for the new user" if arguments.create_user else "New password for"
             )
-            prompt, descriptor = f"{prompt} {name}", arguments.new_password_fd
-            check = operations.require_new_password
-            self._password = ask_new_secret(terminal, prompt, descriptor, check)
+            self._password = _ask_password(terminal, f"{prompt} {name}", arguments)
 
     def operation(self, state: LoggedIn) -> Operation:
         """Build the operation, using the keys that the logged-in user can see."""
@@ -410,10 +414,13 @@ class ReviewedOperation:
                 self.reviews.store.restore_payload(stored, payload)
         if review_requests.needs_password(self.requests[0]):
             name = dict(self.requests[0].sheet.arguments)["username"]
-            descriptor, check = self._arguments.new_password_fd, operations.require_new_password
-            self.password = ask_new_secret(
-                terminal, f"New password for {name}", descriptor, check
-            )
+            self.password = _ask_password(terminal, f"New password for {name}", self._arguments)
+
+
+def _ask_password(terminal: Terminal, prompt: str, arguments: Namespace) -> Secret:
+    terminal.remark(str(PASSWORD_REPLACES_KEY))
+    descriptor = arguments.new_password_fd
+    return ask_new_secret(terminal, prompt, descriptor, operations.require_new_password)
 
 
 def _find_payload(stored: StoredRequest, folder: Path) -> Path | None:

@@ -199,6 +199,7 @@ def test_admin_operation_is_executed_from_a_request(tmp_path, option):
         "--request", request, who="admin", meanwhile=[terminal.hand_in(*ADMINS)]
     )
     assert ended.code == DONE
+    assert ("can replace the user's approval key" in ended.err) is (option == "--create-user")
 
 
 def test_batch_with_a_large_file_is_signed_from_its_requests(tmp_path):

@@ -26,7 +26,7 @@ from approver_gui.flows.ceremony.operations import (
     name_fault,
     possible_kinds,
 )
-from approver_gui.flows.cluster_state import ClusterState, number_of
+from approver_gui.flows.cluster_state import PASSWORD_REPLACES_KEY, ClusterState, number_of
 from approver_gui.hsm.answers import INCONSISTENT, Key
 from approver_gui.hsm.types import (
     CHANGEABLE_ATTRIBUTES,
@@ -222,6 +222,7 @@ class _PasswordForm(OperationForm):
         self.typed = NewHsmPasswordField(self.changed.emit)
         self.typed.setMaximumWidth(scaled(WIDEST))
         self.form.captioned(tr("New password"), self.typed.first, self.typed)
+        self.form.addRow("", Label(translate(PASSWORD_REPLACES_KEY), wrap=True))
         text = tr(
             "No password is needed for the review. You enter it when you request the token."
         )

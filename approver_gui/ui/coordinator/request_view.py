@@ -10,6 +10,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.cluster_state import PASSWORD_REPLACES_KEY
 from approver_gui.flows.code_exchange import CodeHandOut, left_out_words
 from approver_gui.text import Sentence, local_time, say
 from approver_gui.ui.blocks import ComparisonPhrase
@@ -167,6 +168,7 @@ class RequestTokenDialog(TaskDialog):
             self.put_above(MessagePanel("doubt", "", request.unmet))
         if needs_password:
             self.note(tr("A request never stores a password. Enter the new password now."))
+            self.note(translate(PASSWORD_REPLACES_KEY))
             self.password = NewHsmPasswordField(self.refresh)
             self.captioned(tr("New password"), self.password, self.password.first)
 

@@ -168,6 +168,7 @@ def test_new_password_is_asked_for_when_the_token_is_requested(window):
     window.press(window.page.request_view.act)
     dialog = stage.dialog(RequestTokenDialog)
     assert not dialog.primary.isEnabled()
+    assert "can replace the user's approval key" in told(dialog)
     for field in (dialog.password.first, dialog.password.again):
         field.setText("a long new password")
     window.press(dialog.primary)
