@@ -153,6 +153,7 @@ def texts_of(subject: Subject) -> tuple[tuple[Sentence, str], ...]:
 
 
 MAX_KEY_FILE_BYTES = 64 * 1024
+BACKUP_SUFFIX = ".ca-backup.json"
 _NEW_CA = (
     Act.AUTHORITY_MADE,
     Act.AUTHORITY_COMPLETED,
@@ -341,16 +342,17 @@ class AuthorityManager:
                 backups[name] = LastBackup(entry.at, was_used=was_used)
         return backups
 
-    def needs_backup(self, name: str) -> bool:
-        """Return whether a CA has a key file but no confirmed backup.
+    def known_backups(self) -> Mapping[str, LastBackup]:
+        """Return :meth:`last_backups`, or no backups if the journal cannot be read."""
+        with suppress(JournalError):
+            return self.last_backups()
+        return {}
 
-        If the journal cannot be read, no CA counts as backed up.
-        """
+    def needs_backup(self, name: str) -> bool:
+        """Return whether a CA has a key file but no confirmed backup."""
         if self._authorities.card(name).protection is Protection.CARD:
             return False
-        with suppress(JournalError):
-            return name not in self.last_backups()
-        return True
+        return name not in self.known_backups()
 
     def back_up(
         self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
@@ -466,7 +468,7 @@ def free_backup_path(folder: Path, name: str) -> Path:
     """Return an unused path for a CA's backup and its certificate. Raises FileAccessError."""
     return next(
         path
-        for path in names_in(folder, name, ".ca-backup.json")
+        for path in names_in(folder, name, BACKUP_SUFFIX)
         if not (os.path.lexists(path) or os.path.lexists(backup_certificate_path(path)))
     )
 

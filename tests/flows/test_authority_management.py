@@ -6,7 +6,12 @@ import shutil
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
-from approver_gui.flows.authority_management import AuthorityManager, backup_certificate_path
+from approver_gui.flows.authority_management import (
+    AuthorityManager,
+    backup_certificate_path,
+    free_backup_path,
+)
+from approver_gui.flows.key_management import require_written_down
 from approver_gui.journal import Fact, Journal
 from approver_gui.keys.store import Protection
 from tests.cluster.authority_harness import OURS, AuthorityHarness, a_certificate, a_request
@@ -89,6 +94,35 @@ def test_backup_is_written_with_its_certificate_or_not_at_all(
     with pytest.raises(JournalError):
         ca_manager.back_up("ours", secret(), third)
     assert not third.exists()
+
+
+@pytest.mark.usefixtures("ours")
+def test_backup_counts_only_after_confirmation_and_only_for_the_same_ca(ca_manager, tmp_path):
+    (drive := tmp_path / "drive").mkdir()
+    abandoned = free_backup_path(drive, "ours")
+    ca_manager.begin_backup("ours", secret(), abandoned)
+    path = free_backup_path(drive, "ours")
+    assert (path != abandoned, ca_manager.needs_backup("ours")) == (True, True)
+    ca_manager.discard_backup("ours", abandoned)
+    assert (list(drive.iterdir()), ca_manager.needs_backup("ours")) == ([], True)
+
+    code = ca_manager.begin_backup("ours", secret(), path)
+    last_group = code.reveal().decode()[-5:]
+    for mistyped in ("", last_group[1:], "UUUUU"):
+        with pytest.raises(RefusedError):
+            require_written_down(mistyped, code)
+    require_written_down(f" {last_group.lower()}", code)
+    ca_manager.confirm_backup("ours", path)
+    assert not ca_manager.needs_backup("ours")
+
+    ca_manager.delete("ours", "ours")
+    ca_manager.make("ours", secret(), KEYRING, OURS, bits=2048)
+    assert ca_manager.needs_backup("ours")
+    certificate = backup_certificate_path(path)
+    ca_manager.restore(path, certificate, secret(), code, name="old", protection=KEYRING)
+    assert {name: last.was_used for name, last in ca_manager.last_backups().items()} == {
+        "old": True
+    }
 
 
 def test_incomplete_ca_rejects_a_certificate_for_another_key(

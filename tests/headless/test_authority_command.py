@@ -225,6 +225,9 @@ def test_damaged_or_incomplete_ca_is_reported_and_can_be_completed(ca_console):
 
 def test_backup_is_restored_elsewhere_with_recovery_code_and_passphrase(ca_console, tmp_path):
     other, backup = AuthorityConsole(tmp_path / "elsewhere"), tmp_path / "ours.backup"
+    assert "ours has no backup" in ca_console.run("authority", "list").err
+    (fields,) = ca_console.run("authority", "list", "--json").json["authorities"]
+    assert fields["backed_up_at"] is None
     backed_up = ca_console.run(
         "authority", "backup", "ours", "--out", backup, typed=[PASSPHRASE]
     )
@@ -233,6 +236,9 @@ def test_backup_is_restored_elsewhere_with_recovery_code_and_passphrase(ca_conso
     restored = other.run("authority", "restore", backup, typed=[match[1], PASSPHRASE])
     assert restored.code == DONE, restored.err
     assert other.certificate("ours") == ca_console.certificate("ours")
+    for console in (ca_console, other):
+        assert "no backup" not in console.run("authority", "list").err
+        assert console.run("authority", "list", "--json").json["authorities"][0]["backed_up_at"]
     (tmp_path / "ours.backup.crt").unlink()
     ca_console.asked.clear()
     lone = ca_console.run("authority", "restore", backup, "--name", "again")

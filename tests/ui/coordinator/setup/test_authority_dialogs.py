@@ -15,8 +15,11 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportCaCertificateDialog,
     MakeDialog,
     RequestCertificateDialog,
+    RestoreAuthorityDialog,
     SignCaRequestDialog,
 )
+from approver_gui.ui.recovery_code import RecoveryCodeDialog
+from tests.cluster.authority_harness import a_request
 from tests.journeys.test_accessibility import unheard
 from tests.journeys.test_small_screen import complaints
 from tests.keys.stand_ins import PASSPHRASE, secret
@@ -131,6 +134,93 @@ def filled(stage):
     listed.close()
 
 
+def show_recovery_code(stage, listed, name, path) -> RecoveryCodeDialog:
+    listed.choose(name)
+    stage.choose(path)
+    listed.back_up.click()
+    dialog = stage.dialog(RecoveryCodeDialog)
+    dialog.passphrase.setText(PASSPHRASE)
+    stage.confirm(dialog)
+    return dialog
+
+
+def open_backup(stage, listed, path) -> None:
+    stage.choose(path)
+    listed.restore.click()
+    stage.settle()
+
+
+def backup_cells(listed) -> dict[str, str]:
+    model = listed.list.model
+    return {row.name: model.index(at, 1).data() for at, row in enumerate(model.rows)}
+
+
+def test_discarded_backup_leaves_no_file_and_does_not_count(stage, filled, tmp_path):
+    (drive := tmp_path / "drive").mkdir()
+    dialog = show_recovery_code(stage, filled, "root", drive / "root.json")
+    assert len(list(drive.iterdir())) == 2
+    dialog.written.setText("UUUUU")
+    dialog.reject()
+    assert (dialog.isVisible(), dialog.primary.isEnabled()) == (True, False)
+    dialog.cancel.click()
+    stage.settle()
+    filled.look()
+    stage.settle()
+    assert list(drive.iterdir()) == []
+    assert backup_cells(filled) == {"issuing": "no backup", "root": "no backup", "waiting": ""}
+    filled.choose("waiting")
+    assert not filled.back_up.isVisible()
+
+
+def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled, offline):
+    path, (elsewhere, listed) = stage.stick / "issuing.ca-backup.json", offline
+    dialog = show_recovery_code(stage, filled, "issuing", path)
+    code = dialog.code.text().replace("\n", "")
+    dialog.written.setText(code[-5:])
+    stage.confirm(dialog)
+    assert "issuing.ca-backup.json.crt" in told(filled.said)
+    assert [row.name for row in filled.list.model.rows if row.backup] == ["issuing"]
+
+    open_backup(elsewhere, listed, stage.stick / "issuing.ca-backup.json.crt")
+    assert "This is not a backup" in told(listed.trouble)
+    open_backup(elsewhere, listed, path)
+    restore = elsewhere.dialog(RestoreAuthorityDialog)
+    restore.protection.alone.setChecked(True)
+    for passphrase, typed, suspect in (
+        (PASSPHRASE, code[1:], restore.secrets.code),
+        ("another one", code, restore.secrets.passphrase),
+    ):
+        restore.secrets.passphrase.setText(passphrase)
+        restore.secrets.code.setText(typed)
+        elsewhere.confirm(restore)
+        assert restore.focusWidget() is suspect
+    restore.secrets.passphrase.setText(PASSPHRASE)
+    elsewhere.confirm(restore)
+
+    assert listed.chosen.card.certificate == filled.chosen.card.certificate
+    assert listed.chosen.card.above[0].subject == "CN=Root"
+    assert backup_cells(listed)["issuing"].startswith("restored")
+    assert b"BEGIN CERTIFICATE" in listed.care.sign_csr("issuing", secret(), a_request())
+
+
+def test_restore_dialog_reports_a_known_ca_and_a_missing_certificate(stage, filled):
+    path = stage.stick / "root.json"
+    filled.care.back_up("root", secret(), path)
+    (stage.stick / "root.json.crt").unlink()
+    open_backup(stage, filled, path)
+    dialog = stage.dialog(RestoreAuthorityDialog)
+    assert "already listed as root" in told(dialog)
+    assert (dialog.lacks(), dialog.name.is_good()) == ("Choose a file: Certificate.", False)
+    dialog.close()
+
+
+def test_ca_with_a_damaged_certificate_is_reported(stage, filled):
+    (stage.context.office.places.authorities_folder / "root.crt").write_text("damaged")
+    filled.look()
+    stage.settle()
+    assert "Cannot use root.crt" in told(filled.unusable)
+
+
 def dialogs_of(stage, listed):
     """Yield the CA dialog with each CA selected, then every dialog that it opens."""
     for name in ("issuing", "root", "waiting"):
@@ -152,6 +242,14 @@ def dialogs_of(stage, listed):
             stage.settle()
             yield kind.__name__, dialog
             dialog.close()
+    backup = show_recovery_code(stage, listed, "root", stage.stick / "root.json")
+    yield "recovery code", backup
+    backup.written.setText(backup.code.text()[-5:])
+    stage.confirm(backup)
+    yield "list, backed up", listed
+    open_backup(stage, listed, stage.stick / "root.json")
+    yield "restore", (restore := stage.dialog(RestoreAuthorityDialog))
+    restore.close()
 
 
 @pytest.mark.usefixtures("german")
