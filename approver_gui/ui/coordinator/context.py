@@ -16,7 +16,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import CoordinateState, SignedOut
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster_identity import ClusterRecognition
-from approver_gui.flows.files import write_private_file
+from approver_gui.flows.files import media, write_private_file
 from approver_gui.flows.watched_folder import FileKinds, FolderContent, FolderScan, scan_folder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders, Settings
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.cluster_connection import Connection
     from approver_gui.flows.roster_keeper import FileRosterKeeper
     from approver_gui.flows.setup.flow import SetupFlow, SetupPorts
+    from approver_gui.flows.setup.runner import SetupRunner
     from approver_gui.flows.setup.tool import ToolSetup
     from approver_gui.hsm.port import HsmSession, Request
 
@@ -52,6 +53,7 @@ class CoordinatorContext(WindowContext):
             first use. None disables the set-up.
         meeting: Identifies the cluster that responds. None disables identification.
         made: Stores signatures until they are saved. None disables this storage.
+        drives: Lists the connected removable drives.
     """
 
     state_changed = Signal(object)  # the current state; also emitted after a failed step
@@ -71,15 +73,16 @@ class CoordinatorContext(WindowContext):
         office: "SetupPorts | Callable[[], SetupPorts] | None" = None,
         meeting: ClusterRecognition | None = None,
         made: SignatureStore | None = None,
+        drives: Callable[[], tuple[Path, ...]] = media,
     ) -> None:
         super().__init__(places, settings, clock)
-        self.meeting, self.made = meeting, made
+        self.meeting, self.made, self.drives = meeting, made, drives
         self.journal, self._keeper = journal, keeper
         self.connection: Connection | None = None
         self.is_waiting = False
         self.asked: tuple[str, datetime] | None = None  # the last command and when it was sent
         self._open_hsm, self._transcript = self._watched(open_hsm), transcript
-        self.setup: SetupFlow | None = None
+        self.setup: SetupRunner | SetupFlow | None = None
         self._setup_ports = office
         self.state: CoordinateState = SignedOut()
 

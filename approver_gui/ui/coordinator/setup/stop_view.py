@@ -1,0 +1,276 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The controller that drives a set-up's runner, and the base class of an inline stop.
+
+To show a kind of stop, subclass :class:`StopView` and add the class to a ``StopViews`` table.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QLayout, QPushButton, QWidget
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.flow import SetupFlow
+from approver_gui.flows.setup.plan import SetupPlan
+from approver_gui.flows.setup.stops import (
+    ApprovalsStop,
+    FinishedStop,
+    Progress,
+    RecoveryCodeStop,
+    RegistrationStop,
+    Stop,
+)
+from approver_gui.signing.messages import Secret
+from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
+from approver_gui.ui.dialogs import SecretField
+from approver_gui.ui.layouts import vbox
+from approver_gui.ui.theme import tr
+from approver_gui.ui.widgets import Heading, Label, set_property
+from approver_gui.ui.worker import Timer, ignore
+
+if TYPE_CHECKING:
+    from approver_gui.flows.setup.runner import SetupRunner
+
+S = TypeVar("S", bound=Stop)
+T = TypeVar("T")
+POLL_MS = 1000
+
+
+class SetupController(QObject):
+    """Calls the runner in the window's worker, and keeps the progress that it last returned."""
+
+    changed = Signal()  # the progress, the error, the drives or ``is_working`` changed
+    authorities_changed = Signal()  # a CA was added on this computer
+    finish_asked = Signal()
+
+    def __init__(self, context: CoordinatorContext) -> None:
+        super().__init__(context)
+        self.context = context
+        self.plan: SetupPlan | None = None
+        self.progress: Progress | None = None  # None until the cluster has been queried
+        self.error: ApproverError | None = None  # the result of the user's last action
+        self.drives = FolderWatch(context.worker, context.drives, self)
+        self.chosen_folder: Path | None = None  # the user's choice for exchanging tokens
+        self._runner: SetupRunner | None = None
+        self._backup_folder: Path | None = None
+        self._jobs = 0
+        self._timer = Timer(self, POLL_MS, self.poll)
+
+    @property
+    def runner(self) -> "SetupRunner":
+        if self._runner is None:
+            raise AssertionError("a plan must be opened first")
+        return self._runner
+
+    @property
+    def flow(self) -> SetupFlow:
+        return self.runner.flow
+
+    @property
+    def facts(self) -> Facts:
+        if self.progress is None:
+            raise AssertionError("a stop is only shown after the cluster has been queried")
+        return self.progress.facts
+
+    @property
+    def stop(self) -> Stop | None:
+        return self.progress.stop if self.progress else None
+
+    @property
+    def is_working(self) -> bool:
+        return self._jobs > 0
+
+    @property
+    def is_running(self) -> bool:
+        """Whether the set-up is neither paused nor finished."""
+        return self.stop is not None and not isinstance(self.stop, FinishedStop)
+
+    def token_folder(self) -> Path | None:
+        """Return the drive or folder for tokens, or None if the user must choose a drive."""
+        if isinstance(self.stop, RegistrationStop | ApprovalsStop):
+            return self.stop.token.folder
+        drives = [drive for drive in self.drives.media if drive != self._backup_folder]
+        if self.chosen_folder or len(drives) > 1:
+            return self.chosen_folder
+        return drives[0] if drives else self.runner.plan.registrations
+
+    def open(self, plan: SetupPlan, create: Callable[[], "SetupRunner"], *, run: bool) -> None:
+        """Pause the current set-up, then show or run another plan."""
+        earlier = self._runner
+        self.plan, self.progress, self._runner = plan, None, None
+
+        def job() -> "SetupRunner":
+            if earlier:
+                earlier.pause()
+            return create()
+
+        def opened(runner: "SetupRunner") -> None:
+            self._runner = self.context.setup = runner
+            if run:
+                self.answer(ignore)
+            else:
+                self.call(lambda runner: runner.look())
+
+        self.drives.look()
+        self.work(job, opened)
+
+    @property
+    def is_open(self) -> bool:
+        return self._runner is not None
+
+    def answer(self, action: Callable[["SetupRunner"], object], *secrets: Secret) -> None:
+        """Answer the current stop, then run until the next one. The secrets are wiped."""
+        folder = self.token_folder()
+
+        def job(runner: "SetupRunner") -> Progress:
+            runner.note_input()
+            if folder and folder != runner.folder:
+                runner.use_folder(folder)
+            action(runner)
+            return runner.run()
+
+        self.call(job, secrets)
+
+    def call(
+        self, job: Callable[["SetupRunner"], Progress], secrets: Sequence[Secret] = ()
+    ) -> None:
+        self.work(partial(job, self.runner), self._take, secrets)
+
+    def work(
+        self, job: Callable[[], T], done: Callable[[T], None], secrets: Sequence[Secret] = ()
+    ) -> None:
+        """Run a job in the worker while the page shows that it is busy."""
+
+        def finished(result: T) -> None:
+            self._jobs -= 1
+            done(result)
+            self.changed.emit()
+
+        def failed(error: ApproverError) -> None:
+            self._jobs -= 1
+            self.fail(error)
+
+        self._jobs, self.error = self._jobs + 1, None
+        self.context.worker.run(job, finished, failed, secrets)
+        self.changed.emit()
+
+    def fail(self, error: ApproverError) -> None:
+        self.error = error
+        self.changed.emit()
+
+    def poll(self) -> None:
+        """Check for returned files, expired tokens and secrets, and the end of AWS's work."""
+        runner = self._runner
+
+        def polled(progress: Progress) -> None:
+            if runner is self._runner and progress != self.progress:
+                self.error = None if type(progress.stop) is not type(self.stop) else self.error
+                self._take(progress)
+                self.changed.emit()
+
+        if runner and self.is_running and not self.context.worker.is_busy:
+            self.context.worker.run(runner.poll, polled, self.fail)
+            self.drives.look()
+
+    def close(self) -> None:
+        """Stop waiting for the cluster, cancel open tokens and wipe the secrets."""
+        self._timer.stop()
+        if self._runner:
+            if self.context.is_waiting or self.is_working:
+                self._runner.abort()
+            self.context.worker.run(self._runner.pause, ignore, ignore)
+
+    def _take(self, progress: Progress) -> None:
+        if self._runner is None:  # another plan is being opened
+            return
+        self.progress, self.plan = progress, self._runner.plan
+        if isinstance(progress.stop, RecoveryCodeStop):
+            self._backup_folder = progress.stop.path.parent
+        self._timer.turn(on=self.is_running)
+
+
+class StopView(QWidget, Generic[S]):
+    """The title and form of one stop. The page shows its buttons in the footer."""
+
+    changed = Signal()  # the main button or the footer's text may have changed
+    act_icon = ""  # the name of the main button's icon
+    act_role = "primary"  # "stop" for an action that cannot be undone
+    needs_person = True
+    keeps_input = False
+    """Whether a changed stop of the same kind goes to ``show_stop`` instead of a new view."""
+
+    def __init__(
+        self, controller: SetupController, stop: S, title: str, about: str = ""
+    ) -> None:
+        super().__init__()
+        self.controller, self.stop = controller, stop
+        self.first: QWidget | None = None  # the widget that gets the focus
+        self.footer_buttons: Sequence[QPushButton] = ()
+        self.caption, self.about = Label(role="muted", wrap=True), Label(wrap=True)
+        self.heading = Heading(title)
+        set_property(self.heading, "role", "finding")
+        self.top = vbox(None, self.caption, self.heading, spacing=0)
+        self.body = vbox(self, self.top, self.about, spacing=10)
+        self.caption.hide()
+        self.about.tell(about)
+
+    def fill(self, *parts: QWidget | QLayout | None) -> None:
+        """Add widgets and layouts below the title. None adds stretchable space."""
+        self.body.addLayout(vbox(None, *parts, spacing=10), int(None in parts))
+
+    def accepts(self, stop: Stop) -> bool:
+        """Return whether this view can show a stop, so that it need not be replaced."""
+        return stop == self.stop or (self.keeps_input and type(stop) is type(self.stop))
+
+    def show_stop(self, stop: S) -> None:
+        self.stop = stop
+
+    def act_words(self) -> str:
+        """Return the main button's label, or "" to hide the button."""
+        return ""
+
+    def lacks(self) -> str:
+        """Return the input that the main button still needs, or "" if there is none."""
+        return ""
+
+    def note(self) -> str:
+        """Return the text that is shown next to the main button."""
+        return tr("You can close the window and continue later.")
+
+    def act(self) -> None:
+        """Answer the stop."""
+
+    def submit(self) -> None:
+        """Answer the stop if the main button is enabled."""
+        if self.act_words() and not (self.lacks() or self.controller.is_working):
+            self.act()
+
+    def refresh(self) -> None:
+        self.changed.emit()
+
+    def answer(self, action: Callable[["SetupRunner"], object], *secrets: Secret) -> None:
+        self.controller.answer(action, *secrets)
+
+    def work(self, job: Callable[[], T], done: Callable[[T], None]) -> None:
+        self.controller.work(job, done)
+
+    def forget(self) -> None:
+        """Clear the typed secrets. Unlike ``clear``, ``setText`` also drops the undo history."""
+        for field in self.findChildren(SecretField):
+            field.setText("")
+
+
+StopViews = Mapping[type, Callable[[SetupController, Any], StopView[Any]]]
+"""The view for each class of stop."""
+
+
+def captioned(caption: str, field: QWidget, line: QLayout | None = None) -> QLayout:
+    """Return a field, or the ``line`` that contains it, below a small caption."""
+    label = Label(caption, role="small", wrap=True)
+    label.setBuddy(field)
+    field.setAccessibleName(caption)
+    return vbox(None, label, line or field, spacing=3)
