@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The plans in the data folder, and set-ups that were started without a plan.
+
+The current plan is stored so that its set-up continues after a restart. The last plan of each
+cluster is also kept, so starting another set-up does not lose it. All are ordinary plan files.
+"""
+
+import hashlib
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from approver_gui.files import PRIVATE, locked, make_private_folder, write_atomically
+from approver_gui.flows.cluster_connection import Embedded
+from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.setup import plan_review
+from approver_gui.flows.setup import target as targets
+from approver_gui.flows.setup.flow import SetupPorts, open_setup
+from approver_gui.flows.setup.plan import MAX_BYTES, SetupPlan, parse_plan
+from approver_gui.flows.setup.plan_draft import PlanDraft, new_draft, plans_folder
+from approver_gui.flows.setup.plan_writer import write_plan
+from approver_gui.flows.setup.target import SetupTarget
+from approver_gui.settings import AppFolders
+
+_NAME_DIGITS = 16
+
+
+class PlanStore:
+    """The stored plans of one user. Methods raise FileAccessError or RefusedError."""
+
+    def __init__(self, places: AppFolders) -> None:
+        self._folder = plans_folder(places)
+        self.current_file = self._folder / "current.toml"
+
+    def load(self) -> SetupPlan | None:
+        """Return the current plan, or None if there is none."""
+        return self._read(self.current_file)
+
+    def load_for(self, target: SetupTarget) -> SetupPlan | None:
+        """Return the last plan that was saved for a cluster, or None if there is none."""
+        file = self._file_for(target)
+        return self._read(file) if file else None
+
+    def save(self, plan: SetupPlan) -> None:
+        """Store a plan as the current one, and create its folders in the data folder."""
+        data = write_plan(plan, self.current_file, is_own=True)
+        connection = plan.target.connection
+        cluster_folder = (
+            connection.state_file.parent if isinstance(connection, Embedded) else None
+        )
+        with self._locked():
+            for folder in (cluster_folder, plan.registrations, plan.papers):
+                if folder and Path(os.path.normpath(folder)).is_relative_to(self._folder):
+                    make_private_folder(folder)
+            # The current plan is written first because it is read first.
+            for file in (self.current_file, self._file_for(plan.target)):
+                if file:
+                    write_atomically(file, data, replace=True, mode=PRIVATE)
+
+    def clear(self) -> None:
+        """Leave no plan as the current one. The cluster's own copy is kept."""
+        with self._locked():
+            self.current_file.unlink(missing_ok=True)
+
+    def _file_for(self, target: SetupTarget) -> Path | None:
+        """Return the file of a cluster's plan, or None if the cluster has no ID yet."""
+        if isinstance(target.connection, Embedded):
+            digest = hashlib.sha256(os.fsencode(target.connection.state_file)).hexdigest()
+            return self._folder / f"embedded-{digest[:_NAME_DIGITS]}.toml"
+        return self._folder / f"{target.cluster_id}.toml" if target.cluster_id else None
+
+    def _read(self, file: Path) -> SetupPlan | None:
+        if not os.path.lexists(file):
+            return None
+        return parse_plan(read_file(file, MAX_BYTES), file, is_own=True)
+
+    @contextmanager
+    def _locked(self) -> Iterator[None]:
+        with writing(self.current_file):
+            make_private_folder(self._folder)
+            with locked(self._folder / ".lock"):
+                yield
+
+
+@dataclass(frozen=True, slots=True)
+class RecoveredSetup:
+    """A set-up that an earlier version started without a plan."""
+
+    draft: PlanDraft
+    plan: SetupPlan | None  # None if the user must first complete or confirm the draft
+
+
+def recover_setup(saved_target: str, ports: SetupPorts) -> RecoveredSetup | None:
+    """Reconstruct a plan from the setting ``setup_target``, the cluster and its local files.
+
+    This queries the cluster but does not change it or store the plan. Returns None if the
+    setting is empty or invalid, its embedded cluster was deleted, or the cluster already has a
+    stored plan.
+    """
+    try:
+        target = targets.parse(saved_target)
+    except ValueError:
+        return None
+    connection = target.connection
+    is_deleted = isinstance(connection, Embedded) and not connection.state_file.exists()
+    if is_deleted or PlanStore(ports.places).load_for(target):
+        return None
+    flow = open_setup(target, ports)
+    blank = new_draft(ports.places, ports.clock(), flow.authorities())
+    facts = flow.look()
+    draft = blank.with_target(target).prefilled(facts)
+    saved = facts.wishes
+    is_decided = bool(
+        facts.is_initialised and saved.key and (saved.admin_quorum or saved.declined)
+    )
+    adds_cost = not target.is_rehearsal and draft.hsms > draft.existing_hsms
+    if not is_decided or adds_cost or plan_review.problems(draft):
+        return RecoveredSetup(draft, None)
+    return RecoveredSetup(draft, draft.plan())
