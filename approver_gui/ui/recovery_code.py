@@ -14,9 +14,13 @@ from approver_gui.keys.sealed import GROUP_CHARACTERS, is_code
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.dialogs import SecretField, TaskDialog
 from approver_gui.ui.layouts import vbox
+from approver_gui.ui.page_stack import scaled
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import FormRows, Label, set_property
 from approver_gui.ui.worker import Worker
+
+CODE_PX = 340
+"""The width at which a whole recovery code is visible, at the default font size."""
 
 
 class RecoveryCodeField(QWidget):
@@ -189,6 +193,7 @@ class BackupSecretFields:
         dialog.passphrase_field = None
         self.code = dialog.field(tr("Recovery code"), QLineEdit(maxLength=80))
         set_property(self.code, "fixed", value=True)
+        self.code.setMinimumWidth(scaled(CODE_PX))
 
     def focus_suspect(self, error: ApproverError) -> None:
         """Focus the field that is probably mistyped if the backup could not be decrypted."""

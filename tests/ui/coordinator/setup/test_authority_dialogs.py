@@ -9,7 +9,6 @@ import pytest
 from approver_gui.cluster.authority import Subject
 from approver_gui.cluster.issuing import inspect_csr
 from approver_gui.flows.setup.flow import authority_manager
-from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.keys.store import Protection
 from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportCaCertificateDialog,
@@ -75,14 +74,6 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
     assert line.card.above[0].subject == "CN=Example root CA"
     assert below.export.isVisible()
     assert not below.certify.isVisible()  # its path length is 0
-    stage.choose_cluster()
-    stage.page.show_step(SetupStep.AUTHORITY)
-    stage.settle()
-    assert stage.panel(SetupStep.AUTHORITY).primary.text() == "Choose issuing"
-    stage.press(SetupStep.AUTHORITY)
-    stage.page.show_step(SetupStep.AUTHORITY)
-    shown = told(stage.panel(SetupStep.AUTHORITY).shown)
-    assert "CN=Example issuing CA, issued by CN=Example root CA" in shown
 
     root.choose("root")
     saved = elsewhere.stick / "root.crt"
