@@ -12,7 +12,7 @@ from typing import ClassVar
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource
 from approver_gui.flows.ceremony.record import ID_DIGITS
-from approver_gui.flows.cluster_identity import CLUSTER, KnownCluster
+from approver_gui.flows.cluster_identity import CLUSTER, ClusterJournal, KnownCluster
 from approver_gui.flows.cluster_state import KeyName, number_in
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.payloads.formats import Purpose, format_of, purpose_of
@@ -65,9 +65,17 @@ def purpose_facts(operation: object) -> dict[str, Fact]:
     return {}
 
 
+def record_purpose(journal: ClusterJournal, reference: str, purpose: Purpose | None) -> None:
+    """Record the purpose that a set-up plan gives a key, unless it is already recorded."""
+    key = KeyName(reference).short
+    entries = [entry for entry in journal.about(key=key) if entry.act == Act.KEY_PURPOSE_SET]
+    if purpose and not (entries and entries[-1].text("purpose") == purpose):
+        journal.record(Act.KEY_PURPOSE_SET, key=key, purpose=purpose.value)
+
+
 @dataclass(frozen=True, slots=True)
 class SigningUse:
-    """A request to sign with a key."""
+    """A request to sign with a key, or the purpose that a set-up plan gave it."""
 
     cluster: str  # "" if the entry does not name its cluster
     key: int
@@ -82,6 +90,7 @@ class _KeyUseIndex:
         Act.REVIEW_REQUESTED,
         Act.OPERATION_FIXED,
         Act.EXECUTION_DONE,
+        Act.KEY_PURPOSE_SET,
     )
 
     def __init__(self) -> None:
@@ -95,8 +104,13 @@ class _KeyUseIndex:
                 self.uses[entry.text("ceremony")] = replace(use, is_executed=True)
             return
         key, purpose = number_in(entry.text("key")), _recorded_purpose(entry)
-        if key is not None and purpose:
-            self.uses[entry.seal[:ID_DIGITS]] = SigningUse(entry.text(CLUSTER), key, purpose)
+        if key is None or purpose is None:
+            return
+        use = SigningUse(entry.text(CLUSTER), key, purpose)
+        if entry.act == Act.KEY_PURPOSE_SET:  # replaces the purpose from an earlier plan
+            self.uses[f"{use.cluster}/{key}"] = replace(use, is_executed=True)
+        else:
+            self.uses[entry.seal[:ID_DIGITS]] = use
 
 
 def _recorded_purpose(entry: Entry) -> Purpose | None:
@@ -147,9 +161,10 @@ def read_key_purposes(
 ) -> KeyPurposes:
     """Return the purposes of a cluster's keys. Raises JournalError.
 
-    A key has the purpose of its first use, and that of every signature it has made. A mistaken
-    request that was never executed therefore adds no purpose. ``ca_keys`` are the key
-    references in CA folders. Those name no cluster, so they count only for keys with no uses.
+    A key has the purpose from its set-up plan or its first use, and that of every signature it
+    has made. A mistaken request that was never executed therefore adds no purpose. ``ca_keys``
+    are the key references in CA folders. Those name no cluster, so they count only for keys
+    with no uses.
     """
     names = {"", *(cluster.idents if cluster else ())}
     everywhere = tuple(journal.summary(_KeyUseIndex).uses.values())
