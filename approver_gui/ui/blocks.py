@@ -78,21 +78,22 @@ class StatusLine(QWidget):
 class ComparisonPhrase(Panel):
     """The eight words that the coordinator and an approver compare aloud."""
 
-    def __init__(self) -> None:
-        heading = tr("Comparison words")
+    def __init__(self, caption: str = "") -> None:
+        """``caption`` replaces the usual heading, for example for the words of a key."""
+        self._heading = heading = caption or tr("Comparison words")
         super().__init__("tint", heading)
         self.words: tuple[str, ...] = ()
         self._label = Label(role="strong", wrap=True)
         icon = Icon("phone", lambda: colours().accent)
-        caption = hbox(icon, Label(heading, role="small"), None, spacing=6)
-        vbox(self, caption, self._label, spacing=3, margin=_PHRASE_PADDING)
+        title = hbox(icon, Label(heading, role="small"), None, spacing=6)
+        vbox(self, title, self._label, spacing=3, margin=_PHRASE_PADDING)
         self.setToolTip(tr("The coordinator and the approver must see the same eight words."))
 
     def show_digest(self, digest: bytes) -> None:
         """Show the comparison words for a digest from ``codec.comparison_digest``."""
         self.words = to_pgp_words(digest)[:SHOWN_WORDS]
         self._break_lines()
-        set_accessible(self, tr("Comparison words"), " ".join(self.words))
+        set_accessible(self, self._heading, " ".join(self.words))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -156,6 +157,9 @@ class _IconColour(QWidget):
 
     def show_icon(self, name: str) -> None:
         self._name, scheme, size = name, colours(), scaled(_BUTTON_ICON)
+        if not name:
+            self._target.setIcon(QIcon())
+            return
         by_role = {"primary": scheme.on_accent, "link": scheme.accent}
         colour = by_role.get(self._target.property("role"), scheme.text)
         # Qt has no setting for the gap after a button's icon, so the image includes it.
@@ -181,6 +185,11 @@ def icon_button(
     push_button = button(words, act, role=role)
     _IconColour(push_button, icon)
     return push_button
+
+
+def show_button_icon(push_button: QPushButton, icon: str) -> None:
+    """Change the icon before a button's text. An empty name removes it."""
+    (push_button.findChild(_IconColour) or _IconColour(push_button, icon)).show_icon(icon)
 
 
 class Disclosure(QWidget):

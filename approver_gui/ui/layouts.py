@@ -144,10 +144,10 @@ class FlowLayout(QLayout):
         for widget in widgets:
             self.addWidget(widget)
 
-    def insert(self, at: int, widget: QWidget) -> None:
+    def insert(self, at: int, widget: QWidget, *, is_apart: bool = True) -> None:
         self.addWidget(widget)
         self._items.insert(at, self._items.pop())
-        self._apart += 1
+        self._apart += is_apart
 
     def addItem(self, item: QLayoutItem) -> None:
         self._items.append(item)
