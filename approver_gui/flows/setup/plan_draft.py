@@ -352,7 +352,8 @@ class PlanDraft:
         if config.key:
             return draft.with_key(config.key)
         users = draft.crypto_users
-        return replace(draft, key_users=users, owner=next(iter(users), ""))
+        owner = self.owner if self.owner in users else next(iter(users), "")
+        return replace(draft, key_users=users, owner=owner)
 
     def with_key(self, key: NewKeyConfig) -> "PlanDraft":
         return replace(
@@ -372,7 +373,10 @@ class PlanDraft:
         The choices come from its saved configuration, its users and quorum values, its issuing
         certificate and its signing key. ``keys`` are the keys that a crypto user has listed.
         """
-        draft = self.with_facts(facts, keys)
+        is_other_cluster = self.facts is not None and self.known is None
+        draft = (self._without_cluster_choices() if is_other_cluster else self).with_facts(
+            facts, keys
+        )
         saved, state = facts.wishes, facts.survey
         roles = {role.value for role in Role}
         listed = [
@@ -380,7 +384,8 @@ class PlanDraft:
             for user in (state.users if state else ())
             if user.role in roles
         ]
-        people = tuple(dict.fromkeys(saved.users or (_FIRST, *listed, *self.people)))
+        added = (user for user in draft.people if user != _FIRST)
+        people = tuple(dict.fromkeys((*(saved.users or (_FIRST, *listed)), *added)))
         config = replace(saved, users=people, key=_existing_key(facts, keys) or saved.key)
         current = (state.quorum_value(Service.USER) or 0) if state else 0
         if current >= max(LEAST_M, saved.admin_quorum or 0):
@@ -396,6 +401,22 @@ class PlanDraft:
             draft = replace(draft, requires_sheet=sheets, rejection_blocks=rejections)
         fewest = 1 if draft.has_key() and draft.existing_hsms else DEFAULT_HSMS
         return replace(draft, hsms=max(fewest, draft.existing_hsms))
+
+    def _without_cluster_choices(self) -> "PlanDraft":
+        """Reset the choices that may have been taken from another cluster."""
+        blank = PlanDraft(self.folder, self.now).with_purpose(self.purpose)
+        names = (
+            *("authority", "people", "admin_quorum", "reason", "label", "kind", "owner"),
+            *(
+                "key_users",
+                "use",
+                "manage",
+                "destroyable",
+                "requires_sheet",
+                "rejection_blocks",
+            ),
+        )
+        return replace(self, **{name: getattr(blank, name) for name in names})
 
     # --- Conversion to a plan ---
 

@@ -7,6 +7,8 @@ cluster is also kept, so starting another set-up does not lose it. All are ordin
 
 import hashlib
 import os
+import re
+import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -25,13 +27,15 @@ from approver_gui.flows.setup.target import SetupTarget
 from approver_gui.settings import AppFolders
 
 _NAME_DIGITS = 16
+_PLAIN = re.compile(r"[\w.:\\-]+")
+"""A word that needs no quotes in a Windows shell."""
 
 
 class PlanStore:
     """The stored plans of one user. Methods raise FileAccessError or RefusedError."""
 
     def __init__(self, places: AppFolders) -> None:
-        self._folder = plans_folder(places)
+        self._places, self._folder = places, plans_folder(places)
         self.current_file = self._folder / "current.toml"
 
     def load(self) -> SetupPlan | None:
@@ -63,6 +67,16 @@ class PlanStore:
         """Leave no plan as the current one. The cluster's own copy is kept."""
         with self._locked():
             self.current_file.unlink(missing_ok=True)
+
+    def command(self) -> str:
+        """Return the shell command that continues the current plan."""
+        home = self._places.data.parent
+        has_home = self._places == AppFolders.under(home)
+        options = ("--home", str(home.absolute())) if has_home else ()
+        words = ["approver-gui", *options, "cluster", "setup", "--plan", str(self.current_file)]
+        if os.name == "nt":
+            return " ".join(word if _PLAIN.fullmatch(word) else f'"{word}"' for word in words)
+        return shlex.join(words)
 
     def _file_for(self, target: SetupTarget) -> Path | None:
         """Return the file of a cluster's plan, or None if the cluster has no ID yet."""

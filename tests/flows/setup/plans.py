@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Drafts, random plans and ports for the tests of set-up plans."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+from random import Random
+
+from approver_gui.cluster.certificates import Root
+from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
+from approver_gui.flows.cluster_connection import TOOL, Embedded, Local, OverSsh
+from approver_gui.flows.setup.config import ClusterConfig, UserConfig
+from approver_gui.flows.setup.flow import SetupPorts
+from approver_gui.flows.setup.plan import (
+    PURPOSES,
+    AuthorityConfig,
+    HostConfig,
+    SetupPlan,
+    TrustedRootConfig,
+)
+from approver_gui.flows.setup.plan_draft import PlanDraft, Where, new_draft
+from approver_gui.flows.setup.target import AwsChoice, ByHandChoice, EmbeddedChoice, SetupTarget
+from approver_gui.hsm.types import Role
+from approver_gui.keys.algorithms import ClusterMode
+from approver_gui.keys.sealed import AUTHORITY
+from approver_gui.keys.store import KeyStore
+from approver_gui.settings import AppFolders
+from tests.flows.setup.harness import SetupHarness
+from tests.keys.stand_ins import QUICK
+
+NOW = datetime(2026, 3, 14, 12, tzinfo=UTC)
+_PIECES = (
+    *("a", "Z", "7", " ", '"', "'", '"""', "\\", "\\n", "#", "=", "[key]", "{x}", "$x", ".."),
+    *("\xe4", "\xa0", "\x85", "\u2028", "\u201c", "\u202e", "\ufeff", "\U0001f511", "e\u0301"),
+)
+
+
+def a_draft(folder: Path, users: int = 3, admins: int = 1, **values: object) -> PlanDraft:
+    draft = new_draft(AppFolders.under(folder / "home"), NOW)
+    for number in range(2, admins + 1):
+        draft = draft.with_person(f"admin{number}", Role.ADMIN)
+    for number in range(1, users + 1):
+        draft = draft.with_person(f"user{number}", Role.CRYPTO_USER)
+    return replace(draft, **values)
+
+
+def an_aws_draft(folder: Path, **values: object) -> PlanDraft:
+    where = {"where": Where.NEW_AWS, "region": "eu-central-1", "subnets": "subnet-1, subnet-2"}
+    return a_draft(folder, **(where | values))
+
+
+def ports_of(harness: SetupHarness, aws=None) -> SetupPorts:
+    def store(folder):
+        return KeyStore(folder, lambda: harness.box, harness.clock, QUICK, AUTHORITY)
+
+    return SetupPorts(harness.places, harness.clock, lambda _: harness.connect(), store, aws)
+
+
+def random_plan(random: Random, folder: Path) -> SetupPlan:
+    """Return a valid plan with awkward text, and with paths inside and outside a folder."""
+
+    def maybe(value, otherwise=None):
+        return random.choice((value, otherwise))
+
+    def text():
+        pieces = [*random.choices(_PIECES, k=random.randrange(6)), "x"]
+        random.shuffle(pieces)
+        return "".join(pieces)
+
+    def path():
+        return random.choice((folder, folder.parent, folder / "..", folder / text())) / text()
+
+    tool, cluster = maybe(f"/{text()}/cli", TOOL), maybe("cluster-abc234")
+    connection = maybe(Local(tool, cluster), OverSsh(("ssh", "sam@bastion"), tool, cluster))
+    new = AwsChoice("eu-central-1", "", maybe("work", ""))
+    plane = random.choice(
+        (
+            EmbeddedChoice(),
+            new,
+            replace(new, cluster_id="cluster-abc234"),
+            ByHandChoice("cluster-abc234", maybe("us-east-1", "")),
+        )
+    )
+    is_embedded = isinstance(plane, EmbeddedChoice)
+    names = [f"user{number}" for number in range(random.randint(3, 6))]
+    users = [UserConfig(name, Role.CRYPTO_USER) for name in names]
+    users += [UserConfig(name, Role.ADMIN) for name in maybe(("sam", "admin"), ("sam",))]
+    random.shuffle(users)
+    owner, *others = random.sample(names, 3)
+    manage, use = random.choice(((0, 0), (2, 2), (3, 2), (2, 3)))
+    label = "".join(filter(str.isprintable, text()))
+    kind, destroyable = random.choice(list(KeyKind)), maybe(True, False)
+    key = NewKeyConfig(owner, label, kind, tuple(others), manage, use, destroyable)
+    subject = text(), maybe(text(), ""), maybe("DE", "")
+    roots = (
+        TrustedRootConfig(Root.MANUFACTURER, maybe(path()), random.randbytes(32)),
+        TrustedRootConfig(Root.AWS, path()),
+    )
+    host = HostConfig(prefix=maybe(("sudo", text()), ()), address=maybe("10.0.0.7", ""))
+    has_subnets = plane == new or (isinstance(plane, AwsChoice) and maybe(True))
+    return SetupPlan(
+        SetupTarget(plane, Embedded(path()) if is_embedded else connection),
+        ClusterConfig(tuple(users), *maybe((2, ""), (None, text())), key),
+        maybe(
+            AuthorityConfig(text(), *subject, random.randint(9, 11), maybe(True, False)),
+            AuthorityConfig("", "", certificate=path(), signed=path()),
+        ),
+        maybe(path(), folder / "registrations"),
+        path() if isinstance(plane, ByHandChoice) else None,
+        maybe({owner: text()}, {}) if is_embedded else {},
+        maybe({"C7": text(), "C12": text()}, {}),
+        roots[: random.randrange(3)],
+        maybe(HostConfig(skip=True), HostConfig() if is_embedded else host),
+        rehearse=maybe(True, False),
+        requires_sheet=bool(use and maybe(True)),
+        hsms=random.choice((1, 2, 3)) if plane == new else random.choice((None, 1, 2, 28)),
+        subnets=("subnet-0a1b2c3d", "subnet-4e5f6a7b") if has_subnets else (),
+        mode=random.choice(list(ClusterMode)),
+        purpose=random.choice((None, *PURPOSES)),
+        rejection_blocks=bool(use and maybe(True)),
+    )
