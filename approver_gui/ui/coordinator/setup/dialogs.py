@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Dialogs that paste a certificate, set the price, delete a cluster and sign a CSR."""
+"""The dialogs that the set-up opens, and the one that signs a CSR on a CA's computer."""
 
 from contextlib import suppress
 from decimal import Decimal, InvalidOperation
@@ -15,6 +15,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.authority_management import AuthorityManager
 from approver_gui.flows.setup import cost
 from approver_gui.flows.setup.cluster import TearDownPlan, TearDownResult
+from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
 from approver_gui.flows.setup.csr_signing import ReviewedCsr, review_csr, sign_and_save
 from approver_gui.flows.setup.flow import (
     FILE_NAMES,
@@ -29,7 +30,7 @@ from approver_gui.text import safe_text
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.fields import ChecksTable, RequestKeyField
 from approver_gui.ui.dialogs import SecretField, TaskDialog, ask_file, ask_new_file
-from approver_gui.ui.fields import ComboBox, NumberField
+from approver_gui.ui.fields import ComboBox, FileField, NumberField
 from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
@@ -43,12 +44,14 @@ _SMALLEST = Decimal("0.0001")
 class PasteDialog(TaskDialog):
     """A dialog that passes the type and text of one certificate or CSR to its caller."""
 
-    def __init__(self, parent: QWidget | None) -> None:
+    def __init__(self, parent: QWidget | None, wanted: str = "") -> None:
         super().__init__(tr("Paste a certificate"), tr("Import"), parent)
         self.note(tr("Paste the whole text, including the BEGIN and END lines."))
         self._kinds: tuple[CertificateRole | Root, ...] = (*FILE_NAMES, *ROOT_FILE_NAMES)
         names = [*FILE_NAMES.values(), *ROOT_FILE_NAMES.values()]
         self.kind = self.field(tr("Certificate type"), ComboBox(items=names))
+        matches = (at for at, name in enumerate(names) if wanted.endswith(name))
+        self.kind.setCurrentIndex(next(matches, 0))
         self.text = self.field(tr("PEM text"), QPlainTextEdit(tabChangesFocus=True))
         set_property(self.text, "fixed", value=True)
         self.text.setMinimumHeight(220)
@@ -62,6 +65,48 @@ class PasteDialog(TaskDialog):
 
     def wish(self) -> tuple[CertificateRole | Root, str]:
         return self._kinds[self.kind.currentIndex()], self.text.toPlainText()
+
+
+class ImportSignedDialog(TaskDialog):
+    """A dialog that passes the signed certificate, its issuer and any chain to its caller."""
+
+    def __init__(self, parent: QWidget | None) -> None:
+        super().__init__(tr("Import the signed certificate"), tr("Import both"), parent)
+        text = tr(
+            "The issuing certificate needs its chain up to the root, in the same file or in"
+            " another. The certificates are checked against the CSR before they are imported."
+        )
+        self.note(text)
+        self.signed = FileField(tr("Signed certificate"), self)
+        self.issuer = FileField(tr("Issuing certificate (customerCA.crt)"), self)
+        self.chain = FileField(tr("Certificate chain (optional)"), self)
+
+    def lacks(self) -> str:
+        return self.signed.lacks() or self.issuer.lacks()
+
+    def wish(self) -> tuple[Path | None, ...]:
+        return self.signed.path, self.issuer.path, self.chain.path
+
+
+class SkipBackupDialog(TaskDialog):
+    """A dialog that confirms skipping the CA's backup, and passes the reason to its caller."""
+
+    def __init__(self, parent: QWidget | None) -> None:
+        super().__init__(
+            tr("Continue without a backup?"), tr("Skip the backup"), parent, role="stop"
+        )
+        text = tr(
+            "If this computer or its keyring is lost, the CA cannot be restored or sign"
+            " anything more. The report records that the backup was skipped. You can make one"
+            " later in Session > Issuing CAs."
+        )
+        self.note(text)
+        self.reason = self.field(
+            tr("Reason (optional)"), QLineEdit(maxLength=MAX_REASON_CHARACTERS), optional=True
+        )
+
+    def wish(self) -> str:
+        return self.reason.text()
 
 
 class PriceDialog(TaskDialog):

@@ -1,0 +1,718 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The stops of the Cluster stage, from waiting for AWS to connecting cloudhsm-cli."""
+
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
+
+from approver_gui.cluster.port import CertificateRole
+from approver_gui.errors import ApproverError, WrongPassphraseError
+from approver_gui.flows.files import drive_name
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
+from approver_gui.flows.setup.flow import FILE_NAMES, LEAST_WORDS, HostPlan, Root
+from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.signing.approval import is_reason
+from approver_gui.text import safe_text, utc
+from approver_gui.ui.coordinator.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.fields import (
+    FIELD_PX,
+    ChecksTable,
+    CommandLines,
+    FilesDrop,
+    Fingerprint,
+    agreement,
+)
+from approver_gui.ui.coordinator.setup.dialogs import (
+    ImportSignedDialog,
+    PasteDialog,
+    SkipBackupDialog,
+    cluster_id_hint,
+)
+from approver_gui.ui.coordinator.setup.stop_view import (
+    SetupController,
+    StopView,
+    StopViews,
+    captioned,
+)
+from approver_gui.ui.dialogs import SecretField, TaskDialog, ask_file, ask_files, ask_folder
+from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.layouts import FlowLayout
+from approver_gui.ui.page_stack import scaled
+from approver_gui.ui.panels import MessagePanel
+from approver_gui.ui.password_fields import KeyringStatus, NewPassphraseField, ProtectionField
+from approver_gui.ui.recovery_code import RecoveryCodeField
+from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.widgets import Label, button, button_words, progress_bar, set_property
+from approver_gui.ui.worker import ignore
+
+
+def _input(view: StopView[Any], field: QLineEdit) -> QLineEdit:
+    """Make a field the view's first. Enter submits, unless the action cannot be undone."""
+    view.first = field
+    field.textChanged.connect(view.changed)
+    if view.act_role == "primary":
+        field.returnPressed.connect(view.submit)
+    return field
+
+
+def _link(words: str, action: Callable[[], object]) -> QPushButton:
+    return button(words, action, role="link")
+
+
+def _ask(view: StopView[Any], dialog: TaskDialog, job: Callable[[Any], object]) -> None:
+    """Open a dialog that stays open until ``job`` accepts its input, then continue the run."""
+    controller = view.controller
+
+    def done(_result: object) -> None:
+        dialog.succeed()
+        controller.answer(ignore)
+
+    run = controller.context.worker.run
+    dialog.open_for(lambda entered: run(partial(job, entered), done, dialog.fail))
+
+
+# --- AWS ---
+
+
+class WaitingView(StopView[stops.WaitingStop]):
+    """The state of a change that AWS is making."""
+
+    needs_person, keeps_input = False, True
+
+    def __init__(self, controller: SetupController, stop: stops.WaitingStop) -> None:
+        about = tr("This can take ten minutes or more. The set-up then continues by itself.")
+        super().__init__(controller, stop, "", about)
+        self.state = Label(role="muted", wrap=True)
+        self.fill(progress_bar(tr("Working")), self.state)
+        self.show_stop(stop)
+
+    def show_stop(self, stop: stops.WaitingStop) -> None:
+        self.stop, cluster = stop, stop.described
+        titles = {
+            stops.AwsWork.CLUSTER: tr("AWS is creating the cluster"),
+            stops.AwsWork.FIRST_HSM: tr("AWS is creating the first HSM"),
+            stops.AwsWork.INITIALISATION: tr("AWS is initialising the cluster"),
+            stops.AwsWork.FURTHER_HSM: tr("AWS is adding an HSM"),
+        }
+        self.heading.show_text(titles[stop.work])
+        lines = (
+            tr("Waiting since {time}").format(time=time_of_day(stop.since)),
+            f"{cluster.cluster_id}: {cluster.state} {cluster.state_message}",
+            *(f"{hsm.hsm_id} ({hsm.zone}): {hsm.state}" for hsm in cluster.hsms),
+        )
+        self.state.show_text("\n".join(lines))
+
+
+class EarlierClusterView(StopView[stops.EarlierClusterStop]):
+    """The choice between a cluster that was requested earlier and a new one."""
+
+    def __init__(self, controller: SetupController, stop: stops.EarlierClusterStop) -> None:
+        about = tr(
+            "This computer requested a cluster in the plan's subnets on {time}. AWS does not"
+            " list it yet, but may still create it."
+        )
+        if stop.candidates:
+            about = tr(
+                "This computer requested a cluster in the plan's subnets on {time}. Continue"
+                " with it only if you are sure that it is yours."
+            )
+        title = tr("A cluster may already exist")
+        super().__init__(controller, stop, title, about.format(time=utc(stop.requested_at)))
+        self.clusters = ComboBox()
+        for cluster in stop.candidates:
+            created = utc(cluster.created_at) if cluster.created_at else "-"
+            self.clusters.addItem(
+                safe_text(f"{cluster.cluster_id} ({cluster.state}, {created})")
+            )
+        if stop.candidates:
+            self.first = self.clusters
+            self.fill(captioned(tr("Cluster"), self.clusters))
+        create = partial(self.answer, lambda runner: runner.create_another_cluster())
+        self.footer_buttons = (button(tr("Create another cluster"), create),)
+
+    def act_words(self) -> str:
+        return tr("Continue with this cluster") if self.stop.candidates else tr("Check again")
+
+    def act(self) -> None:
+        if self.stop.candidates:
+            cluster_id = self.stop.candidates[self.clusters.currentIndex()].cluster_id
+            self.answer(lambda runner: runner.use_cluster(cluster_id))
+        else:
+            self.answer(ignore)
+
+
+# --- Certificate files ---
+
+
+def _files_drop(view: StopView[Any], wanted: str) -> FilesDrop:
+    """Create the area that imports certificate files from a chooser, a drop or pasted text.
+
+    ``wanted`` is the AWS file name of the type that is proposed for pasted text.
+    """
+
+    def take(paths: list[Path]) -> None:
+        if paths:
+            view.answer(lambda runner: runner.take_files(paths))
+
+    def choose_folder() -> None:
+        folder = ask_folder(view, tr("Folder with the certificate files"))
+        take([folder] if folder else [])
+
+    def paste() -> None:
+        flow = view.controller.flow
+        _ask(view, PasteDialog(view.window(), wanted), lambda pasted: flow.take_pasted(*pasted))
+
+    view.first = files = button(
+        tr("Choose files..."), lambda: take(ask_files(view, tr("Certificate files")))
+    )
+    others = button(tr("Choose a folder..."), choose_folder), button(tr("Paste text..."), paste)
+    drop = FilesDrop(tr("Drop the certificate files or their folder here"), files, *others)
+    drop.dropped.connect(take)
+    return drop
+
+
+def _choose_root(view: StopView[Any], root: Root) -> None:
+    if path := ask_file(view, tr("Root certificate (PEM)")):
+        view.answer(lambda runner: runner.take_root(root, path))
+
+
+class FilesView(StopView[stops.FilesStop]):
+    """The missing certificate files, and the commands that fetch them without AWS access."""
+
+    def __init__(self, controller: SetupController, stop: stops.FilesStop) -> None:
+        about = tr("Missing: {files}.").format(files=", ".join(stop.missing))
+        super().__init__(controller, stop, tr("Import the certificate files"), about)
+        self.commands = CommandLines()
+        self.drop = _files_drop(self, stop.missing[0])
+        self.fill(self.commands, self.drop)
+        self.commands.show_instruction(stop.instruction)
+        if stop.instruction:
+            self.first = self.commands.copy
+        if stop.missing_roots:
+            text = tr(
+                'The AWS CloudHSM User Guide links to both root certificates under "Verify the'
+                " identity and authenticity of your cluster's HSM\". Download and unzip them."
+            )
+            labels = {
+                Root.AWS: tr("Choose the AWS root..."),
+                Root.MANUFACTURER: tr("Choose the manufacturer's root..."),
+            }
+            links = [
+                _link(labels[root], partial(_choose_root, self, root))
+                for root in stop.missing_roots
+            ]
+            self.fill(Label(text, role="small", wrap=True), FlowLayout(*links))
+
+
+class ManualView(StopView[stops.ManualStop]):
+    """Commands that the user runs elsewhere, and the check of their result."""
+
+    def __init__(self, controller: SetupController, stop: stops.ManualStop) -> None:
+        title = {
+            SetupStep.INITIALISE: tr("Initialise the cluster"),
+            SetupStep.HOST: tr("Connect cloudhsm-cli"),
+        }.get(stop.step, tr("Add an HSM"))
+        super().__init__(controller, stop, title, translate(stop.message))
+        for instruction in stop.instructions:
+            commands = CommandLines()
+            self.fill(commands)
+            commands.show_instruction(instruction)
+        if stop.step is SetupStep.INITIALISE:
+            self.fill(_files_drop(self, FILE_NAMES[CertificateRole.CLUSTER]))
+            self.first = None  # the commands come first
+
+    def act_words(self) -> str:
+        return tr("Check again")
+
+    def act(self) -> None:
+        self.answer(ignore)
+
+
+class IssuerView(StopView[stops.IssuerStop]):
+    """The missing issuing certificate of an initialised cluster."""
+
+    def __init__(self, controller: SetupController, stop: stops.IssuerStop) -> None:
+        about = tr(
+            "The cluster is already initialised. cloudhsm-cli needs the issuing certificate"
+            " that was used then, usually named customerCA.crt. Its key is not needed."
+        )
+        super().__init__(controller, stop, tr("Import the issuing certificate"), about)
+
+    def act_words(self) -> str:
+        return tr("Import certificate...")
+
+    def act(self) -> None:
+        if path := ask_file(self, tr("Issuing certificate (customerCA.crt)")):
+            self.answer(lambda runner: runner.take_issuer(path))
+
+
+# --- Verification ---
+
+
+class UnknownRootView(StopView[stops.UnknownRootStop]):
+    """The comparison of an unknown root with a fingerprint from another source."""
+
+    act_role = "stop"
+
+    def __init__(self, controller: SetupController, stop: stops.UnknownRootStop) -> None:
+        title = tr("Is the manufacturer's root certificate genuine?")
+        if stop.root is Root.AWS:
+            title = tr("Is the AWS root certificate genuine?")
+        about = tr(
+            "Approver GUI does not recognise the root certificate {subject}. Get its SHA-256"
+            " fingerprint from its owner through another channel, such as their website, by"
+            " telephone or on paper. Never take it from the same source as the file."
+        )
+        super().__init__(
+            controller, stop, title, about.format(subject=stop.certificate.subject)
+        )
+        shown = Fingerprint(tr("Fingerprint of the file"))
+        self.typed = _input(self, QLineEdit(maxLength=200))
+        set_property(self.typed, "fixed", value=True)
+        self.agreement = Label(role="muted", wrap=True)
+        self.fill(
+            shown,
+            captioned(tr("Fingerprint from the other source"), self.typed),
+            self.agreement,
+        )
+        shown.show_fingerprint(stop.certificate.fingerprint)
+        other = partial(_choose_root, self, stop.root)
+        self.footer_buttons = (button(tr("Use another file..."), other),)
+        self.typed.textChanged.connect(self._compare)
+        self._compare("")
+
+    def _compare(self, typed: str) -> None:
+        self.agreement.show_text(agreement(typed, self.stop.certificate.fingerprint))
+
+    def act_words(self) -> str:
+        return tr("Trust this root certificate")
+
+    def lacks(self) -> str:
+        return "" if self.typed.text().strip() else tr("Type the fingerprint.")
+
+    def note(self) -> str:
+        return tr("All other checks depend on this root.")
+
+    def act(self) -> None:
+        typed = self.typed.text()
+        self.answer(lambda runner: runner.confirm_root(typed))
+
+
+class WarningsView(StopView[stops.WarningsStop]):
+    """The warnings of the certificate checks, which are accepted with a reason."""
+
+    def __init__(self, controller: SetupController, stop: stops.WarningsStop) -> None:
+        about = tr(
+            "These checks confirm that the HSM is genuine and that the CSR contains its own"
+            " key. Your reason appears in the journal and the report."
+        )
+        super().__init__(controller, stop, tr("Review the certificate warnings"), about)
+        checks = ChecksTable()
+        self.reason = _input(self, QLineEdit(maxLength=MAX_REASON_CHARACTERS))
+        self.reason.setPlaceholderText(
+            tr("For example: expired, but valid at the time of issue")
+        )
+        self.fill(checks, captioned(tr("Reason for accepting the warnings"), self.reason))
+        checks.show_findings(stop.warnings)
+
+    def act_words(self) -> str:
+        return tr("Accept warnings ({count})").format(count=len(self.stop.warnings))
+
+    def lacks(self) -> str:
+        return (
+            ""
+            if is_reason(self.reason.text())
+            else tr("Explain why the warnings are acceptable.")
+        )
+
+    def act(self) -> None:
+        reason = self.reason.text().strip()
+        self.answer(lambda runner: runner.accept_warnings(reason))
+
+
+# --- The issuing CA ---
+
+
+class NewCaView(StopView[stops.PassphraseStop]):
+    """The passphrase and protection of the issuing CA that is about to be created."""
+
+    def __init__(self, controller: SetupController, stop: stops.PassphraseStop) -> None:
+        about = tr(
+            "The key of {subject} is generated on this computer and encrypted with this"
+            " passphrase. It signs the cluster's CSR, and is then backed up."
+        )
+        title = tr("Choose a passphrase for the issuing CA")
+        super().__init__(controller, stop, title, about.format(subject=stop.subject))
+        keyring = KeyringStatus(controller.context.worker, controller.flow.keyring_name)
+        self.passphrase = NewPassphraseField(self.refresh)
+        self.passphrase.setMaximumWidth(scaled(FIELD_PX))
+        self.protection = ProtectionField(keyring, self._on_protection)
+        self.fill(self.passphrase, self.protection)
+        self.first = self.passphrase.first
+        self.passphrase.first.returnPressed.connect(self.passphrase.again.setFocus)
+        self.passphrase.again.returnPressed.connect(self.submit)
+        keyring.look()
+        if not controller.runner.plan.authority.needs_keyring:
+            self.protection.alone.setChecked(True)
+
+    def _on_protection(self) -> None:
+        self.passphrase.protect(alone=self.protection.alone.isChecked())
+        self.refresh()
+
+    def act_words(self) -> str:
+        return tr("Create CA")
+
+    def lacks(self) -> str:
+        if not self.passphrase.first.text():
+            return tr("Enter the CA passphrase.")
+        return self.passphrase.lacks() or self.protection.lacks()
+
+    def act(self) -> None:
+        secret, protection = self.passphrase.secret(), self.protection.alone.protection
+        self.forget()
+        self.answer(lambda runner: runner.give_passphrase(secret, protection), secret)
+
+
+class UnlockCaView(StopView[stops.PassphraseStop]):
+    """The passphrase of an existing issuing CA."""
+
+    def __init__(self, controller: SetupController, stop: stops.PassphraseStop) -> None:
+        about = tr(
+            "{subject} signs the cluster's CSR. The certificate is checked against the CSR"
+            " before it is stored."
+        )
+        title = tr("Enter the issuing CA's passphrase")
+        super().__init__(controller, stop, title, about.format(subject=stop.subject))
+        self.passphrase = SecretField()
+        _input(self, self.passphrase).setMaximumWidth(scaled(FIELD_PX))
+        self.lost = Label(role="small", wrap=True)
+        warning = MessagePanel("doubt", words=translate(stop.warning))
+        self.fill(warning, captioned(tr("CA passphrase"), self.passphrase), self.lost)
+        self.show_stop(stop)
+
+    def show_stop(self, stop: stops.PassphraseStop) -> None:
+        self.stop = stop
+        advice = tr(
+            "If the passphrase is lost, choose another CA under View plan. You can change the"
+            " CA until the cluster is initialised."
+        )
+        self.lost.tell(
+            advice if isinstance(self.controller.error, WrongPassphraseError) else ""
+        )
+
+    def act_words(self) -> str:
+        return tr("Sign the CSR with {name}").format(name=button_words(self.stop.name))
+
+    def lacks(self) -> str:
+        return "" if self.passphrase.text() else tr("Enter the CA passphrase.")
+
+    def act(self) -> None:
+        secret = self.passphrase.secret()
+        self.forget()
+        self.answer(lambda runner: runner.give_passphrase(secret), secret)
+
+
+def _passphrase_view(
+    controller: SetupController, stop: stops.PassphraseStop
+) -> StopView[stops.PassphraseStop]:
+    return (NewCaView if stop.is_new else UnlockCaView)(controller, stop)
+
+
+class DriveChoice(ComboBox):
+    """The connected drives and a chosen folder. A single drive is preselected."""
+
+    def __init__(self, view: StopView[Any]) -> None:
+        super().__init__()
+        self._view, self._places = view, tuple[Path, ...]()
+        self._folders: tuple[Path, ...] = ()
+        self._chosen: Path | None = None
+        self.browse = _link(tr("Choose a folder..."), self._on_browse)
+        self.set_width_in_characters(28)
+        self.currentIndexChanged.connect(view.changed)
+        self.activated.connect(self._on_activated)
+
+    @property
+    def folder(self) -> Path | None:
+        return self._places[self.currentIndex()] if self.currentIndex() >= 0 else None
+
+    def label(self, template: str, default: str) -> str:
+        """Return a button label that names the selected drive, or ``default`` without one."""
+        return (
+            template.format(drive=button_words(drive_name(self.folder)))
+            if self.folder
+            else default
+        )
+
+    def lacks(self) -> str:
+        return "" if self.folder else tr("Choose a drive or folder.")
+
+    def update_drives(self) -> None:
+        drives = self._view.controller.drives.media
+        self.setPlaceholderText(tr("Choose a drive") if drives else tr("No drive is connected"))
+        places = (*drives, *(folder for folder in self._folders if folder not in drives))
+        if places != self._places:
+            self.clear()
+            self._places = places
+            self.addItems(
+                [
+                    safe_text(drive_name(path) if path in drives else str(path))
+                    for path in places
+                ]
+            )
+            wanted = self._chosen or (places[0] if len(places) == 1 else None)
+            self.setCurrentIndex(places.index(wanted) if wanted in places else -1)
+
+    def _on_activated(self, _index: int) -> None:
+        self._chosen = self.folder
+
+    def _on_browse(self) -> None:
+        if folder := ask_folder(self, self.accessibleName(), self.folder):
+            self._chosen, self._folders = folder, (folder,)
+            self.update_drives()
+            self.setCurrentIndex(self._places.index(folder))
+
+
+class BackupView(StopView[stops.BackupStop]):
+    """The destination of the issuing CA's backup."""
+
+    act_icon, keeps_input = "usb", True
+
+    def __init__(self, controller: SetupController, stop: stops.BackupStop) -> None:
+        about = tr(
+            "This cluster will trust {subject} permanently, and the CA's key exists only on"
+            " this computer. Next, you will write down a recovery code for the backup."
+        )
+        subject = stop.subject.removeprefix("CN=")
+        super().__init__(
+            controller, stop, tr("Back up the issuing CA"), about.format(subject=subject)
+        )
+        self.drive, self.passphrase = DriveChoice(self), SecretField()
+        _input(self, self.passphrase).setMaximumWidth(scaled(FIELD_PX))
+        line = FlowLayout(
+            self.drive, self.drive.browse, _link(tr("Skip..."), self._skip), apart=1
+        )
+        caption = tr("Backup drive (not the drive that carries tokens)")
+        self._unlock = QWidget()
+        self._unlock.setLayout(captioned(tr("CA passphrase"), self.passphrase))
+        self.fill(captioned(caption, self.drive, line), self._unlock)
+        self.show_stop(stop)
+
+    def show_stop(self, stop: stops.BackupStop) -> None:
+        self.stop = stop
+        self._unlock.setVisible(stop.needs_passphrase)
+        self.drive.update_drives()
+
+    def act_words(self) -> str:
+        return self.drive.label(tr("Back up to {drive}"), tr("Write backup"))
+
+    def lacks(self) -> str:
+        is_locked = self.stop.needs_passphrase and not self.passphrase.text()
+        return self.drive.lacks() or (tr("Enter the CA passphrase.") if is_locked else "")
+
+    def act(self) -> None:
+        secrets = [self.passphrase.secret()] if self.stop.needs_passphrase else []
+        self.forget()
+        if folder := self.drive.folder:
+            self.answer(lambda runner: runner.back_up(folder, *secrets), *secrets)
+
+    def _skip(self) -> None:
+        _ask(self, SkipBackupDialog(self.window()), self.controller.runner.skip_backup)
+
+
+class RecoveryCodeView(StopView[stops.RecoveryCodeStop]):
+    """The recovery code of a new backup, which counts once its last group is typed."""
+
+    def __init__(self, controller: SetupController, stop: stops.RecoveryCodeStop) -> None:
+        super().__init__(controller, stop, tr("Write down the recovery code"))
+        self.recovery = RecoveryCodeField()
+        self.recovery.show_code(stop.code)
+        text = tr("Saved to {path}. Restoring it also needs the CA passphrase.")
+        self.fill(self.recovery, Label(text.format(path=stop.path), role="small", wrap=True))
+        _input(self, self.recovery.written)
+        discard = partial(self.answer, lambda runner: runner.discard_backup())
+        self.footer_buttons = (button(tr("Discard backup"), discard),)
+
+    def act_words(self) -> str:
+        return tr("I have written it down")
+
+    def lacks(self) -> str:
+        if self.recovery.is_confirmed():
+            return ""
+        return self.recovery.lacks() or tr("Type the end of the recovery code.")
+
+    def note(self) -> str:
+        return tr("The recovery code is shown only once.")
+
+    def act(self) -> None:
+        typed = self.recovery.written.text()
+        self.answer(lambda runner: runner.confirm_backup(typed))
+
+
+class SignElsewhereView(StopView[stops.SignElsewhereStop]):
+    """The CSR's transfer to the CA's computer, and the wait for the signed certificate."""
+
+    act_icon, keeps_input = "usb", True
+
+    def __init__(self, controller: SetupController, stop: stops.SignElsewhereStop) -> None:
+        about = tr(
+            "Save the CSR and take it to the computer that has the CA's key. There, use"
+            " Session > Sign a cluster CSR, approver-gui cluster sign-csr or your CA's own"
+            " software."
+        )
+        super().__init__(controller, stop, tr("Sign the CSR on another computer"), about)
+        self.drive = DriveChoice(self)
+        key = Fingerprint(
+            tr("CSR key fingerprint, to compare on the other computer"), LEAST_WORDS
+        )
+        self.status = MessagePanel("waiting")
+        line = FlowLayout(self.drive, self.drive.browse)
+        self.fill(captioned(tr("Drive for the CSR"), self.drive, line), self.status, key)
+        key.show_fingerprint(stop.request.key_fingerprint)
+        self.footer_buttons = (button(tr("Import the signed certificate..."), self._import),)
+        self.show_stop(stop)
+
+    def show_stop(self, stop: stops.SignElsewhereStop) -> None:
+        self.stop = stop
+        self.drive.update_drives()
+        if error := stop.problem:
+            text = f"{translate(error.detail)} {translate(error.hint)}"
+            self.status.tell(text, "stop", translate(error.title))
+        elif stop.saved:
+            text = tr(
+                "The CSR was saved to {path}. The set-up continues when {signed} and {issuer}"
+                " are in the same folder."
+            ).format(path=stop.saved, signed=stop.signed_name, issuer=stop.issuer_name)
+            self.status.tell(text, "waiting", tr("Waiting for the signed certificate"))
+
+    def act_words(self) -> str:
+        if self.stop.saved and self.drive.folder in {None, self.stop.saved.parent}:
+            return ""
+        return self.drive.label(tr("Save the CSR to {drive}"), tr("Save the CSR"))
+
+    def lacks(self) -> str:
+        return "" if self.stop.saved else self.drive.lacks()
+
+    def act(self) -> None:
+        if folder := self.drive.folder:
+            self.answer(lambda runner: runner.save_csr(folder))
+
+    def _import(self) -> None:
+        runner = self.controller.runner
+        _ask(self, ImportSignedDialog(self.window()), lambda paths: runner.take_signed(*paths))
+
+
+# --- Initialisation and the host ---
+
+
+class InitialiseView(StopView[stops.InitialiseStop]):
+    """Both fingerprints of the permanent initialisation, confirmed by typing the cluster ID."""
+
+    act_role = "stop"
+
+    def __init__(self, controller: SetupController, stop: stops.InitialiseStop) -> None:
+        about = tr(
+            "This cannot be undone. First read aloud the comparison words of both"
+            " fingerprints, and ask the people responsible for these certificates to confirm"
+            " them."
+        )
+        title = tr("Initialise {cluster} permanently?").format(cluster=stop.cluster_id)
+        super().__init__(controller, stop, title, about)
+        signed = Fingerprint(tr("Signed certificate"))
+        issuer = Fingerprint(
+            tr("Issuing certificate of {subject}").format(subject=stop.issuer.subject)
+        )
+        self.typed = _input(self, QLineEdit(placeholderText=stop.cluster_id))
+        self.typed.setMaximumWidth(scaled(FIELD_PX))
+        remark = MessagePanel("doubt", words=translate(stop.remark))
+        self.fill(remark, signed, issuer, captioned(tr("Type the cluster ID"), self.typed))
+        signed.show_fingerprint(stop.signed.fingerprint)
+        issuer.show_fingerprint(stop.issuer.fingerprint)
+
+    def act_words(self) -> str:
+        return tr("Show the commands") if self.stop.is_manual else tr("Initialise the cluster")
+
+    def lacks(self) -> str:
+        return cluster_id_hint(self.typed, self.stop.cluster_id)
+
+    def note(self) -> str:
+        return tr("These certificates can never be replaced.")
+
+    def act(self) -> None:
+        typed = self.typed.text().strip()
+        self.answer(lambda runner: runner.initialise(typed))
+
+
+class HostView(StopView[stops.HostStop]):
+    """The commands for the cloudhsm-cli host. They run only with the address shown in them."""
+
+    def __init__(self, controller: SetupController, stop: stops.HostStop) -> None:
+        super().__init__(controller, stop, tr("Connect cloudhsm-cli"), translate(stop.note))
+        self._shown_address, self._problem = stop.address, ""
+        self.address = _input(self, QLineEdit(stop.address, maxLength=100))
+        self.address.setMaximumWidth(scaled(FIELD_PX))
+        self.address.textChanged.connect(self._preview)
+        self.commands = CommandLines(tr("Commands to be run"))
+        self.manual = CommandLines(tr("Manual commands"))
+        self.advice = MessagePanel("doubt", tr("Recommendation"))
+        status = Label(role="muted", wrap=True)
+        address = captioned(tr("HSM address"), self.address)
+        self.fill(status, address, self.commands, self.manual, self.advice)
+        status.tell(translate(stop.status))
+        self.footer_buttons = (button(tr("Check again"), partial(self.answer, ignore)),)
+        self._show_commands(stop.address, stop.commands)
+
+    def _preview(self, typed: str) -> None:
+        address, run = typed.strip(), self.controller.context.worker.run
+        job = partial(self.controller.flow.host_plan, address)
+        run(job, partial(self._show_commands, address), self._show_problem)
+
+    def _show_problem(self, error: ApproverError) -> None:
+        self._problem = translate(error.detail)
+        self.refresh()
+
+    def _show_commands(self, address: str, plan: HostPlan) -> None:
+        self._shown_address, self._problem = address, ""
+        pairs = [(f"# {translate(step.words)}", step.line) for step in plan.steps]
+        caption = tr("Commands to be run on {host}").format(host=translate(plan.where))
+        self.commands.show_lines([line for pair in pairs for line in pair if line], caption)
+        caption = tr(
+            "If this account lacks permission, run these commands in a terminal on this"
+            " computer. sudo asks for your password there. Then click Check again."
+        )
+        self.manual.show_lines(plan.by_hand, caption)
+        self.advice.tell("\n".join(translate(step.words) for step in plan.advice))
+        self.refresh()
+
+    def act_words(self) -> str:
+        return tr("Run these commands")
+
+    def lacks(self) -> str:
+        address = self.address.text().strip()
+        if address and address == self._shown_address:
+            return ""
+        return (address and self._problem) or tr("Enter the address of an HSM.")
+
+    def act(self) -> None:
+        address = self._shown_address
+        self.answer(lambda runner: runner.prepare_host(address))
+
+
+CLUSTER_VIEWS: StopViews = {
+    stops.WaitingStop: WaitingView,
+    stops.EarlierClusterStop: EarlierClusterView,
+    stops.FilesStop: FilesView,
+    stops.ManualStop: ManualView,
+    stops.IssuerStop: IssuerView,
+    stops.UnknownRootStop: UnknownRootView,
+    stops.WarningsStop: WarningsView,
+    stops.PassphraseStop: _passphrase_view,
+    stops.BackupStop: BackupView,
+    stops.RecoveryCodeStop: RecoveryCodeView,
+    stops.SignElsewhereStop: SignElsewhereView,
+    stops.InitialiseStop: InitialiseView,
+    stops.HostStop: HostView,
+}
