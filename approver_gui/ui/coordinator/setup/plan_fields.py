@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The fields of the Plan page: captioned rows, lists of names and paths."""
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent, QWheelEvent
+from PySide6.QtWidgets import QLayout, QLineEdit, QPushButton, QSizePolicy, QWidget
+
+from approver_gui.ui.blocks import Disclosure, Surface
+from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
+from approver_gui.ui.page_stack import scaled
+from approver_gui.ui.theme import tr
+from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, with_accessible_name
+
+
+class FieldCell(QWidget):
+    """A field below its caption, optionally followed by a button."""
+
+    def __init__(self, caption: str, field: QWidget, *buttons: QPushButton) -> None:
+        super().__init__()
+        label = Label(caption, role="small", wrap=True)
+        label.setBuddy(with_accessible_name(field, caption))
+        field.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        vbox(self, None, label, hbox(field, *buttons, grows=0), spacing=2)
+
+
+def path_cell(
+    caption: str, field: QLineEdit, ask: Callable[[QWidget, str], Path | None]
+) -> FieldCell:
+    """Return a cell for a path that is typed, or chosen in the dialog that ``ask`` opens."""
+
+    def choose() -> None:
+        if path := ask(field, caption):
+            field.setText(str(path))
+            field.editingFinished.emit()
+
+    name = tr("Choose: {what}").format(what=caption)
+    return FieldCell(
+        caption, field, with_accessible_name(button(tr("Choose..."), choose), name)
+    )
+
+
+def field_row(*cells: QWidget, narrowest: int = 130) -> TurningRow:
+    row = TurningRow(*cells, narrowest=narrowest)
+    row.line.setSpacing(12)
+    return row
+
+
+def section(title: str, aside: Sequence[QWidget], *rows: QWidget | QLayout) -> Surface:
+    """Return a card with a title, and the widgets ``aside`` at the right of the title."""
+    card = Surface()
+    heading = FlowLayout(Label(title, role="question"), *aside, apart=len(aside), spacing=6)
+    vbox(card, heading, *rows, margin=(20, 14, 20, 12))
+    return card
+
+
+def disclosure_row(summary: Label, first: Disclosure, *others: Disclosure) -> QWidget:
+    """Put several disclosures' links and a summary on one line, above their contents."""
+    links = (other.link for other in others)
+    line = FlowLayout(first.link, summary, *links, apart=len(others), spacing=10)
+    return widget_of(vbox(None, line, *(part.content for part in (first, *others))))
+
+
+class ChoiceField(ComboBox):
+    """A list that can be narrow, and whose value does not change when the page scrolls."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.set_width_in_characters(6)
+
+    def show_choices(self, choices: Mapping[Any, str], chosen: object) -> None:
+        self.offer([(pair, pair[1]) for pair in choices.items()])
+        self.choose((chosen, choices.get(chosen)))
+        self.setToolTip(plain_tip(self.currentText()))
+
+    def value(self) -> object:
+        pair = self.thing()
+        return pair[0] if isinstance(pair, tuple) else None
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        event.ignore()
+
+
+class NameChips(QWidget):
+    """A list of user names. "Add..." opens a field, in which Enter adds the typed name.
+
+    ``check`` returns the reason why a name cannot be added, or an empty string.
+    """
+
+    added = Signal(str)
+    removed = Signal(str)
+
+    def __init__(self, add_name: str, check: Callable[[str], str]) -> None:
+        super().__init__()
+        self._check = check
+        self._shown: tuple[tuple[str, bool], ...] = ()
+        self._chips: list[QWidget] = []
+        self.remove_buttons: dict[str, QPushButton] = {}
+        self.add = with_accessible_name(button(tr("Add..."), self._open, role="link"), add_name)
+        self.field = with_accessible_name(QLineEdit(placeholderText=tr("User name")), add_name)
+        self.field.setFixedWidth(scaled(130))
+        self.field.editingFinished.connect(self.commit)
+        self.error = Label(role="wrong", wrap=True)
+        self._flow = FlowLayout(self.field, self.add, spacing=6)
+        vbox(self, self._flow, self.error, spacing=4)
+        self.field.hide()
+        self.error.hide()
+
+    def show_names(self, names: Sequence[str], fixed: Collection[str]) -> None:
+        """Show the names. Those in ``fixed`` cannot be removed."""
+        shown = tuple((name, name in fixed) for name in names)
+        if shown == self._shown:
+            return
+        self._shown, self.remove_buttons = shown, {}
+        for chip in self._chips:
+            chip.hide()
+            chip.deleteLater()
+        for widget in (*self._chips, self.field, self.add):
+            self._flow.removeWidget(widget)
+        self._chips = [self._chip(name, is_fixed=is_fixed) for name, is_fixed in shown]
+        for widget in (*self._chips, self.field, self.add):
+            self._flow.addWidget(widget)
+
+    def _chip(self, name: str, *, is_fixed: bool) -> QWidget:
+        chip, line = Surface("chip"), hbox(ElidedLabel(name), spacing=2, margin=(10, 4, 6, 4))
+        chip.setLayout(line)
+        if not is_fixed:
+            remove = button("\u00d7", lambda: self._remove(name), role="remove")
+            remove.setAccessibleName(tr("Remove {name}").format(name=name))
+            remove.setToolTip(remove.accessibleName())
+            line.addWidget(remove)
+            self.remove_buttons[name] = remove
+        return chip
+
+    def _remove(self, name: str) -> None:
+        self.add.setFocus()
+        self.removed.emit(name)
+
+    def _open(self) -> None:
+        self.field.show()
+        self.field.setFocus()
+
+    def commit(self) -> bool:
+        """Add the typed name, if there is one. Returns False if it is invalid."""
+        name = self.field.text().strip()
+        error = self._check(name) if name else ""
+        self.error.tell(error)
+        self.field.setAccessibleDescription(error)
+        if not error:
+            self.field.clear()
+            if self.field.hasFocus():
+                self.add.setFocus()
+            self.field.hide()
+            if name:
+                self.added.emit(name)
+        return not error
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() == Qt.Key.Key_Escape and self.field.hasFocus():
+            self.field.clear()
+            self.commit()
+        else:
+            super().keyPressEvent(event)
