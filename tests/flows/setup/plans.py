@@ -56,24 +56,24 @@ def ports_of(harness: SetupHarness, aws=None) -> SetupPorts:
     return SetupPorts(harness.places, harness.clock, lambda _: harness.connect(), store, aws)
 
 
-def random_plan(random: Random, folder: Path) -> SetupPlan:
+def random_plan(dice: Random, folder: Path) -> SetupPlan:
     """Return a valid plan with awkward text, and with paths inside and outside a folder."""
 
     def maybe(value, otherwise=None):
-        return random.choice((value, otherwise))
+        return dice.choice((value, otherwise))
 
     def text():
-        pieces = [*random.choices(_PIECES, k=random.randrange(6)), "x"]
-        random.shuffle(pieces)
+        pieces = [*dice.choices(_PIECES, k=dice.randrange(6)), "x"]
+        dice.shuffle(pieces)
         return "".join(pieces)
 
     def path():
-        return random.choice((folder, folder.parent, folder / "..", folder / text())) / text()
+        return dice.choice((folder, folder.parent, folder / "..", folder / text())) / text()
 
     tool, cluster = maybe(f"/{text()}/cli", TOOL), maybe("cluster-abc234")
     connection = maybe(Local(tool, cluster), OverSsh(("ssh", "sam@bastion"), tool, cluster))
     new = AwsChoice("eu-central-1", "", maybe("work", ""))
-    plane = random.choice(
+    plane = dice.choice(
         (
             EmbeddedChoice(),
             new,
@@ -82,18 +82,18 @@ def random_plan(random: Random, folder: Path) -> SetupPlan:
         )
     )
     is_embedded = isinstance(plane, EmbeddedChoice)
-    names = [f"user{number}" for number in range(random.randint(3, 6))]
+    names = [f"user{number}" for number in range(dice.randint(3, 6))]
     users = [UserConfig(name, Role.CRYPTO_USER) for name in names]
     users += [UserConfig(name, Role.ADMIN) for name in maybe(("sam", "admin"), ("sam",))]
-    random.shuffle(users)
-    owner, *others = random.sample(names, 3)
-    manage, use = random.choice(((0, 0), (2, 2), (3, 2), (2, 3)))
+    dice.shuffle(users)
+    owner, *others = dice.sample(names, 3)
+    manage, use = dice.choice(((0, 0), (2, 2), (3, 2), (2, 3)))
     label = "".join(filter(str.isprintable, text()))
-    kind, destroyable = random.choice(list(KeyKind)), maybe(True, False)
+    kind, destroyable = dice.choice(list(KeyKind)), maybe(True, False)
     key = NewKeyConfig(owner, label, kind, tuple(others), manage, use, destroyable)
     subject = text(), maybe(text(), ""), maybe("DE", "")
     roots = (
-        TrustedRootConfig(Root.MANUFACTURER, maybe(path()), random.randbytes(32)),
+        TrustedRootConfig(Root.MANUFACTURER, maybe(path()), dice.randbytes(32)),
         TrustedRootConfig(Root.AWS, path()),
     )
     host = HostConfig(prefix=maybe(("sudo", text()), ()), address=maybe("10.0.0.7", ""))
@@ -102,20 +102,20 @@ def random_plan(random: Random, folder: Path) -> SetupPlan:
         SetupTarget(plane, Embedded(path()) if is_embedded else connection),
         ClusterConfig(tuple(users), *maybe((2, ""), (None, text())), key),
         maybe(
-            AuthorityConfig(text(), *subject, random.randint(9, 11), maybe(True, False)),
+            AuthorityConfig(text(), *subject, dice.randint(9, 11), maybe(True, False)),
             AuthorityConfig("", "", certificate=path(), signed=path()),
         ),
         maybe(path(), folder / "registrations"),
         path() if isinstance(plane, ByHandChoice) else None,
         maybe({owner: text()}, {}) if is_embedded else {},
         maybe({"C7": text(), "C12": text()}, {}),
-        roots[: random.randrange(3)],
+        roots[: dice.randrange(3)],
         maybe(HostConfig(skip=True), HostConfig() if is_embedded else host),
         rehearse=maybe(True, False),
         requires_sheet=bool(use and maybe(True)),
-        hsms=random.choice((1, 2, 3)) if plane == new else random.choice((None, 1, 2, 28)),
+        hsms=dice.choice((1, 2, 3)) if plane == new else dice.choice((None, 1, 2, 28)),
         subnets=("subnet-0a1b2c3d", "subnet-4e5f6a7b") if has_subnets else (),
-        mode=random.choice(list(ClusterMode)),
-        purpose=random.choice((None, *PURPOSES)),
+        mode=dice.choice(list(ClusterMode)),
+        purpose=dice.choice((None, *PURPOSES)),
         rejection_blocks=bool(use and maybe(True)),
     )

@@ -4,7 +4,6 @@
 import tomllib
 from dataclasses import replace
 from pathlib import Path
-from random import Random
 
 import pytest
 
@@ -22,17 +21,17 @@ from tests.flows.setup.plans import NOW, a_draft, an_aws_draft, random_plan
 RELEASED_PLAN = Path(__file__).parents[2] / "data/released-home/plan.toml"
 
 
-def test_written_plan_is_parsed_unchanged(tmp_path):
-    random, file = Random(1), tmp_path / "plan.toml"
+def test_written_plan_is_parsed_unchanged(tmp_path, dice):
+    file = tmp_path / "plan.toml"
     for _ in range(300):
-        plan = random_plan(random, tmp_path)
+        plan = random_plan(dice, tmp_path)
         assert parse_plan(write_plan(plan, file), file) == plan
 
 
-def test_opening_and_saving_a_plan_loses_no_setting(tmp_path):
-    random, blank = Random(2), a_draft(tmp_path, users=0)
+def test_opening_and_saving_a_plan_loses_no_setting(tmp_path, dice):
+    blank = a_draft(tmp_path, users=0)
     for _ in range(300):
-        plan = random_plan(random, tmp_path)
+        plan = random_plan(dice, tmp_path)
         assert draft_of(plan, blank).plan() == plan
 
 
