@@ -677,7 +677,7 @@ class HostView(StopView[stops.HostStop]):
     def _show_commands(self, address: str, plan: HostPlan) -> None:
         self._shown_address, self._problem = address, ""
         pairs = [(f"# {translate(step.words)}", step.line) for step in plan.steps]
-        caption = tr("Commands to be run on {host}").format(host=translate(plan.where))
+        caption = tr("{where}, with your account").format(where=translate(plan.where))
         self.commands.show_lines([line for pair in pairs for line in pair if line], caption)
         caption = tr(
             "If this account lacks permission, run these commands in a terminal on this"
