@@ -291,7 +291,7 @@ _UNDO_EMBEDDED = say("This cannot be undone.")
 # --- Set-up actions ---
 
 _SETTLED = (AwsClusterState.INITIALIZED, AwsClusterState.ACTIVE, AwsClusterState.DEGRADED)
-_LISTED_BY = timedelta(minutes=15)
+LISTED_BY = timedelta(minutes=15)
 """The time after which a requested HSM is certain to be listed by AWS.
 
 Creating an HSM takes several minutes.
@@ -423,7 +423,7 @@ class ClusterActs(ClusterInfo):
         ]
         if not events or events[-1].act not in _HSM_REQUESTED:
             return
-        again_at = events[-1].at + _LISTED_BY
+        again_at = events[-1].at + LISTED_BY
         if self.means.clock() < again_at:
             message = say(
                 "An HSM in {zone} was requested on {at}, but no response was received."

@@ -42,7 +42,9 @@ def of_setup(
     target: SetupTarget,
     examination: JournalSummary | FullJournalCheck,
     made_at: datetime,
+    backed_up_at: datetime | None = None,
 ) -> Report:
+    """Return the report. ``backed_up_at`` is the time of the issuing CA's last backup."""
     steps = views(facts)
     verdict, outcome = _outcome(steps)
     return Report(
@@ -57,7 +59,7 @@ def of_setup(
             *_certificates(facts),
             *_verification(facts),
             *_accepted(facts),
-            Section(say("Initialisation"), tuple(_initialisation(facts))),
+            Section(say("Initialisation"), tuple(_initialisation(facts, backed_up_at))),
             *_users(facts),
             *_values(facts),
             *_key(facts),
@@ -180,7 +182,7 @@ def _accepted(facts: Facts) -> Iterator[Section]:
         yield Section(title, columns=columns, lines=(*doubts, *roots), note=note)
 
 
-def _initialisation(facts: Facts) -> Rows:
+def _initialisation(facts: Facts, backed_up_at: datetime | None) -> Rows:
     noted, issuer = facts.noted, facts.issuer
     if noted.attempted_at:
         yield say("Started on this computer"), noted.attempted_at
@@ -193,6 +195,11 @@ def _initialisation(facts: Facts) -> Rows:
             yield say("Root certificate"), issuer.above[-1].subject
         where = say("on this computer, as {name}").put(name=issuer.name)
         yield say("Private key"), where if issuer.name else say("not on this computer")
+        if issuer.name:
+            yield (
+                say("Backup of the private key"),
+                backed_up_at or _no_backup(facts, issuer.name),
+            )
         if issuer.paper.valid_until:
             yield say("Valid until"), issuer.paper.valid_until
     ours = {True: say("yes"), False: say("NO"), None: say("cannot be determined here")}
@@ -202,6 +209,14 @@ def _initialisation(facts: Facts) -> Rows:
         template = say("{path}: {fingerprint}")
         placed = template.put(path=host_state.path, fingerprint=host_state.fingerprint.hex())
         yield say("On the cloudhsm-cli host"), placed
+
+
+def _no_backup(facts: Facts, name: str) -> Sentence:
+    skips = [skip for skip in facts.noted.skipped_backups if skip.authority == name]
+    if not skips:
+        return say("none recorded on this computer")
+    message = say("skipped on {at}: {reason}") if skips[-1].reason else say("skipped on {at}")
+    return message.put(at=skips[-1].at, reason=skips[-1].reason)
 
 
 def _users(facts: Facts) -> Iterator[Section]:

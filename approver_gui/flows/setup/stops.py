@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The points at which a set-up needs a person, and the progress that leads up to them.
 
-Each stop contains everything that a screen or a prompt needs. Its docstring names the methods of
-``SetupRunner`` that answer it.
+Each stop contains everything that a screen or a prompt needs. Its docstring names the methods
+of ``SetupRunner`` that answer it.
 """
 
 from collections.abc import Mapping
@@ -144,7 +144,7 @@ class BackupStop:
 
 @dataclass(frozen=True, slots=True)
 class RecoveryCodeStop:
-    """The backup's recovery code must be written down: ``confirm_backup`` or ``discard_backup``.
+    """The recovery code must be written down: ``confirm_backup`` or ``discard_backup``.
 
     The runner wipes ``code`` when the stop ends.
     """
@@ -213,7 +213,7 @@ class HostStop:
 
 @dataclass(frozen=True, slots=True)
 class VisitStop:
-    """The next person is needed: ``begin_visit``, or ``choose_person`` for one of ``others``."""
+    """The next person is needed: ``begin_visit``, or ``choose_person`` for another one."""
 
     user: UserConfig
     number: int  # counted from 1
@@ -361,6 +361,8 @@ class PartState(Enum):
 
 @dataclass(frozen=True, slots=True)
 class MilestoneProgress:
+    """The state of one part of the cluster stage."""
+
     milestone: Milestone
     state: PartState
     done_at: datetime | None = None  # None unless this computer's journal records it
@@ -368,6 +370,8 @@ class MilestoneProgress:
 
 @dataclass(frozen=True, slots=True)
 class PersonProgress:
+    """The state of one person's visit."""
+
     user: UserConfig
     state: PartState
     is_owner: bool

@@ -1,0 +1,605 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The first stage of a running set-up: from creating the cluster to adding its last HSM.
+
+Each step returns the stop that it has reached, or None if it has made progress.
+"""
+
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+
+from approver_gui.cluster.authority import Subject
+from approver_gui.cluster.certificates import KNOWN_ROOTS, ROOT_FILE_NAMES, Root
+from approver_gui.cluster.port import (
+    AwsClusterState,
+    CertificateRole,
+    Description,
+)
+from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.files import make_private_folder
+from approver_gui.flows.authority_management import free_backup_path
+from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.cluster_connection import Embedded
+from approver_gui.flows.cluster_identity import CLUSTER
+from approver_gui.flows.files import names_in, read_file, writing
+from approver_gui.flows.key_management import require_written_down
+from approver_gui.flows.setup import by_hand
+from approver_gui.flows.setup.cluster import DEFAULT_LIMITS, LISTED_BY
+from approver_gui.flows.setup.cluster_info import cluster_lock
+from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
+from approver_gui.flows.setup.facts import (
+    CertificateFile,
+    ControlPlaneKind,
+    InitialisationAttempt,
+)
+from approver_gui.flows.setup.flow import SetupFlow
+from approver_gui.flows.setup.plan import SetupPlan
+from approver_gui.flows.setup.run_state import (
+    ADMIN,
+    RunOptions,
+    RunState,
+    existing_hsms,
+    is_changing,
+    unfinished_step,
+)
+from approver_gui.flows.setup.secret_holder import ISSUING_CA
+from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView
+from approver_gui.flows.setup.stops import (
+    AwsWork,
+    BackupStop,
+    EarlierClusterStop,
+    FilesStop,
+    HostStop,
+    InitialiseStop,
+    IssuerStop,
+    ManualStop,
+    PartState,
+    PassphraseStop,
+    PasswordStop,
+    PasswordUse,
+    RecoveryCodeStop,
+    SignElsewhereStop,
+    Stop,
+    UnknownRootStop,
+    WaitingStop,
+    WarningsStop,
+)
+from approver_gui.flows.setup.tool import security_group_note
+from approver_gui.incoming.file_types import fitting
+from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
+from approver_gui.keys.passphrase import require_usable
+from approver_gui.keys.store import Protection
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, say
+
+_UNKNOWN_ROOT = "C4"
+_REQUESTED = act_of(Task.CLUSTER_CREATION, TaskOutcome.BEGUN)
+_REFUSED = act_of(Task.CLUSTER_CREATION, TaskOutcome.REFUSED)
+_CLOCK_SKEW = timedelta(minutes=5)
+"""The largest difference between this computer's clock and AWS's that AWS accepts."""
+_CREATION_LOCK = ".creation"
+
+
+class ClusterStage(RunState):
+    """The steps and answers of the cluster stage."""
+
+    def __init__(
+        self,
+        plan: SetupPlan,
+        flow: SetupFlow,
+        options: RunOptions,
+        save_plan: Callable[[SetupPlan], None],
+    ) -> None:
+        super().__init__(plan, flow, options)
+        self._save_plan = save_plan
+        self._dismissed_request = 0  # the journal entry of the last request to disregard
+        self._requested_hsms: set[str] = set()
+        self._recovery: RecoveryCodeStop | None = None
+        self._saved_csr: Path | None = None
+        self._signed_problem: ApproverError | None = None
+        self._signed_seen: tuple[bytes, ...] = ()
+
+    def prepare(self) -> None:
+        """Save a new cluster ID and the plan's configuration, and trust the plan's roots."""
+        if self.flow.target != self.plan.target:
+            plan = replace(self.plan, target=self.flow.target)
+            self._save_plan(plan)
+            self.plan = plan
+        if not self.facts.cluster_id:
+            return
+        if self.facts.wishes != self.plan.wishes:
+            self.flow.save_wishes(self.plan.wishes)
+        if self.facts.is_initialised:
+            return
+        stated = {own.root: own.fingerprint for own in self.plan.roots}
+        is_created_here = any(act == Act.CLUSTER_CREATED for *_, act in self.facts.noted.acts)
+        trusts_own = self.plan.target.is_rehearsal and (
+            is_created_here or not self.options.is_scripted
+        )
+        for root, certificate in self._root_files().items():
+            trusted = stated.get(root) or (certificate.fingerprint if trusts_own else None)
+            if trusted and (root.value, trusted.hex()) not in self.facts.noted.confirmed_roots:
+                self.flow.confirm_root(root, trusted.hex())
+
+    # --- The cluster and its HSMs ---
+
+    def _cluster(self, view: StepView) -> Stop | None:
+        facts = self.facts
+        if view.standing is StepStatus.STOPPED:
+            raise facts.plane_trouble or unfinished_step(view)
+        if facts.described is None:
+            return self._create_cluster()
+        if facts.described.hsms or is_changing(facts.described):
+            work = AwsWork.FIRST_HSM if facts.described.hsms else AwsWork.CLUSTER
+            return self._waiting(work, facts.described)
+        if not self._wanted_hsms:
+            return ManualStop(view.step, view.missing or view.title)
+        return self._add_hsm(1, AwsWork.FIRST_HSM)
+
+    def _create_cluster(self) -> Stop | None:
+        flow, connection = self.flow, self.plan.target.connection
+        with cluster_lock(flow, _CREATION_LOCK):
+            if isinstance(connection, Embedded):
+                if flow.look().cluster_id:
+                    return None
+                with writing(connection.state_file):
+                    if not connection.state_file.parent.exists():
+                        make_private_folder(connection.state_file.parent)
+            elif earlier := self._earlier_cluster():
+                return earlier
+            self._announce(say("Creating the cluster."))
+            flow.create_cluster(self.plan.new_cluster())
+        return None
+
+    def _creation_events(self) -> list[Entry]:
+        events = self.flow.means.journal.find(_REQUESTED, _REFUSED, Act.CLUSTER_CREATED)
+        return [entry for entry in events if {*entry.texts("subnets")} & {*self.plan.subnets}]
+
+    def _earlier_cluster(self) -> EarlierClusterStop | None:
+        """Return a stop if an earlier request may already have created the plan's cluster."""
+        events = self._creation_events()
+        if not events or events[-1].number <= self._dismissed_request:
+            return None
+        created = {entry.text(CLUSTER) for entry in events if entry.act == Act.CLUSTER_CREATED}
+        unanswered = [
+            entry.at
+            for entry, following in zip(events, (*events[1:], None), strict=True)
+            if entry.act == _REQUESTED and (following is None or following.act == _REQUESTED)
+        ]
+
+        def may_be_ours(described: Description) -> bool:
+            at = described.created_at
+            return described.cluster_id in created or (
+                not described.is_initialised
+                and any(at is None or at >= asked - _CLOCK_SKEW for asked in unanswered)
+            )
+
+        candidates = tuple(
+            described
+            for described in self.flow.clusters()
+            if may_be_ours(described) and not described.state.startswith("DELETE")
+        )
+        if candidates or any(self._clock() < asked + LISTED_BY for asked in unanswered):
+            return EarlierClusterStop(events[-1].at, candidates)
+        return None
+
+    def use_cluster(self, cluster_id: str) -> None:
+        """Continue with a cluster that an earlier request created."""
+        with self._answering(EarlierClusterStop):
+            self.flow.choose_cluster(cluster_id)
+
+    def create_another_cluster(self) -> None:
+        """Disregard the earlier requests, so that the next run creates a cluster."""
+        with self._answering(EarlierClusterStop) as stop:
+            shown = [
+                entry for entry in self._creation_events() if entry.at <= stop.requested_at
+            ]
+            self._dismissed_request = shown[-1].number if shown else 0
+
+    def _further_hsms(self) -> Stop | None:
+        """Add the next HSM or wait for it. Call this only if HSMs are missing or changing."""
+        facts = self.facts
+        if facts.described:
+            return self._add_hsm(self._wanted_hsms, AwsWork.FURTHER_HSM)
+        if facts.plane_trouble:
+            raise facts.plane_trouble
+        where, cluster_id = self._location(), facts.cluster_id
+        message = say(
+            "The plan needs {count} HSMs. Add the missing ones and wait until they are active"
+            " before any user is created. Replace ZONE with one of the cluster's zones."
+        )
+        instructions = (
+            by_hand.zones(where, cluster_id),
+            by_hand.create_hsm(where, cluster_id, "ZONE"),
+            by_hand.describe_cluster(where, cluster_id),
+        )
+        return ManualStop(SetupStep.USERS, message.put(count=self._wanted_hsms), instructions)
+
+    def _add_hsm(self, wanted: int, work: AwsWork) -> Stop | None:
+        """Add one HSM, unless the cluster has enough or AWS is still creating one."""
+        if (known := self.facts.described) and is_changing(known):
+            return self._waiting(work, known)
+        with cluster_lock(self.flow, _CREATION_LOCK):
+            facts = self.flow.look()  # another window may have added it
+            if facts.plane_trouble:
+                raise facts.plane_trouble
+            described = facts.described
+            if described is None or len(existing_hsms(described)) >= wanted:
+                return None
+            if is_changing(described) or self._has_unlisted_hsm(described):
+                return self._waiting(work, described)
+            taken = [hsm.zone for hsm in existing_hsms(described)]
+            zone = min(described.zones or taken, key=taken.count, default="")
+            if not zone:
+                raise wrong_state_error(
+                    say("AWS reports no zone for this cluster."),
+                    say("Add the HSM in the AWS console, then continue."),
+                )
+            self._announce(say("Adding an HSM in {zone}. Charges start now.").put(zone=zone))
+            self.flow.create_hsm(zone)
+            self._requested_hsms.add(self._hsm_events()[-1].text("hsm"))
+        return None
+
+    def _hsm_events(self) -> list[Entry]:
+        return [e for e in self.flow.entries() if e.act in (Act.HSM_CREATED, Act.HSM_DELETED)]
+
+    def _has_unlisted_hsm(self, described: Description) -> bool:
+        """Return whether AWS has accepted a request for an HSM that it does not list yet.
+
+        Raises RefusedError once if an HSM that this runner requested has disappeared, so that a
+        failing creation is not paid for again and again.
+        """
+        events = self._hsm_events()
+        if self.plan.target.is_rehearsal or not events or events[-1].act != Act.HSM_CREATED:
+            return False
+        hsm_id = events[-1].text("hsm")
+        if any(hsm.hsm_id == hsm_id for hsm in existing_hsms(described)):
+            return False
+        if self._clock() < events[-1].at + LISTED_BY:
+            return True
+        if hsm_id in self._requested_hsms:
+            self._requested_hsms.remove(hsm_id)
+            raise RefusedError(
+                say("The new HSM is missing"),
+                say("AWS accepted the request for {hsm}, but does not list it.").put(
+                    hsm=hsm_id
+                ),
+                say("Check the cluster in the AWS console. Continuing requests another HSM."),
+            )
+        return False
+
+    def _waiting(self, work: AwsWork, described: Description) -> WaitingStop:
+        now, stop = self._clock(), self._stop
+        since = now
+        if isinstance(stop, WaitingStop) and (stop.work, len(stop.described.hsms)) == (
+            work,
+            len(described.hsms),
+        ):
+            since = stop.since
+        if (now - since).total_seconds() >= DEFAULT_LIMITS.total_s:
+            message = say("After {minutes} minutes, {cluster} is still in the state {state}.")
+            minutes = round(DEFAULT_LIMITS.total_s / 60)
+            raise RefusedError(
+                say("Timed out waiting for the cluster"),
+                message.put(
+                    minutes=minutes, cluster=described.cluster_id, state=described.state
+                ),
+                say("AWS continues the operation, and it may still finish. Check again later."),
+            )
+        return WaitingStop(work, described, since)
+
+    def _announce(self, message: Sentence) -> None:
+        if self.options.announce and not self.plan.target.is_rehearsal:
+            self.options.announce(message)
+
+    def _location(self, folder: Path | None = None) -> by_hand.AwsLocation:
+        return by_hand.AwsLocation(self.plan.target.region, folder=folder)
+
+    # --- Certificates ---
+
+    def _certificates(self, view: StepView) -> Stop | None:
+        if view.standing is StepStatus.STOPPED:
+            raise self.facts.folder_trouble or unfinished_step(view)
+        is_manual = self.facts.way is ControlPlaneKind.BY_HAND
+        if is_manual:
+            self._take_folder()
+        else:
+            self.flow.fetch_papers()
+        for own in self.plan.roots:
+            if own.file is not None and ROOT_FILE_NAMES[own.root] in self.facts.missing:
+                self.flow.take_root(own.root, own.file)
+        missing = self.facts.missing
+        if not missing or self.facts.is_initialised:
+            return None
+        roots = tuple(root for root in Root if ROOT_FILE_NAMES[root] in missing)
+        instruction = None
+        if is_manual and len(missing) > len(roots):
+            instruction = by_hand.fetch_certificates(self._location(), self.facts.cluster_id)
+        return FilesStop(missing, roots, instruction)
+
+    def _take_folder(self) -> None:
+        if self.plan.papers and self.plan.papers.is_dir():
+            self.flow.take_files([self.plan.papers])
+
+    def take_files(self, paths: Iterable[Path]) -> None:
+        """Import certificate files or folders that have the names used by AWS."""
+        with self._answering(object):
+            self.flow.take_files(paths)
+
+    def take_root(self, root: Root, path: Path) -> None:
+        with self._answering(object):
+            self.flow.take_root(root, path)
+
+    def _root_files(self) -> dict[Root, CertificateFile]:
+        files = {certificate.file: certificate for certificate in self.facts.papers}
+        return {root: files[name] for root, name in ROOT_FILE_NAMES.items() if name in files}
+
+    def _verify(self, view: StepView) -> Stop | None:
+        facts = self.facts
+        if any(finding.check_id != _UNKNOWN_ROOT for finding in facts.stops):
+            for own in self.plan.roots:  # the plan may now name the correct file
+                if own.file is not None:
+                    self.flow.take_root(own.root, own.file)
+            if self.facts.papers_digest != facts.papers_digest:
+                return None
+            raise unfinished_step(view)
+        trusted = {known.sha256.hex() for known in KNOWN_ROOTS}
+        for root, certificate in self._root_files().items() if facts.stops else ():
+            digits = certificate.fingerprint.hex()
+            if (
+                digits not in trusted
+                and (root.value, digits) not in facts.noted.confirmed_roots
+            ):
+                return UnknownRootStop(root, certificate)
+        if facts.stops or not facts.open_doubts:
+            raise unfinished_step(view)
+        checks = dict.fromkeys(finding.check_id for finding in facts.open_doubts)
+        unaccepted = [f for f in facts.open_doubts if f.check_id not in self.plan.accepted]
+        if unaccepted:
+            return WarningsStop(tuple(unaccepted))
+        for check in checks:  # each warning is accepted with its own reason
+            self.flow.accept_doubts(self.plan.accepted[check], {check})
+        return None
+
+    def confirm_root(self, typed: str) -> None:
+        """Trust the unknown root if ``typed`` is its SHA-256 fingerprint."""
+        with self._answering(UnknownRootStop) as stop:
+            self.flow.confirm_root(stop.root, typed)
+
+    def accept_warnings(self, reason: str) -> None:
+        with self._answering(WarningsStop) as stop:
+            self.flow.accept_doubts(reason, {finding.check_id for finding in stop.warnings})
+
+    # --- The issuing CA ---
+
+    def _has_other_issuer(self) -> bool:
+        """Return whether the plan names another local CA, and the CA can still be changed."""
+        facts, name = self.facts, self.plan.authority.name
+        is_open = not facts.is_initialised and facts.noted.attempt in (
+            InitialisationAttempt.NONE,
+            InitialisationAttempt.REFUSED,
+        )
+        chosen = facts.issuer.name if facts.issuer else ""
+        return is_open and not self.options.is_scripted and "" != chosen != name != ""
+
+    def _authority(self, _view: StepView) -> Stop | None:
+        wanted = self.plan.authority
+        if self.facts.is_initialised:
+            return IssuerStop()
+        if not wanted.name:
+            if wanted.certificate is None or not wanted.certificate.exists():
+                return self._sign_elsewhere()
+            self.flow.take_issuer(wanted.certificate)
+        elif any(ca_info.name == wanted.name for ca_info in self.flow.authorities()):
+            self.flow.choose_authority(wanted.name)
+        else:
+            is_new = not self.flow.is_begun(wanted.name)
+            return PassphraseStop(wanted.name, wanted.common_name, is_new)
+        return None
+
+    def _sign(self, _view: StepView) -> Stop | None:
+        wanted, issuer = self.plan.authority, self.facts.issuer
+        if wanted.certificate and wanted.signed and wanted.signed.exists():
+            self.flow.take_signed(wanted.signed, wanted.certificate)
+        elif not (wanted.name and issuer and issuer.name):
+            return self._sign_elsewhere()
+        elif ISSUING_CA not in self._secrets:
+            subject = issuer.paper.subject
+            return PassphraseStop(issuer.name, subject, is_new=False, warning=issuer.warning)
+        else:
+            with self._secrets.borrowed(ISSUING_CA) as passphrase:
+                self.flow.sign_csr(passphrase)
+        return None
+
+    def give_passphrase(self, passphrase: Secret, protection: Protection | None = None) -> None:
+        """Create the issuing CA or sign the CSR, and keep the passphrase until the backup.
+
+        ``protection`` applies to a new CA. The default is the plan's choice.
+        """
+        wanted = self.plan.authority
+        if protection is None:
+            protection = (
+                Protection.KEYRING if wanted.needs_keyring else Protection.PASSPHRASE_ONLY
+            )
+        with (
+            self._answering(PassphraseStop) as stop,
+            self._secrets.trying(ISSUING_CA, passphrase),
+            self._secrets.borrowed(ISSUING_CA) as copy,
+        ):
+            if any(ca_info.name == stop.name for ca_info in self.flow.authorities()):
+                self.flow.choose_authority(stop.name)
+                self.flow.sign_csr(copy)
+                return
+            if stop.is_new:
+                require_usable(copy)
+            subject = Subject(
+                wanted.common_name, organisation=wanted.organisation, country=wanted.country
+            )
+            self.flow.make_authority(stop.name, copy, protection, subject, wanted.years)
+
+    def take_issuer(self, path: Path) -> None:
+        with self._answering(IssuerStop):
+            self.flow.take_issuer(path)
+
+    def _sign_elsewhere(self) -> SignElsewhereStop:
+        files, request = self.flow.files, self.facts.request
+        if request is None:
+            raise wrong_state_error(
+                say("The cluster CSR is missing."), say("Import the certificate files first.")
+            )
+        names = files.signed_place.name, files.issuer_place.name
+        return SignElsewhereStop(request, *names, self._saved_csr, self._signed_problem)
+
+    def save_csr(self, folder: Path) -> None:
+        """Write the CSR and the certificates that prove its origin to a folder."""
+        with self._answering(SignElsewhereStop):
+            own = self.flow.files.place(CertificateRole.CSR)
+            csr = self.flow.files.read(own) or b""
+            for path in names_in(folder, own.stem, own.suffix):
+                if not path.exists():
+                    self.flow.save_request(path, with_papers=True)
+                elif path.stat().st_size != len(csr) or read_file(path, len(csr)) != csr:
+                    continue
+                self._saved_csr = path
+                return
+
+    def take_signed(self, signed: Path, issuer: Path, chain: Path | None = None) -> None:
+        """Import the signed certificate and the issuing certificate with its chain."""
+        with self._answering(SignElsewhereStop):
+            self.flow.take_signed(signed, issuer, chain)
+
+    def _look_for_signed(self, stop: SignElsewhereStop, token_folder: Path) -> bool:
+        """Import a returned certificate, and return whether there was a new one."""
+        for folder in (*([stop.saved.parent] if stop.saved else []), token_folder):
+            with suppress(OSError, ApproverError):
+                names = [path.name for path in folder.iterdir()]
+                matches = [
+                    fitting(name, names) for name in (stop.signed_name, stop.issuer_name)
+                ]
+                if not all(matches):
+                    continue
+                signed, issuer = (folder / match[0] for match in matches)
+                seen = tuple(self.flow.files.read(path) or b"" for path in (signed, issuer))
+                if seen == self._signed_seen:
+                    return False
+                self._signed_seen, self._signed_problem = seen, None
+                try:
+                    self.flow.take_signed(signed, issuer)
+                except ApproverError as error:
+                    self._signed_problem = error
+                return True
+        return False
+
+    # --- The CA's backup ---
+
+    def _backup(self) -> Stop | None:
+        """Return the stop for the CA's backup, or None if no backup is due."""
+        issuer = self.facts.issuer
+        if self._recovery or issuer is None or self._backup_state() is not PartState.LATER:
+            return self._recovery
+        return BackupStop(issuer.name, issuer.paper.subject, ISSUING_CA not in self._secrets)
+
+    def back_up(self, folder: Path, passphrase: Secret | None = None) -> None:
+        """Write a backup of the issuing CA. It counts once its recovery code is confirmed."""
+        with (
+            self._answering(BackupStop) as stop,
+            self._secrets.trying(ISSUING_CA, passphrase),
+            self._secrets.borrowed(ISSUING_CA) as copy,
+        ):
+            self.discard_backup()
+            path = free_backup_path(folder, stop.name)
+            code = self._authorities.begin_backup(stop.name, copy, path)
+            self._recovery = RecoveryCodeStop(stop.name, path, code)
+
+    def confirm_backup(self, typed: str) -> None:
+        """Record the backup if ``typed`` is the last group of its recovery code."""
+        with self._answering(RecoveryCodeStop) as stop:
+            require_written_down(typed, stop.code)
+            self._authorities.confirm_backup(stop.name, stop.path)
+            self._recovery = None
+            stop.code.wipe()
+            self.flow.look_here()
+
+    def discard_backup(self) -> None:
+        """Delete a backup whose recovery code has not been confirmed, if there is one."""
+        recovery, self._recovery = self._recovery, None
+        if recovery:
+            self._is_answered = True
+            recovery.code.wipe()
+            with suppress(ApproverError):  # without its code, the file is of no use to anyone
+                self._authorities.discard_backup(recovery.name, recovery.path)
+
+    def skip_backup(self, reason: str = "") -> None:
+        """Continue without a backup. The journal and the report record the decision."""
+        with self._answering(BackupStop) as stop:
+            reason = reason.strip()[:MAX_REASON_CHARACTERS]
+            self.flow.record(Act.AUTHORITY_BACKUP_SKIPPED, authority=stop.name, reason=reason)
+            self.flow.look_here()
+
+    # --- Initialisation, the host and activation ---
+
+    def _initialise(self, view: StepView) -> Stop | None:
+        facts = self.facts
+        if view.standing is StepStatus.STOPPED or not (facts.signed and facts.issuer):
+            raise facts.plane_trouble or unfinished_step(view)
+        if facts.described and facts.described.state != AwsClusterState.UNINITIALIZED:
+            return self._waiting(AwsWork.INITIALISATION, facts.described)
+        is_manual = facts.way is ControlPlaneKind.BY_HAND
+        is_first = facts.noted.attempt is InitialisationAttempt.NONE
+        if is_manual and not is_first:
+            return self._initialise_manually()
+        if self._confirms:
+            remark = None if is_first else view.missing
+            issuer = facts.issuer.paper
+            return InitialiseStop(facts.cluster_id, facts.signed, issuer, is_manual, remark)
+        self.flow.initialise(facts.cluster_id)
+        return None
+
+    def _initialise_manually(self) -> Stop | None:
+        self._take_folder()  # the cluster certificate may have been added to it
+        if self.facts.is_initialised:
+            return None
+        cluster_id = self.facts.cluster_id
+        instructions = (
+            by_hand.initialise(self._location(self.flow.folder), cluster_id),
+            by_hand.fetch_cluster_certificate(self._location(), cluster_id),
+        )
+        message = say("Initialise the cluster with this command, then import its certificate.")
+        return ManualStop(SetupStep.INITIALISE, message, instructions)
+
+    def initialise(self, typed: str) -> None:
+        """Initialise the cluster permanently if ``typed`` is its ID."""
+        with self._answering(InitialiseStop) as stop:
+            if stop.is_manual:
+                self.flow.begin_by_hand(typed)
+            else:
+                self.flow.initialise(typed)
+
+    def _host(self, view: StepView) -> Stop | None:
+        facts, host = self.facts, self.plan.host
+        if facts.described and facts.described.state == AwsClusterState.INITIALIZING:
+            return self._waiting(AwsWork.INITIALISATION, facts.described)
+        if host.skip:
+            message = say(
+                "The plan skips this step. Install customerCA.crt on the host and"
+                " configure cloudhsm-cli yourself."
+            )
+            return ManualStop(view.step, message)
+        if not self._confirms:
+            self.flow.place_at_host(host.address)
+            return None
+        hsms = facts.described.hsms if facts.described else ()
+        addresses = tuple(hsm.address for hsm in hsms if hsm.address)
+        note = security_group_note(facts, is_rehearsal=self.plan.target.is_rehearsal)
+        address = host.address or next(iter(addresses), "")
+        return HostStop(self.flow.host_plan(address), note, address, addresses, view.missing)
+
+    def prepare_host(self, address: str = "") -> None:
+        """Install the issuing certificate on the host and configure cloudhsm-cli."""
+        with self._answering(HostStop) as stop:
+            self.flow.place_at_host(address.strip() or stop.address)
+
+    def _activate(self, _view: StepView) -> Stop | None:
+        return PasswordStop(ADMIN, PasswordUse.ACTIVATION)

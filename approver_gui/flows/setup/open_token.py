@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A set-up token from its request to its end: its files, its replies and its expiry."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import datetime
+from hashlib import sha256
+from pathlib import Path
+
+from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
+from approver_gui.flows.setup.cluster_info import ClusterInfo
+from approver_gui.flows.setup.registration import (
+    FirstSignatureFlow,
+    Registration,
+    UserQuorumChange,
+    VerifiedReply,
+    verified_pair,
+)
+from approver_gui.flows.setup.stops import OpenToken
+from approver_gui.flows.watched_folder import Files, WatchedFolder
+from approver_gui.incoming.pem import is_pem
+from approver_gui.journal import Act, Task, TaskOutcome, act_of
+from approver_gui.signing.token_file import RegistrationToken
+from approver_gui.text import say
+from approver_gui.tokens.codec import comparison_digest, digests, parse
+
+_REGISTERING = act_of(Task.REGISTRATION, TaskOutcome.BEGUN)
+
+
+class TokenExchange:
+    """A token whose session is open, and the folders through which it is exchanged."""
+
+    def __init__(
+        self,
+        pending: Registration | UserQuorumChange | FirstSignatureFlow,
+        cluster: ClusterInfo,
+        folder: Path,
+    ) -> None:
+        self.pending, self._cluster, self._folder = pending, cluster, folder
+        self.is_expired = False
+        self.reply: VerifiedReply | None = None  # only for a registration
+        self._saved: HandedOutToken | None = None
+        self._problem: ApproverError | None = None
+        self._watched: dict[Path, WatchedFolder] = {}
+        self._returned: dict[str, bytes] = {}
+        self._changes = self._competing_changes()
+
+    @property
+    def expires_at(self) -> datetime:
+        pending = self.pending
+        return pending.deadline.at if isinstance(pending, Registration) else pending.ends_at
+
+    @property
+    def is_superseded(self) -> bool:
+        """Whether another window or command may have made this token's change."""
+        return self._competing_changes() != self._changes
+
+    def view(self) -> OpenToken:
+        pending = self.pending
+        if isinstance(pending, Registration):
+            digest = comparison_digest(pending.token)
+        else:
+            sheet = pending.ceremony.sheet if pending.attached() else None
+            digest = comparison_digest(pending.ceremony.token, sheet)
+        return OpenToken(
+            self._folder, self._saved, digest, self.expires_at, self.is_expired, self._problem
+        )
+
+    def save(self, folder: Path) -> None:
+        """Write the token to a folder. If that fails, :meth:`scan` tries again."""
+        if self.is_expired or (folder == self._folder and self._saved):
+            return
+        self._folder, self._saved = folder, None
+        try:
+            saved = self.pending.hand_out(folder)
+        except FileAccessError as error:
+            if self._problem is None or str(self._problem) != str(error):
+                self._problem = error
+            return
+        self._saved, self._problem = saved, None
+        self._watched.setdefault(folder, WatchedFolder(folder))
+        files = {path: sha256(data).digest() for path, data in saved.beside}
+        files[saved.path] = saved.file_digest
+        self._cluster.record(
+            Act.SETUP_TOKEN_SAVED,
+            files=tuple(map(str, files)),
+            digests=tuple(digest.hex() for digest in files.values()),
+        )
+
+    def scan(self) -> None:
+        """Accept the new files in every folder to which the token was saved."""
+        self.save(self._folder)
+        for watched in self._watched.values():
+            if files := watched.look():
+                self.add(files)
+
+    def add(self, files: Files) -> None:
+        """Accept the files that answer this token, and ignore all others."""
+        if self.is_expired or self.reply:  # a key is never replaced while it is compared
+            return
+        if not isinstance(self.pending, Registration):
+            self.pending.take(files)
+            return
+        self._returned.update(files)
+        if pair := verified_pair(self._returned.items(), self.pending.check):
+            (_name, signed), (_key_name, public_pem) = pair
+            self.reply, self._problem = self.pending.check(signed, public_pem), None
+        elif self._saved:
+            self._problem = self._invalid_reply(self.pending)
+
+    def check_expiry(self) -> bool:
+        """End the session if the token has expired. Returns True the first time only."""
+        pending, now = self.pending, self._cluster.means.clock()
+        if self.is_expired:
+            return False
+        if isinstance(pending, Registration):
+            self.is_expired = pending.is_over or now >= self.expires_at
+        else:
+            self.is_expired = not pending.tick(now)
+        if self.is_expired:
+            self.reply, self._problem = None, None
+            self.cancel()
+        return self.is_expired
+
+    def cancel(self) -> None:
+        with suppress(ApproverError):  # the session has ended in any case
+            self.pending.cancel()
+
+    def _invalid_reply(self, registration: Registration) -> ApproverError | None:
+        """Return why a signed copy of the token does not count, or None if there is none."""
+        for name, data in self._returned.items():
+            with suppress(TokenFileError):
+                token = parse(data)
+                if (
+                    isinstance(token, RegistrationToken)
+                    and digests(token) == registration.digests
+                    and any(entry.signature for entry in token.entries)
+                ):
+                    message = say("{file} is signed, but its public key is missing.")
+                    if any(map(is_pem, self._returned.values())):
+                        message = say(
+                            "None of the public keys verifies the signature in {file}."
+                        )
+                    return TokenFileError(
+                        say("Cannot verify the signed file"),
+                        message.put(file=name),
+                        say("Add the signer's public key, or have the token signed again."),
+                    )
+        return None
+
+    def _competing_changes(self) -> int:
+        journal = self._cluster.means.journal
+        if isinstance(self.pending, Registration):
+            entries = journal.about(**self.pending.user_facts)
+            return sum(entry.act == _REGISTERING for entry in entries)
+        return sum(entry.act == Act.EXECUTION_BEGUN for entry in journal.about())
+
+
+def remove_stale_files(cluster: ClusterInfo) -> None:
+    """Delete the files of the set-up's earlier tokens. Call it only if no token is open.
+
+    A file that has been changed is kept. A file on a drive that is not connected is deleted by
+    a later call.
+    """
+    for path, digest in dict.fromkeys(_token_files(cluster)):
+        if path.parent != cluster.folder:  # the working folder has the test file's original
+            remove_token_file(path, digest, cluster.means.journal)
+
+
+def _token_files(cluster: ClusterInfo) -> Iterator[tuple[Path, bytes]]:
+    for entry in cluster.entries():
+        if entry.act == Act.SETUP_TOKEN_SAVED:
+            for name, digest in zip(entry.texts("files"), entry.texts("digests"), strict=False):
+                with suppress(ValueError):
+                    yield Path(name), bytes.fromhex(digest)

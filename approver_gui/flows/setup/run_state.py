@@ -1,0 +1,291 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The state that the stages of a running set-up share, and the progress derived from it."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from typing import TypeVar
+
+from approver_gui.cluster.port import Description, HsmOfCluster
+from approver_gui.errors import ApproverError, HsmOutcomeUnknownError, RefusedError
+from approver_gui.flows.authority_management import AuthorityManager
+from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.setup.cluster import AT_WORK, is_at_work
+from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConfig
+from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.flow import SetupFlow
+from approver_gui.flows.setup.plan import DEFAULT_HSMS, SetupPlan
+from approver_gui.flows.setup.secret_holder import ISSUING_CA, SecretHolder
+from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView, views
+from approver_gui.flows.setup.stops import (
+    FailureStop,
+    Milestone,
+    MilestoneProgress,
+    PartState,
+    PersonProgress,
+    Progress,
+    RegistrationStop,
+    Stage,
+    Stop,
+    VisitStop,
+)
+from approver_gui.hsm.types import Role
+from approver_gui.journal import Act, Task, TaskOutcome, act_of
+from approver_gui.text import Sentence, say
+
+S = TypeVar("S")
+ADMIN = UserConfig(FIRST_ADMIN, Role.ADMIN)
+
+
+@dataclass(frozen=True, slots=True)
+class RunOptions:
+    """The differences between a set-up in the window and one on the command line.
+
+    If ``is_scripted`` is true, nobody has confirmed anything but the plan file. The runner then
+    pays only for HSMs that the file states, trusts only the roots that it states, keeps a CA
+    that was chosen earlier and does not stop for the CA's backup. It reports the confirmations
+    of a real cluster for an embedded cluster too.
+    """
+
+    is_scripted: bool = False
+    # whether all users are created before the first key is registered, in the plan's order
+    creates_users_first: bool = False
+    announce: Callable[[Sentence], None] | None = None  # called before AWS creates something
+
+
+# --- What a plan asks for ---
+
+
+def planned_views(plan: SetupPlan, facts: Facts) -> tuple[StepView, ...]:
+    """Return the plan's steps, as if the plan's configuration were already saved."""
+    planned = {view.step: view for view in views(replace(facts, wishes=plan.wishes))}
+    if not plan.rehearse:
+        del planned[SetupStep.REHEARSE]
+    key = planned[SetupStep.KEY]
+    if plan.requires_sheet and not facts.roster.policy.requires_sheet:
+        missing = say("The plan specifies an approval policy that requires signed sheets.")
+        if key.missing:
+            missing = say("{key} {rule}").put(key=key.missing, rule=missing)
+        standing = StepStatus.NEXT if key.is_behind else key.standing
+        planned[SetupStep.KEY] = replace(key, standing=standing, missing=missing)
+    return tuple(planned.values())
+
+
+def wanted_hsms(plan: SetupPlan, *, is_scripted: bool) -> int:
+    """Return the number of HSMs that the runner may create, or 0 if it must not create any."""
+    if plan.hsms is not None:
+        return plan.hsms
+    is_confirmed = not is_scripted or bool(plan.subnets) or plan.target.is_rehearsal
+    return DEFAULT_HSMS if is_confirmed else 0
+
+
+def existing_hsms(described: Description) -> tuple[HsmOfCluster, ...]:
+    return tuple(hsm for hsm in described.hsms if not hsm.state.startswith("DELETE"))
+
+
+def hsm_count(facts: Facts) -> int | None:
+    """Return the number of the cluster's HSMs, or None if it is not reported."""
+    if facts.described:
+        return len(existing_hsms(facts.described))
+    return len(facts.survey.hsms) if facts.survey and facts.survey.hsms else None
+
+
+def is_changing(described: Description) -> bool:
+    """Return whether AWS is changing the cluster or one of its HSMs."""
+    return is_at_work(described) or any(hsm.state.endswith(AT_WORK) for hsm in described.hsms)
+
+
+def owner_of(config: ClusterConfig) -> UserConfig:
+    return UserConfig(config.key.owner if config.key else "", Role.CRYPTO_USER)
+
+
+def visitors(config: ClusterConfig) -> tuple[UserConfig, ...]:
+    """Return the people who must visit: the admins first, and the key's owner last."""
+    admins = [user for user in config.admins if user != ADMIN or user in config.to_register]
+    admins.sort(key=lambda user: user != ADMIN)
+    return (*admins, *sorted(config.crypto_users, key=lambda user: user == owner_of(config)))
+
+
+def unfinished_step(view: StepView) -> RefusedError:
+    """Return an error that reports what is wrong with a step."""
+    return RefusedError(
+        say("The set-up cannot continue"),
+        say("{title}: {detail}").put(title=view.title, detail=view.missing or ""),
+        say("Resolve this problem, then continue. Completed steps are not repeated."),
+    )
+
+
+# --- The shared state ---
+
+_STAGES = {
+    **dict.fromkeys(SetupStep, Stage.CLUSTER),
+    **dict.fromkeys((SetupStep.USERS, SetupStep.REGISTER, SetupStep.QUORUM), Stage.PEOPLE),
+    SetupStep.KEY: Stage.KEY,
+    SetupStep.REHEARSE: Stage.TEST_SIGNATURE,
+}
+_MILESTONE_STEPS = {
+    Milestone.CREATED: (SetupStep.CLUSTER,),
+    Milestone.VERIFIED: (SetupStep.PAPERS, SetupStep.VERIFY),
+    Milestone.SIGNED: (SetupStep.AUTHORITY, SetupStep.SIGN),
+    Milestone.INITIALISED: (SetupStep.INITIALISE,),
+    Milestone.CONNECTED: (SetupStep.HOST,),
+    Milestone.ACTIVATED: (SetupStep.ACTIVATE,),
+}
+_MILESTONE_EVENTS = {
+    Milestone.CREATED: (Act.HSM_CREATED,),
+    Milestone.VERIFIED: (Act.PAPERS_TAKEN, Act.ROOT_CONFIRMED, Act.DOUBTS_ACCEPTED),
+    Milestone.SIGNED: (Act.CSR_SIGNED, Act.SIGNED_CERTIFICATE_TAKEN),
+    Milestone.BACKED_UP: (Act.AUTHORITY_BACKED_UP, Act.AUTHORITY_BACKUP_SKIPPED),
+    Milestone.INITIALISED: (Act.INITIALISED,),
+    Milestone.CONNECTED: (Act.CERTIFICATE_PLACED,),
+    Milestone.ACTIVATED: (act_of(Task.ACTIVATION, TaskOutcome.DONE),),
+    Milestone.HSMS_ADDED: (Act.HSM_CREATED,),
+}
+
+
+class RunState:
+    """The plan, the flow, the secrets and the current stop of a set-up."""
+
+    def __init__(self, plan: SetupPlan, flow: SetupFlow, options: RunOptions) -> None:
+        self.plan, self.flow, self.options = plan, flow, options
+        self._clock = flow.means.clock
+        self._secrets = SecretHolder(self._clock)
+        self._stop: Stop | None = None
+        self._failure: FailureStop | None = None
+        self._is_answered = False  # whether the current stop may be out of date
+
+    @property
+    def facts(self) -> Facts:
+        """The latest known facts. The cluster is queried only if there are none yet."""
+        return self.flow.facts or self.flow.look()
+
+    @property
+    def _confirms(self) -> bool:
+        """Whether permanent changes need a confirmation."""
+        return self.options.is_scripted or not self.plan.target.is_rehearsal
+
+    @property
+    def _wanted_hsms(self) -> int:
+        return wanted_hsms(self.plan, is_scripted=self.options.is_scripted)
+
+    @property
+    def _authorities(self) -> AuthorityManager:
+        return AuthorityManager(self.flow.means.authorities, self.flow.means.journal)
+
+    def _next_view(self) -> StepView | None:
+        steps = planned_views(self.plan, self.facts)
+        return next((view for view in steps if not view.is_behind), None)
+
+    def _failed(self, error: ApproverError) -> FailureStop:
+        view = self._next_view() if self.flow.facts else None
+        self._failure = FailureStop(view.step if view else SetupStep.CLUSTER, error)
+        return self._failure
+
+    @contextmanager
+    def _answering(self, kind: type[S]) -> Iterator[S]:
+        """Yield the current stop, or raise RefusedError if it is of another kind.
+
+        An unknown outcome becomes the next stop, so that the answer cannot simply be repeated.
+        """
+        stop = self._stop
+        if self._failure or not isinstance(stop, kind):
+            raise wrong_state_error(
+                say("The set-up is no longer waiting for this."),
+                say("Continue with the step that it shows now."),
+            )
+        self._secrets.note_input()
+        self._is_answered = True
+        try:
+            yield stop
+        except HsmOutcomeUnknownError as error:
+            self._failed(error)
+            raise
+
+    def _backup_state(self) -> PartState | None:
+        """Return the state of the issuing CA's backup, or None if this set-up makes none."""
+        facts, name = self.facts, self.plan.authority.name
+        if facts.issuer:
+            name = facts.issuer.name
+        if not name or (facts.issuer is None and facts.is_initialised):
+            return None
+        if facts.issuer is None:
+            return PartState.LATER
+        if not self._authorities.needs_backup(name):
+            return PartState.DONE if name in self._authorities.last_backups() else None
+        if any(skip.authority == name for skip in facts.noted.skipped_backups):
+            return PartState.SKIPPED
+        return None if facts.is_activated or self.options.is_scripted else PartState.LATER
+
+    def _waiting_people(self) -> tuple[UserConfig, ...]:
+        facts = replace(self.facts, wishes=self.plan.wishes)
+        unfinished = {*facts.lacking(), *facts.unregistered()}
+        return tuple(user for user in visitors(self.plan.wishes) if user in unfinished)
+
+    def _has_its_hsms(self) -> bool:
+        facts = self.facts
+        count = hsm_count(facts)
+        if facts.described and is_changing(facts.described):
+            return False
+        return count is None or count >= self._wanted_hsms
+
+    # --- Progress ---
+
+    def _progress(self) -> Progress:
+        facts, steps = self.facts, planned_views(self.plan, self.facts)
+        milestones = tuple(self._milestones(steps))
+        unfinished = {_STAGES[view.step] for view in steps if not view.is_behind}
+        if unfinished and any(part.state is PartState.CURRENT for part in milestones):
+            unfinished.add(Stage.CLUSTER)
+        planned = dict.fromkeys(_STAGES[view.step] for view in steps)
+        stage = next((stage for stage in planned if stage in unfinished), None)
+        stages = {
+            own: PartState.LATER if own in unfinished else PartState.DONE for own in planned
+        }
+        if stage:
+            stages[stage] = PartState.CURRENT
+        return Progress(
+            facts,
+            steps,
+            stage,
+            stages,
+            milestones,
+            tuple(self._people()),
+            self._stop,
+            self._secrets.usernames,
+            ISSUING_CA in self._secrets,
+            self.flow.said,
+        )
+
+    def _milestones(self, steps: tuple[StepView, ...]) -> Iterator[MilestoneProgress]:
+        behind = {view.step for view in steps if view.is_behind}
+        states: dict[Milestone, PartState | None] = {
+            milestone: PartState.DONE if behind.issuperset(own) else PartState.LATER
+            for milestone, own in _MILESTONE_STEPS.items()
+        }
+        states[Milestone.BACKED_UP] = self._backup_state()
+        is_added = self.facts.is_activated and self._has_its_hsms()
+        if self._wanted_hsms > 1 and (is_added or len(behind) < len(steps)):
+            states[Milestone.HSMS_ADDED] = PartState.DONE if is_added else PartState.LATER
+        has_current = False
+        for milestone in Milestone:
+            state = states.get(milestone)
+            if state is PartState.LATER:
+                yield MilestoneProgress(milestone, state if has_current else PartState.CURRENT)
+                has_current = True
+            elif state:
+                events = _MILESTONE_EVENTS[milestone]
+                times = [at for _number, at, act in self.facts.noted.acts if act in events]
+                times = times[:1] if milestone is Milestone.CREATED else times[-1:]
+                yield MilestoneProgress(milestone, state, next(iter(times), None))
+
+    def _people(self) -> Iterator[PersonProgress]:
+        config, stop, waiting = self.plan.wishes, self._stop, self._waiting_people()
+        current = stop.user if isinstance(stop, VisitStop | RegistrationStop) else None
+        for user in visitors(config):
+            state = PartState.LATER if user in waiting else PartState.DONE
+            yield PersonProgress(
+                user,
+                PartState.CURRENT if user == current else state,
+                is_owner=user == owner_of(config),
+                registers=user in config.to_register,
+            )

@@ -1,0 +1,606 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The runner that carries out a set-up plan, for the window and the command line.
+
+1. It never waits for a person. ``run`` does whatever it can and returns the next stop. Each
+   stop is answered by a method, after which ``run`` continues.
+2. The next step is derived from the facts, so a new runner continues where another one ended
+   and repeats no change. An error remains the stop until ``retry``, which queries the cluster
+   first.
+3. An answer copies the secrets that it is given. The copies are wiped after their last use,
+   after 15 minutes without input, and by ``pause``, ``forget_secrets`` and ``change_plan``.
+
+An answer raises ``ApproverError`` if it fails, for example because a password is wrong. It can
+then be given again. Only ``abort`` and ``note_input`` may be called while another thread uses
+the runner.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from pathlib import Path
+
+from approver_gui.errors import ApproverError, HsmOutcomeUnknownError
+from approver_gui.files import make_public_folder
+from approver_gui.flows.ceremony.key_purposes import record_purpose
+from approver_gui.flows.ceremony.operations import key_cautions, require_new_password
+from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.people.policy import has_rules
+from approver_gui.flows.setup import steps
+from approver_gui.flows.setup.cluster_stage import ClusterStage
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
+from approver_gui.flows.setup.login import Login
+from approver_gui.flows.setup.open_token import TokenExchange, remove_stale_files
+from approver_gui.flows.setup.plan import SetupPlan
+from approver_gui.flows.setup.registration import (
+    FirstSignatureFlow,
+    Registration,
+    UserQuorumChange,
+    approvals_of,
+    pick_registration_files,
+)
+from approver_gui.flows.setup.run_state import (
+    ADMIN,
+    RunOptions,
+    hsm_count,
+    owner_of,
+    planned_views,
+    unfinished_step,
+    visitors,
+)
+from approver_gui.flows.setup.secret_holder import ISSUING_CA, Holder
+from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView
+from approver_gui.flows.setup.stops import (
+    ApprovalsStop,
+    EarlierClusterStop,
+    FinishedStop,
+    HostStop,
+    KeyStop,
+    ManualStop,
+    PartState,
+    PasswordStop,
+    PasswordUse,
+    Progress,
+    RaiseQuorumStop,
+    RegistrationStop,
+    SignElsewhereStop,
+    Stop,
+    VisitStop,
+    WaitingStop,
+)
+from approver_gui.flows.setup.tool import quorum_cautions, require_enough_proved
+from approver_gui.flows.watched_folder import Files
+from approver_gui.hsm.types import Role
+from approver_gui.signing.messages import Secret
+from approver_gui.signing.token_file import MAX_FILE_BYTES
+from approver_gui.text import say
+
+POLLS_PER_QUERY = 5
+"""The number of calls to ``poll`` after which AWS is queried again during a wait."""
+_MOST_ATTEMPTS = 3
+"""The number of actions in a row that may leave a step unchanged."""
+_BEFORE_BACKUP = (SetupStep.CLUSTER, SetupStep.PAPERS, SetupStep.VERIFY, SetupStep.AUTHORITY)
+_AFTER_BACKUP = (SetupStep.INITIALISE, SetupStep.HOST, SetupStep.ACTIVATE)
+_AFTER_HSMS = tuple(SetupStep)[tuple(SetupStep).index(SetupStep.USERS) :]
+
+
+class SetupRunner(ClusterStage):
+    """The set-up of one cluster according to a plan. Creating it changes nothing.
+
+    ``save_plan`` is called when AWS has assigned the cluster's ID, before any HSM is added.
+    """
+
+    def __init__(
+        self,
+        plan: SetupPlan,
+        ports: SetupPorts,
+        save_plan: Callable[[SetupPlan], None],
+        options: RunOptions | None = None,
+        flow: SetupFlow | None = None,
+    ) -> None:
+        self._ports = ports
+        super().__init__(plan, flow or self._open(plan), options or RunOptions(), save_plan)
+        self.progress: Progress | None = None  # the last value that was returned
+        self.folder = plan.registrations  # the folder to which tokens are saved
+        self._token: TokenExchange | None = None
+        self._chosen: UserConfig | None = None
+        self._attempts: Counter[object] = Counter()
+        self._polls = 0
+        self._steps: Mapping[SetupStep, Callable[[StepView], Stop | None]] = {
+            SetupStep.CLUSTER: self._cluster,
+            SetupStep.PAPERS: self._certificates,
+            SetupStep.VERIFY: self._verify,
+            SetupStep.AUTHORITY: self._authority,
+            SetupStep.SIGN: self._sign,
+            SetupStep.INITIALISE: self._initialise,
+            SetupStep.HOST: self._host,
+            SetupStep.ACTIVATE: self._activate,
+            SetupStep.USERS: self._visit,
+            SetupStep.REGISTER: self._visit,
+            SetupStep.QUORUM: self._quorum,
+            SetupStep.KEY: self._key,
+            SetupStep.REHEARSE: self._test_signature,
+        }
+
+    def _open(self, plan: SetupPlan) -> SetupFlow:
+        return open_setup(plan.target, replace(self._ports, elevate=plan.host.prefix))
+
+    # --- Running and pausing ---
+
+    def look(self) -> Progress:
+        """Query the cluster without changing anything, and return the progress."""
+        self.flow.look()
+        if self._stop is None or isinstance(self._stop, FinishedStop):
+            self._stop = None if self._next_view() else self._finished()
+        return self._report()
+
+    def run(self) -> Progress:
+        """Do everything that needs no person, and return the progress with the next stop."""
+        stop: Stop | None = self._failure
+        try:
+            if stop is None:
+                self._refresh()
+            while stop is None:
+                stop = self.advance()
+            if isinstance(stop, FinishedStop):
+                remove_stale_files(self.flow)
+        except ApproverError as error:
+            self.cancel_token()
+            stop = self._failed(error)
+            if not isinstance(error, HsmOutcomeUnknownError):
+                self._remove_stale_files()
+        self._stop, self._is_answered = stop, False
+        return self._report()
+
+    def _refresh(self) -> None:
+        """Query the cluster if the set-up was paused or is waiting for an external change."""
+        if self._stop is None:
+            self._secrets.note_input()
+            self.flow.look()
+            if self._token is None:
+                remove_stale_files(self.flow)
+        elif isinstance(self._stop, WaitingStop | ManualStop | EarlierClusterStop) or (
+            isinstance(self._stop, HostStop) and not self._is_answered
+        ):
+            self.flow.look()
+
+    def advance(self) -> Stop | None:
+        """Take one action and return None, or return the next stop.
+
+        Unlike :meth:`run`, this raises errors and relies on the latest known facts.
+        """
+        if self._secrets.is_idle:
+            self._wipe()
+        try:
+            stop = self._advance()
+        finally:
+            self._secrets.keep_only(tuple(self._needed_secrets()))
+        if stop is not None:
+            self._stop = stop
+            self._attempts.clear()
+        return stop
+
+    def _advance(self) -> Stop | None:
+        if self._token:
+            return self._exchange(self._token)
+        self.prepare()
+        view = self._next_view()
+        if self.facts.key and (view is None or view.step is SetupStep.REHEARSE):
+            record_purpose(self.flow.means.journal, self.facts.key.reference, self.plan.purpose)
+        if view is None:
+            return self._finished()
+        attempt = (view, hsm_count(self.facts))
+        self._attempts[attempt] += 1
+        if self._attempts[attempt] > _MOST_ATTEMPTS:
+            self._attempts.clear()
+            raise unfinished_step(view)
+        if view.step not in _BEFORE_BACKUP and self._has_other_issuer():
+            return self._authority(view)
+        if view.step in _AFTER_BACKUP and (backup := self._backup()):
+            return backup
+        if view.step in _AFTER_HSMS and not self._has_its_hsms():
+            return self._further_hsms()
+        return self._steps[view.step](view)
+
+    def poll(self) -> Progress:
+        """Check for returned files, expired tokens and secrets, and the end of a wait.
+
+        Call this about once a second. It does nothing while the set-up is paused.
+        """
+        stop, token = self._stop, self._token
+        if stop is None:
+            return self.progress or self.look()
+        is_due = self._is_answered or (self._secrets.is_idle and self._wipe())
+        if isinstance(stop, WaitingStop):
+            self._polls += 1
+            is_due = is_due or self._polls % POLLS_PER_QUERY == 0
+        elif isinstance(stop, SignElsewhereStop):
+            is_due = self._look_for_signed(stop, self.folder) or is_due
+        elif token:
+            try:
+                token.scan()
+            except ApproverError as error:
+                self.cancel_token()
+                self._failed(error)
+            is_changed = self._clock() >= token.expires_at and not token.is_expired
+            is_due = is_due or is_changed or not self._token or self._token_stop(token) != stop
+        return self.run() if is_due or self.progress is None else self.progress
+
+    def retry(self) -> None:
+        """Dismiss an error. The next run queries the cluster before it changes anything."""
+        self._failure = self._stop = None
+
+    def pause(self) -> Progress:
+        """Cancel the open token, remove its files and wipe all secrets."""
+        had_token = self._token is not None
+        self.close()
+        if had_token:
+            self._remove_stale_files()
+            self.flow.look()
+        if self._next_view() is None:
+            self._stop = self._finished()
+        return self._report()
+
+    def close(self) -> None:
+        """Wipe all secrets and end any session, without querying the cluster."""
+        self._wipe()
+        self.cancel_token()
+        self._stop = self._failure = self._chosen = None
+
+    def forget_secrets(self) -> Progress:
+        """Wipe all secrets. They are asked for again when they are needed."""
+        self._wipe()
+        return self._report() if self._stop is None else self.run()
+
+    def change_plan(self, plan: SetupPlan) -> Progress:
+        """Pause, and use another plan from now on."""
+        self.pause()
+        if (plan.target, plan.host.prefix) != (self.flow.target, self.plan.host.prefix):
+            self.flow = self._open(plan)
+            self._saved_csr, self._signed_problem, self._signed_seen = None, None, ()
+        if self.folder == self.plan.registrations:
+            self.folder = plan.registrations
+        self.plan = plan
+        return self.look()
+
+    def note_input(self) -> None:
+        """Restart the time after which secrets are wiped."""
+        self._secrets.note_input()
+
+    def abort(self) -> None:
+        """Abort the call that is waiting for the cluster or its host."""
+        self.flow.abort()
+        if token := self._token:
+            token.pending.abort()
+
+    def _report(self) -> Progress:
+        self.progress = self._progress()
+        return self.progress
+
+    def _finished(self) -> FinishedStop:
+        warnings = (view.warning for view in planned_views(self.plan, self.facts))
+        return FinishedStop(tuple(dict.fromkeys(filter(None, warnings))))
+
+    # --- Secrets ---
+
+    def _wipe(self) -> bool:
+        """Wipe all secrets, including a recovery code. Return whether there were any."""
+        had_code = self._recovery is not None
+        had_secrets = self._secrets.keep_only()
+        self.discard_backup()
+        return had_secrets or had_code
+
+    def _needed_secrets(self) -> Iterator[Holder]:
+        if self.flow.facts is None:
+            return
+        facts = replace(self.facts, wishes=self.plan.wishes)
+        ahead = {view.step for view in planned_views(self.plan, facts) if not view.is_behind}
+        if ISSUING_CA in self._secrets and (
+            SetupStep.SIGN in ahead or self._backup_state() is PartState.LATER
+        ):
+            yield ISSUING_CA
+        if ahead & {SetupStep.USERS, SetupStep.QUORUM}:
+            yield ADMIN
+        if ahead & {SetupStep.KEY, SetupStep.REHEARSE}:
+            yield owner_of(self.plan.wishes)
+        yield from facts.unregistered()
+
+    @contextmanager
+    def _login(self, user: UserConfig) -> Iterator[Login]:
+        with self._secrets.borrowed(user) as password:
+            yield Login(user.username, user.role, password)
+
+    def give_password(self, password: Secret) -> None:
+        """Activate the cluster with a new password, or check an existing one by logging in."""
+        with (
+            self._answering(PasswordStop) as stop,
+            self._secrets.trying(stop.user, password),
+            self._login(stop.user) as login,
+        ):
+            if stop.is_new and not self.flow.look().is_activated:
+                require_new_password(login.password, login.username)
+                self.flow.activate(login.password)
+            else:
+                self.flow.at_tool.check_login(login)
+
+    # --- Visits ---
+
+    def _visit(self, view: StepView) -> Stop | None:
+        facts, waiting = self.facts, self._waiting_people()
+        if view.standing is StepStatus.STOPPED or not waiting:
+            raise unfinished_step(view)
+        if self.options.creates_users_first:
+            waiting = facts.lacking() or facts.unregistered()
+        user = self._chosen if self._chosen and self._chosen in waiting else waiting[0]
+        is_new = facts.user(user) is None
+        if is_new and ADMIN not in self._secrets:
+            return PasswordStop(ADMIN, PasswordUse.USERS)
+        config, key = self.plan.wishes, self.plan.wishes.key
+        quorum = config.admin_quorum if user.role is Role.ADMIN else key and key.use
+        return VisitStop(
+            user,
+            *self._position(),
+            is_new=is_new,
+            needs_password=is_new or user not in self._secrets,
+            registers=user in config.to_register
+            and not (is_new and self.options.creates_users_first),
+            quorum=quorum or 0,
+            others=self._others(user),
+        )
+
+    def _position(self) -> tuple[int, int]:
+        """Return the number of the current visit and the number of all visits."""
+        count = len(visitors(self.plan.wishes))
+        return min(count - len(self._waiting_people()) + 1, count), count
+
+    def _others(self, user: UserConfig) -> tuple[UserConfig, ...]:
+        return tuple(other for other in self._waiting_people() if other != user)
+
+    def choose_person(self, user: UserConfig) -> None:
+        """Continue with another person, discarding the current token and password."""
+        with self._answering(object) as stop:
+            if isinstance(stop, VisitStop | RegistrationStop) and stop.user not in (
+                user,
+                ADMIN,
+            ):
+                self._secrets.forget(stop.user)
+            if isinstance(stop, RegistrationStop):
+                self._discard_token()
+            self._chosen = user
+
+    def begin_visit(self, password: Secret | None = None) -> None:
+        """Create the user if necessary, then log in and save their registration token."""
+        with self._answering(VisitStop) as stop, self._secrets.trying(stop.user, password):
+            user = self._chosen = stop.user
+            if self._token:
+                return
+            if self.flow.look().user(user) is None:  # another window may have created the user
+                with self._secrets.borrowed(user) as new, self._login(ADMIN) as admin:
+                    require_new_password(new, user.username)
+                    self.flow.create_user(admin, user, new)
+            if stop.registers and user in self.facts.unregistered():
+                self._begin_registration(user)
+            else:
+                self._chosen = None
+
+    def _begin_registration(self, user: UserConfig) -> None:
+        with self._login(user) as login:
+            self._hand_out(self.flow.begin_registration(login))
+
+    def register_key(self) -> None:
+        """Register the returned key, once the person has compared its words."""
+        with self._answering(RegistrationStop):
+            token = self._token
+            if token is None or token.check_expiry() or token.is_expired:
+                raise wrong_state_error(
+                    say("Its session has ended, so its token is no longer valid."),
+                    say("Start the registration again, and have the new token signed."),
+                )
+            if token.reply is None:
+                raise wrong_state_error(
+                    say("The signed file and the public key are missing."),
+                    say("Have the token signed, and provide both files."),
+                )
+            if token.is_superseded:
+                self._discard_token()
+                return
+            try:
+                self.flow.finish_registration(token.reply.signed_file, token.reply.key.pem())
+            finally:
+                self.cancel_token()
+            self._chosen = None
+
+    # --- Tokens ---
+
+    def _hand_out(self, pending: Registration | UserQuorumChange | FirstSignatureFlow) -> None:
+        try:
+            self._token = TokenExchange(pending, self.flow, self.folder)
+            remove_stale_files(self.flow)
+            if self.folder == self.plan.registrations:  # a missing drive is never created
+                with writing(self.folder):
+                    make_public_folder(self.folder)
+            self._token.save(self.folder)
+        except BaseException:
+            self._token = None
+            with suppress(ApproverError):  # an error here would hide the original error
+                pending.cancel()
+            raise
+
+    def _exchange(self, token: TokenExchange) -> Stop | None:
+        pending = token.pending
+        if token.check_expiry():
+            self._remove_stale_files()
+        if isinstance(pending, Registration) or token.is_expired:
+            return self._token_stop(token)
+        if pending.ceremony.tally.missing:
+            return self._token_stop(token)
+        try:
+            if token.is_superseded:
+                token.cancel()
+            elif isinstance(pending, UserQuorumChange):
+                self.flow.finish_user_value()
+                return None
+            else:
+                self.flow.said = (pending.finish(),)
+        finally:
+            self.cancel_token()
+        self.flow.look()
+        return None
+
+    def _token_stop(self, token: TokenExchange) -> RegistrationStop | ApprovalsStop:
+        pending = token.pending
+        if isinstance(pending, Registration):
+            user, key = (
+                UserConfig(pending.username, pending.role),
+                token.reply and token.reply.key,
+            )
+            return RegistrationStop(
+                user,
+                *self._position(),
+                token.view(),
+                key.fingerprint() if key else None,
+                pending.doubts(key) if key else None,
+                self._others(user),
+            )
+        tally = pending.ceremony.tally
+        approved = tuple(vote.voter.username for vote in tally.votes)
+        step = SetupStep.QUORUM if isinstance(pending, UserQuorumChange) else SetupStep.REHEARSE
+        return ApprovalsStop(step, self.approvers(step), approved, tally, token.view())
+
+    def approvers(self, step: SetupStep) -> tuple[UserConfig, ...]:
+        """Return the people who can approve the admin quorum or the test signature."""
+        if step is SetupStep.QUORUM:
+            return self.facts.proved()
+        key = self.plan.wishes.key
+        named = {key.owner, *key.share_with} if key else set()
+        return tuple(user for user in self.plan.wishes.crypto_users if user.username in named)
+
+    def use_folder(self, folder: Path) -> None:
+        """Save tokens to this folder from now on, including the open one."""
+        self.folder = folder
+        if self._token:
+            self._token.save(folder)
+
+    def add_files(self, paths: Iterable[Path]) -> None:
+        """Accept signed files that were not returned to the token's folder.
+
+        Raises an error that explains why, if the files do not answer the open token.
+        """
+        with self._answering(object):
+            files = tuple((path.name, read_file(path, MAX_FILE_BYTES)) for path in paths)
+            if self.offer(files) or self._token is None:
+                return
+            pending = self._token.pending
+            if not isinstance(pending, Registration):
+                if not approvals_of(pending.ceremony.original, files):
+                    raise wrong_state_error(
+                        say("These files do not approve the open token."),
+                        say("Choose the files that were saved after signing this token."),
+                    )
+            elif len(files) > 1:  # otherwise the second file may still follow
+                pending.check(*pick_registration_files(files))
+
+    def offer(self, files: Files) -> bool:
+        """Accept the files that answer the open token, and return whether it has enough."""
+        token = self._token
+        if token is None:
+            return False
+        token.add(files)
+        if isinstance(token.pending, Registration):
+            return token.reply is not None
+        return not token.pending.ceremony.tally.missing
+
+    def replace_token(self) -> None:
+        """Cancel the open or expired token. A new one is requested if the password is known."""
+        with self._answering(object) as stop:
+            self._discard_token()
+            if isinstance(stop, RegistrationStop):
+                self._chosen = stop.user
+                if stop.user in self._secrets and stop.user in self.facts.unregistered():
+                    self._begin_registration(stop.user)
+
+    def cancel_token(self) -> None:
+        """End the open token's session, if there is one. Its files are not removed."""
+        token, self._token = self._token, None
+        if token:
+            token.cancel()
+
+    def _discard_token(self) -> None:
+        self.cancel_token()
+        self._remove_stale_files()
+        self.flow.look()
+
+    def _remove_stale_files(self) -> None:
+        with suppress(ApproverError):  # the next token's request tries again
+            remove_stale_files(self.flow)
+
+    # --- The admin quorum, the key and the test signature ---
+
+    def _quorum(self, view: StepView) -> Stop | None:
+        facts, value = self.facts, self.plan.wishes.admin_quorum
+        if view.standing is StepStatus.STOPPED or value is None or facts.survey is None:
+            raise unfinished_step(view)
+        evidence = facts.survey, facts.roster, facts.noted.keys_sent, value
+        require_enough_proved(*evidence)
+        if ADMIN not in self._secrets:
+            return PasswordStop(ADMIN, PasswordUse.QUORUM)
+        if self._confirms and not self.flow.needs_user_value:
+            return RaiseQuorumStop(value, facts.proved(), quorum_cautions(*evidence))
+        with self._login(ADMIN) as admin:
+            if self.flow.needs_user_value:
+                self._hand_out(self.flow.begin_user_value(admin))
+            else:
+                self.flow.set_quorum_values(admin)
+        return None
+
+    def raise_quorum(self) -> None:
+        """Raise the ``quorum`` service's value. The admins then approve the ``user`` value."""
+        with self._answering(RaiseQuorumStop), self._login(ADMIN) as admin:
+            self.flow.set_quorum_values(admin)
+
+    def _key(self, view: StepView) -> Stop | None:
+        key, owner = self.plan.wishes.key, owner_of(self.plan.wishes)
+        if key is None:
+            raise unfinished_step(view)
+        # The policy comes first, so that an interruption cannot leave a key without it.
+        is_first = self.facts.key is None and not has_rules(self.facts.roster)
+        if is_first and self.plan.rejection_blocks:
+            self.flow.create_policy(self.plan.policy)
+        if self.plan.requires_sheet and not self.facts.roster.policy.requires_sheet:
+            self.flow.require_sheets()
+        if steps.view(self.facts, SetupStep.KEY).is_behind:
+            return None
+        if owner not in self._secrets:
+            return PasswordStop(owner, PasswordUse.KEY)
+        with self._login(owner) as login:
+            if self._confirms and (
+                self.options.is_scripted
+                or isinstance(self._stop, KeyStop)
+                or self.flow.at_tool.find_key(login, key.label) is None
+            ):
+                users = self.facts.survey.users if self.facts.survey else ()
+                return KeyStop(key, key_cautions(key, users))
+            self.flow.make_key(login)  # an existing key is compared with the plan
+        return None
+
+    def generate_key(self) -> None:
+        with self._answering(KeyStop), self._login(owner_of(self.plan.wishes)) as owner:
+            self.flow.make_key(owner)
+
+    def _test_signature(self, view: StepView) -> Stop | None:
+        key, owner = self.plan.wishes.key, owner_of(self.plan.wishes)
+        if key is None:
+            raise unfinished_step(view)
+        if self.flow.look_here().rehearsed:  # by another window
+            return None
+        if owner not in self._secrets:
+            return PasswordStop(owner, PasswordUse.TEST_SIGNATURE)
+        with self._login(owner) as login:
+            begun = self.flow.begin_first_signature(login, key.kind)
+        if isinstance(begun, FirstSignatureFlow):
+            self._hand_out(begun)
+        else:
+            self.flow.look()
+        return None

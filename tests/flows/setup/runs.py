@@ -1,0 +1,203 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A harness that answers a ``SetupRunner``'s stops as the people of a set-up would."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import partial
+from pathlib import Path
+
+from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
+from approver_gui.flows import cluster_connection
+from approver_gui.flows.cluster_connection import Embedded
+from approver_gui.flows.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.flow import SetupFlow, open_setup
+from approver_gui.flows.setup.plan import SetupPlan, parse_plan
+from approver_gui.flows.setup.runner import SetupRunner
+from approver_gui.flows.setup.stops import Progress, Stop
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.signing.messages import Secret
+from tests.flows.cluster_harness import unknown
+from tests.headless.setup_site import DECLINED, NearSite, now
+from tests.hsm.approvers import approved, public_pem, signed
+from tests.hsm.embedded.owned import quick_foundry
+from tests.keys.stand_ins import PASSPHRASE
+
+CLUSTER = "cluster-abc234"
+SUBNETS = 'subnets = ["subnet-0123abcd", "subnet-4567abcd"]\n'
+DELAY = 12
+CHANGES = (
+    *("cluster_creation_begun", "hsm_creation_begun", "authority_chosen", "csr_signed"),
+    *("initialisation_begun", "activation_begun", "user_creation_begun", "registration_begun"),
+    *("quorum_setting_begun", "key_making_begun", "execution_begun"),
+)
+
+
+class SlowPlane:
+    """A control plane like AWS's for an embedded cluster, which lists new HSMs late."""
+
+    def __init__(self, state: Path) -> None:
+        self._embedded = EmbeddedPlane(state, now, quick_foundry)
+        self._own_id = self._embedded.clusters()[0].cluster_id
+        self.created: list[NewCluster] = []
+        self.zones: list[str] = []  # one for each HSM
+        self.delay = 0  # the number of queries until the last HSM is active
+        self.loses_answer_of = ""
+
+    def clusters(self) -> tuple[Description, ...]:
+        return (self.describe(CLUSTER),) if self.created else ()
+
+    def describe(self, cluster_id: str) -> Description:
+        described = self._embedded.describe(self._own_id)
+        hsms = [replace(h, zone=z) for h, z in zip(described.hsms, self.zones, strict=True)]
+        self.delay = max(self.delay - 1, 0)
+        if self.delay > DELAY / 2:
+            hsms.pop()
+        elif self.delay:
+            hsms[-1] = replace(hsms[-1], state="CREATE_IN_PROGRESS")
+        return replace(
+            described,
+            cluster_id=cluster_id,
+            hsms=tuple(hsms),
+            zones=("zone-a", "zone-b"),
+            certificates=described.certificates if hsms else {},
+        )
+
+    def create(self, wish: NewCluster) -> Description:
+        self.created.append(wish)
+        self._answer("create")
+        return self.describe(CLUSTER)
+
+    def create_hsm(self, _cluster_id: str, zone: str) -> HsmOfCluster:
+        hsm = self._embedded.create_hsm(self._own_id, zone)
+        self.zones.append(zone)
+        self.delay = DELAY
+        self._answer("create_hsm")
+        return hsm
+
+    def initialise(self, _cluster_id: str, signed: bytes, anchor: bytes) -> None:
+        self._embedded.initialise(self._own_id, signed, anchor)
+
+    def roots(self, _cluster_id: str) -> Mapping[Root, bytes]:
+        return self._embedded.roots(self._own_id)
+
+    def _answer(self, request: str) -> None:
+        if self.loses_answer_of == request:
+            self.loses_answer_of = ""
+            raise unknown()
+
+
+def move_to_aws(site: NearSite, settings: str = SUBNETS) -> SlowPlane:
+    """Change a site's plan so that it reaches the embedded cluster as if it were at AWS."""
+    plane = SlowPlane(site.state)
+    site.aws = lambda _choice: plane
+    site.edit_plan(
+        ('plane = "embedded"\n', f'plane = "aws"\nregion = "eu-central-1"\n{settings}'),
+        ("embedded:bare.cluster", "local:tool=/nowhere/cloudhsm-cli"),
+    )
+    return plane
+
+
+def password_of(username: str) -> Secret:
+    return Secret(f"password of {username}")
+
+
+class Run:
+    """An embedded cluster without HSMs, a plan for it and a runner."""
+
+    def __init__(self, folder: Path, admins: tuple[str, ...] = (), *, at_aws=False) -> None:
+        self.skipped = timedelta()
+        Cluster.create(folder / "bare.cluster", hsms=0, foundry=quick_foundry)
+        self.site = site = NearSite(folder, admins, "admins = 2\n" if admins else DECLINED)
+        site.clock = self.clock
+        site.write_plan(has_roots=False)
+        site.edit_plan(("use = 2\n", 'use = 2\nkind = "ec-secp256r1"\n'))
+        self.plane = move_to_aws(site) if at_aws else None
+        self.plan = parse_plan(site.plan.read_bytes(), site.plan)
+        self.drive, self.backups = folder / "drive", folder / "backups"
+        self.drive.mkdir()
+        self.backups.mkdir()
+        self.runner = self.new_runner()
+
+    def clock(self) -> datetime:
+        return now() + self.skipped
+
+    def new_runner(self) -> SetupRunner:
+        ports, target = self.site.context().ports, self.plan.target
+        host = partial(cluster_connection.host, Embedded(self.site.state))
+        flow = SetupFlow(target, replace(open_setup(target, ports).means, host=host))
+        runner = SetupRunner(self.plan, ports, self.save_plan, flow=flow)
+        runner.use_folder(self.drive)
+        return runner
+
+    def save_plan(self, plan: SetupPlan) -> None:
+        self.plan = plan
+
+    def restart(self, **changes: object) -> None:
+        """Replace the runner without letting it remove its files, as after a crash."""
+        self.runner.cancel_token()
+        self.plan = replace(self.plan, **changes)
+        self.runner = self.new_runner()
+
+    def changes(self) -> dict[str, int]:
+        return dict(Counter(act for act in self.site.acts() if act in CHANGES))
+
+    def until(self, kind: type, **fields: object) -> Progress:
+        """Answer every stop before the first one of this kind with these fields."""
+        for _ in range(80):
+            progress = self.runner.run()
+            stop = progress.stop
+            if isinstance(stop, kind) and all(getattr(stop, n) == v for n, v in fields.items()):
+                return progress
+            self.answer(stop)
+        raise AssertionError(f"the run never reached {kind.__name__}")
+
+    def sign(self, stop: stops.RegistrationStop | stops.ApprovalsStop, *names: str) -> None:
+        token = stop.token.saved.path.read_bytes()
+        for name in names:
+            if isinstance(stop, stops.RegistrationStop):
+                (self.drive / f"{name}.pem").write_bytes(public_pem(name))
+                reply = signed(token, name)
+            else:
+                reply = approved(token, name, role=stop.approvers[0].role.value)
+            (self.drive / f"{name}-{stop.token.digest.hex()[:8]}.json").write_bytes(reply)
+
+    def answer(self, stop: Stop | None) -> None:  # noqa: PLR0912 -- one for each stop
+        runner = self.runner
+        match stop:
+            case stops.PassphraseStop():
+                runner.give_passphrase(Secret(PASSPHRASE))
+            case stops.BackupStop(needs_passphrase=is_needed):
+                runner.back_up(self.backups, Secret(PASSPHRASE) if is_needed else None)
+            case stops.RecoveryCodeStop(code=code):
+                runner.confirm_backup(code.reveal().decode()[-5:])
+            case stops.PasswordStop(user):
+                runner.give_password(password_of(user.username))
+            case stops.VisitStop(user, needs_password=is_needed):
+                runner.begin_visit(password_of(user.username) if is_needed else None)
+            case stops.RegistrationStop(user):
+                self.sign(stop, user.username)
+                assert runner.poll().stop.key_fingerprint
+                runner.register_key()
+            case stops.ApprovalsStop(approvers=approvers):
+                self.sign(stop, *(user.username for user in approvers[:2]))
+                runner.poll()
+            case stops.UnknownRootStop(certificate=certificate):
+                runner.confirm_root(certificate.fingerprint.hex())
+            case stops.InitialiseStop(cluster_id):
+                runner.initialise(cluster_id)
+            case stops.HostStop():
+                runner.prepare_host()
+            case stops.RaiseQuorumStop():
+                runner.raise_quorum()
+            case stops.KeyStop():
+                runner.generate_key()
+            case stops.WaitingStop():
+                pass
+            case stops.FailureStop(error=error):
+                raise error
+            case _:
+                raise AssertionError(stop)
