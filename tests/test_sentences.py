@@ -17,7 +17,6 @@ ABOUT_CERTIFICATES = {
     "cluster/certificates.py",
     "cluster/chains.py",
     "cluster/issuing.py",
-    "ui/coordinator/setup/certificate_steps.py",
 }
 
 

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.ceremony.review_requests import ReviewRequests
     from approver_gui.flows.cluster_connection import Connection
     from approver_gui.flows.roster_keeper import FileRosterKeeper
-    from approver_gui.flows.setup.flow import SetupFlow, SetupPorts
+    from approver_gui.flows.setup.flow import SetupPorts
     from approver_gui.flows.setup.runner import SetupRunner
     from approver_gui.flows.setup.tool import ToolSetup
     from approver_gui.hsm.port import HsmSession, Request
@@ -82,7 +82,7 @@ class CoordinatorContext(WindowContext):
         self.is_waiting = False
         self.asked: tuple[str, datetime] | None = None  # the last command and when it was sent
         self._open_hsm, self._transcript = self._watched(open_hsm), transcript
-        self.setup: SetupRunner | SetupFlow | None = None
+        self.setup: SetupRunner | None = None
         self._setup_ports = office
         self.state: CoordinateState = SignedOut()
 

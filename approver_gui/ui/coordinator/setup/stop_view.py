@@ -5,39 +5,44 @@ To show a kind of stop, subclass :class:`StopView` and add the class to a ``Stop
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import Any, Generic, TypeVar
 
 from PySide6.QtCore import QObject, Signal
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.plan import SetupPlan
+from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.flows.setup.runner import SetupRunner
 from approver_gui.flows.setup.stops import (
     ApprovalsStop,
+    FailureStop,
     FinishedStop,
     Progress,
     RecoveryCodeStop,
     RegistrationStop,
     Stop,
 )
+from approver_gui.flows.setup.target import target_text
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.dialogs import SecretField
-from approver_gui.ui.layouts import vbox
+from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import Heading, Label, set_property
+from approver_gui.ui.widgets import Heading, Label, is_enter, set_property
 from approver_gui.ui.worker import Timer, ignore
 
-if TYPE_CHECKING:
-    from approver_gui.flows.setup.runner import SetupRunner
-
-S = TypeVar("S", bound=Stop)
+S = TypeVar("S", bound=Stop | None)
 T = TypeVar("T")
 POLL_MS = 1000
+IDLE = timedelta(minutes=15)
 
 
 class SetupController(QObject):
@@ -45,7 +50,8 @@ class SetupController(QObject):
 
     changed = Signal()  # the progress, the error, the drives or ``is_working`` changed
     authorities_changed = Signal()  # a CA was added on this computer
-    finish_asked = Signal()
+    finish_asked, report_asked = Signal(), Signal()
+    idle = Signal()  # typed secrets must be cleared
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__(context)
@@ -54,14 +60,17 @@ class SetupController(QObject):
         self.progress: Progress | None = None  # None until the cluster has been queried
         self.error: ApproverError | None = None  # the result of the user's last action
         self.drives = FolderWatch(context.worker, context.drives, self)
-        self.chosen_folder: Path | None = None  # the user's choice for exchanging tokens
+        self._chosen: tuple[Path, bool] | None = (
+            None  # the tokens' folder, and if it is a drive
+        )
+        self._input_at = context.clock()
         self._runner: SetupRunner | None = None
         self._backup_folder: Path | None = None
         self._jobs = 0
         self._timer = Timer(self, POLL_MS, self.poll)
 
     @property
-    def runner(self) -> "SetupRunner":
+    def runner(self) -> SetupRunner:
         if self._runner is None:
             raise AssertionError("a plan must be opened first")
         return self._runner
@@ -94,51 +103,107 @@ class SetupController(QObject):
         if isinstance(self.stop, RegistrationStop | ApprovalsStop):
             return self.stop.token.folder
         drives = [drive for drive in self.drives.media if drive != self._backup_folder]
-        if self.chosen_folder or len(drives) > 1:
-            return self.chosen_folder
+        if self._chosen and (self._chosen[0] in self.drives.media or not self._chosen[1]):
+            return self._chosen[0]
+        if len(drives) > 1:
+            return None
         return drives[0] if drives else self.runner.plan.registrations
 
-    def open(self, plan: SetupPlan, create: Callable[[], "SetupRunner"], *, run: bool) -> None:
-        """Pause the current set-up, then show or run another plan."""
-        earlier = self._runner
-        self.plan, self.progress, self._runner = plan, None, None
+    def choose_folder(self, folder: Path) -> None:
+        """Use a drive or folder for tokens, and save any open token there."""
+        self._chosen = folder, folder in self.drives.media
+        if isinstance(self.stop, RegistrationStop | ApprovalsStop):
+            self.answer(lambda runner: runner.use_folder(folder))
+        self.changed.emit()
 
-        def job() -> "SetupRunner":
+    def open(self, plan: SetupPlan | None, *, run: bool) -> None:
+        """Pause the current set-up, store a plan and then show or run it.
+
+        If ``plan`` is None, the stored plan is read, which the command line may have changed.
+        """
+        earlier, ports, store = (
+            self._runner,
+            self.context.office,
+            PlanStore(self.context.places),
+        )
+        if ports is None:
+            raise AssertionError("the window offers no set-up without its ports")
+        if plan:
+            self.plan, self.progress, self._runner = plan, None, None
+
+        def create(current: SetupPlan) -> SetupRunner:
             if earlier:
-                earlier.pause()
-            return create()
+                earlier.close()
+            current = plan or store.load() or current
+            store.save(current)
+            return SetupRunner(current, ports, store.save)
 
-        def opened(runner: "SetupRunner") -> None:
+        def opened(runner: SetupRunner) -> None:
             self._runner = self.context.setup = runner
             if run:
                 self.answer(ignore)
             else:
-                self.call(lambda runner: runner.look())
+                self.look()
 
-        self.drives.look()
-        self.work(job, opened)
+        if self.plan:
+            self.drives.look()
+            self.work(partial(create, self.plan), opened)
 
-    @property
-    def is_open(self) -> bool:
-        return self._runner is not None
+    def look(self) -> None:
+        """Query the cluster without changing it."""
+        self.call(SetupRunner.look)
 
-    def answer(self, action: Callable[["SetupRunner"], object], *secrets: Secret) -> None:
+    def pause(self) -> None:
+        """Pause after the current job, cancel any open token and wipe the secrets."""
+
+        def job(runner: SetupRunner) -> tuple[Progress, ApproverError | None]:
+            last = runner.progress
+            try:
+                return runner.pause(), None
+            except ApproverError as error:  # it is paused, but the cluster was not queried
+                if last is None:
+                    raise
+                return replace(
+                    last, stop=None, passwords_held=(), is_passphrase_held=False
+                ), error
+
+        self.idle.emit()
+        if self._runner:
+            self.work(partial(job, self._runner), self._take_outcome)
+
+    def note_input(self) -> None:
+        self._input_at = self.context.clock()
+        if self._runner:
+            self._runner.note_input()
+
+    def answer(self, action: Callable[[SetupRunner], object], *secrets: Secret) -> None:
         """Answer the current stop, then run until the next one. The secrets are wiped."""
         folder = self.token_folder()
+        self.note_input()
 
-        def job(runner: "SetupRunner") -> Progress:
-            runner.note_input()
+        def job(runner: SetupRunner) -> tuple[Progress, ApproverError | None]:
             if folder and folder != runner.folder:
                 runner.use_folder(folder)
-            action(runner)
-            return runner.run()
+            try:
+                action(runner)
+            except ApproverError as error:  # a failed answer may still have changed the stop
+                return runner.poll(), error
+            return runner.run(), None
 
-        self.call(job, secrets)
+        self.work(partial(job, self.runner), self._take_outcome, secrets)
 
-    def call(
-        self, job: Callable[["SetupRunner"], Progress], secrets: Sequence[Secret] = ()
-    ) -> None:
-        self.work(partial(job, self.runner), self._take, secrets)
+    def _take_outcome(self, outcome: tuple[Progress, ApproverError | None]) -> None:
+        progress, error = outcome
+        self._take(progress)
+        self.error = (
+            None
+            if isinstance(progress.stop, FailureStop) and progress.stop.error is error
+            else error
+        )
+
+    def call(self, job: Callable[[SetupRunner], Progress]) -> None:
+        if self._runner:
+            self.work(partial(job, self._runner), self._take)
 
     def work(
         self, job: Callable[[], T], done: Callable[[T], None], secrets: Sequence[Secret] = ()
@@ -168,10 +233,13 @@ class SetupController(QObject):
 
         def polled(progress: Progress) -> None:
             if runner is self._runner and progress != self.progress:
-                self.error = None if type(progress.stop) is not type(self.stop) else self.error
+                self.error = self.error if progress.stop == self.stop else None
                 self._take(progress)
                 self.changed.emit()
 
+        if self.context.clock() - self._input_at >= IDLE:
+            self._input_at = self.context.clock()
+            self.idle.emit()
         if runner and self.is_running and not self.context.worker.is_busy:
             self.context.worker.run(runner.poll, polled, self.fail)
             self.drives.look()
@@ -182,12 +250,14 @@ class SetupController(QObject):
         if self._runner:
             if self.context.is_waiting or self.is_working:
                 self._runner.abort()
-            self.context.worker.run(self._runner.pause, ignore, ignore)
+            self.context.worker.run(self._runner.close, ignore, ignore)
 
     def _take(self, progress: Progress) -> None:
         if self._runner is None:  # another plan is being opened
             return
         self.progress, self.plan = progress, self._runner.plan
+        target = target_text(self.plan.target)  # for the HSM log, and for earlier versions
+        self.context.change_settings(replace(self.context.settings, setup_target=target))
         if isinstance(progress.stop, RecoveryCodeStop):
             self._backup_folder = progress.stop.path.parent
         self._timer.turn(on=self.is_running)
@@ -197,6 +267,7 @@ class StopView(QWidget, Generic[S]):
     """The title and form of one stop. The page shows its buttons in the footer."""
 
     changed = Signal()  # the main button or the footer's text may have changed
+    button_asked = Signal()  # the main button should get the focus
     act_icon = ""  # the name of the main button's icon
     act_role = "primary"  # "stop" for an action that cannot be undone
     needs_person = True
@@ -213,16 +284,19 @@ class StopView(QWidget, Generic[S]):
         self.caption, self.about = Label(role="muted", wrap=True), Label(wrap=True)
         self.heading = Heading(title)
         set_property(self.heading, "role", "finding")
-        self.top = vbox(None, self.caption, self.heading, spacing=0)
-        self.body = vbox(self, self.top, self.about, spacing=10)
+        self.title_line = hbox(vbox(None, self.caption, self.heading, spacing=0), grows=0)
+        self.body = vbox(self, self.title_line, self.about, None, spacing=8)
+        self.body.setStretch(2, 0)
         self.caption.hide()
         self.about.tell(about)
 
     def fill(self, *parts: QWidget | QLayout | None) -> None:
         """Add widgets and layouts below the title. None adds stretchable space."""
-        self.body.addLayout(vbox(None, *parts, spacing=10), int(None in parts))
+        self.body.insertLayout(
+            self.body.count() - 1, vbox(None, *parts, spacing=10), int(None in parts)
+        )
 
-    def accepts(self, stop: Stop) -> bool:
+    def accepts(self, stop: Stop | None) -> bool:
         """Return whether this view can show a stop, so that it need not be replaced."""
         return stop == self.stop or (self.keeps_input and type(stop) is type(self.stop))
 
@@ -249,17 +323,26 @@ class StopView(QWidget, Generic[S]):
         if self.act_words() and not (self.lacks() or self.controller.is_working):
             self.act()
 
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Answer a stop without fields with Enter. A permanent action only gets the focus."""
+        if not is_enter(event) or event.isAutoRepeat():
+            super().keyPressEvent(event)
+        elif self.act_role == "stop":
+            self.button_asked.emit()
+        elif self.focusWidget() is self.heading:
+            self.submit()
+
     def refresh(self) -> None:
         self.changed.emit()
 
-    def answer(self, action: Callable[["SetupRunner"], object], *secrets: Secret) -> None:
+    def answer(self, action: Callable[[SetupRunner], object], *secrets: Secret) -> None:
         self.controller.answer(action, *secrets)
 
     def work(self, job: Callable[[], T], done: Callable[[T], None]) -> None:
         self.controller.work(job, done)
 
     def forget(self) -> None:
-        """Clear the typed secrets. Unlike ``clear``, ``setText`` also drops the undo history."""
+        """Clear the typed secrets. Unlike ``clear``, ``setText`` drops the undo history."""
         for field in self.findChildren(SecretField):
             field.setText("")
 

@@ -14,17 +14,3 @@ def stage(qtbot, tmp_path) -> Iterator[SetupStage]:
     setup_stage = SetupStage(qtbot, tmp_path)
     yield setup_stage
     setup_stage.close()
-
-
-@pytest.fixture
-def page(stage: SetupStage):
-    """Provide the Set-up page before a cluster is chosen."""
-    return stage.show()
-
-
-@pytest.fixture
-def begun(stage: SetupStage) -> SetupStage:
-    """Provide the Set-up page with an uninitialised cluster chosen."""
-    stage.show()
-    stage.choose_cluster()
-    return stage

@@ -1,203 +1,232 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for navigation between steps and for accessibility on the Set-up page."""
-
-from dataclasses import replace
+"""Tests for reopening, pausing and leaving a set-up, and for the side card."""
 
 import pytest
+from PySide6.QtWidgets import QDialog
 
-from approver_gui.flows.setup.steps import SetupStep, StepStatus
-from approver_gui.ui.coordinator.controller import SETUP
-from approver_gui.ui.coordinator.setup.cluster_step import AWS, BY_HAND
-from approver_gui.ui.coordinator.setup.page import LOOK_MS
-from tests.flows.setup.stage import (
-    BARE,
-    FINISHED,
-    NEW,
-    PLACED,
-    REGISTERED,
-    SIGNED,
-    TAKEN,
-    guarded,
-)
-from tests.journeys.test_accessibility import _heard, _stops, unheard
-from tests.journeys.test_small_screen import complaints
+from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.hsm.requests import CreateUser
+from approver_gui.hsm.types import Role
+from approver_gui.signing.messages import Secret
+from approver_gui.ui.coordinator.controller import CEREMONY, SETUP
+from approver_gui.ui.coordinator.fields import CommandLines
+from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
+from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
+from approver_gui.ui.dialogs import SecretField
+from tests.flows.cluster_harness import word
+from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
 
 
-def listed(page) -> dict[str, str]:
-    rows = page.steps.rows
-    return {rows.index(at, 0).data(): rows.index(at, 1).data() for at in range(rows.rowCount())}
-
-
-def test_setup_starts_at_cluster_step(page):
-    assert page.shown is SetupStep.CLUSTER
-    assert list(listed(page).values()) == ["next", *["later"] * 12]
-    assert not page.report.isEnabled()
-    assert not page.cost.isVisible()
-
-
-def test_next_step_opens_only_if_the_current_step_succeeds(begun):
-    panel = begun.panel(SetupStep.PAPERS)
-    panel.take([begun.stick / "gone"])
-    begun.settle()
-    assert panel.trouble.isVisible()
-    assert panel.form.isEnabled()
-    assert begun.page.shown is SetupStep.PAPERS
-    begun.press(SetupStep.PAPERS)
-    assert begun.page.shown is SetupStep.VERIFY
-    assert listed(begun.page)["CSR and certificates"] == "done"
-    assert listed(begun.page)["Verify the HSM"] == "stopped"
-
-
-def test_every_step_can_be_viewed_but_later_steps_have_no_button(begun):
-    for step in SetupStep:
-        begun.page.show_step(step)
-        panel = begun.panel(step)
-        assert panel.isVisible()
-        assert panel.headline.text()
-        assert panel.undo.text()
-        assert begun.page.window().focusWidget() is not None
-    begun.page.show_step(SetupStep.INITIALISE)
-    panel = begun.panel(SetupStep.INITIALISE)
-    assert panel.view.standing is StepStatus.LATER
-    assert not panel.primary.isVisible()
-    assert "This cannot be undone" in told(panel)
-    begun.page.steps.table.selectRow(11)
-    assert begun.page.shown is SetupStep.KEY
-    begun.page.acts.do(lambda flow: flow.fetch_papers())
-    begun.settle()
-    assert begun.page.shown is SetupStep.KEY  # the step that the user opened stays open
-
-
-def test_previous_cluster_is_reopened(stage):
-    stage.remember()
-    page = stage.show()
-    assert page.shown is SetupStep.PAPERS
-    assert stage.facts.cluster_id == stage.backstage.cluster_id
-    assert stage.context.settings.setup_target.startswith("embedded\n")
-
-
-def test_setup_report_can_be_shown_and_saved(begun):
-    before, table = begun.page.shown, begun.page.steps.table
-    begun.page.show_report()
-    begun.settle()
-    assert begun.page.done.headline.text() == "Set-up progress"
-    assert not table.selectionModel().hasSelection()
-    path = begun.stick / "setup.html"
-    begun.choose(path)
-    begun.page.done.save.click()
-    begun.settle()
-    assert begun.backstage.cluster_id in path.read_text()
-    assert begun.acts()[-1] == "setup_report_saved"
-    begun.choose(path)  # nothing is overwritten
-    begun.page.done.save.click()
-    begun.settle()
-    assert begun.page.done.trouble.isVisible()
-    table.setCurrentIndex(begun.page.steps.rows.index(list(SetupStep).index(before), 0))
-    assert begun.page.shown is before  # the previous step is reopened
-    assert begun.panel(before).isVisible()
-    begun.look_at(FINISHED)
-    begun.page.show_report()
-    begun.settle()
-    assert begun.page.done.headline.text() == "Set-up is complete"
-    assert begun.page.report.property("role") == "primary"
-
-
-def test_page_polls_while_aws_operation_is_in_progress(begun):
-    for state, is_polled in (("UNINITIALIZED", False), ("CREATE_IN_PROGRESS", True)):
-        begun.look_at(replace(NEW, described=replace(BARE, state=state)))
-        assert begun.page._timer.isActive() is is_polled
-    assert begun.page._timer.interval() == LOOK_MS
-    begun.page._timer.timeout.emit()
-    begun.settle()
-    assert begun.facts.described.state != "CREATE_IN_PROGRESS"
-
-
-def test_setup_is_disabled_if_the_window_was_created_without_setup_support(qtbot, tmp_path):
-    stage = CoordinatorStage(qtbot, tmp_path)
-    stage.open_window().turn_to(SETUP)
-    panel = stage.controller.setup.first
-    panel.target.state_file.setText("/x/y.cluster")
-    assert not panel.primary.isEnabled()
-    assert "cannot set up" in panel.wanting.text()
-    stage.close()
-
-
-def test_connect_page_opens_setup_at_the_next_unfinished_step(stage):
-    stage.backstage.with_users()
-    stage.remember()
-    controller = stage.open_window()
-    controller.turn_to(0)
-    controller.welcome.set_up.click()
-    assert controller.window.tabs.currentIndex() == SETUP
-    assert stage.page.shown is SetupStep.REGISTER
-    stage.panel(SetupStep.REGISTER).password.setText("typed and left")
-    stage.page.finish()
-    assert stage.panel(SetupStep.REGISTER).password.text() == ""
-
-
-# --- Accessibility and small screens ---
-
-
 @pytest.fixture
-def opened(stage):
-    stage.open_window()
-    stage.choose_cluster()
+def visiting(stage: SetupStage) -> SetupStage:
+    """Provide a set-up that has the admin's password and waits for the first person."""
+    stage.backstage.placed()
+    stage.resume()
+    stage.enter_password()
+    assert isinstance(stage.stop, stops.VisitStop)
     return stage
 
 
-def every_step(stage, facts):
-    stage.look_at(facts)
-    for step in SetupStep:
-        stage.page.show_step(step)
-        stage.settle()
-        yield step, stage.page.window()
+def typed_secrets(stage: SetupStage) -> list[str]:
+    return [field.text() for field in stage.page.findChildren(SecretField) if field.text()]
 
 
-def test_all_steps_are_accessible_and_not_clipped(opened):
-    values = guarded((("user", 1), ("quorum", 2)))
-    problems, seen = [], set()
-    for facts in (NEW, TAKEN, SIGNED, PLACED, REGISTERED, values, FINISHED):
-        for step, window in every_step(opened, facts):
-            assert window.size().toTuple() == (1024, 700)
-            shown = step, told(opened.panel(step)), opened.panel(step).primary.text()
-            if shown not in seen:
-                seen.add(shown)
-                problems += complaints(step.value, window)
-                problems += [f"{step.value}: {problem}" for problem in unheard(window)]
-    assert problems == []
+def test_empty_home_shows_plan_page(stage):
+    stage.open_window()
+    assert stage.page.plan.isVisible()
 
 
-def test_tab_key_reaches_every_control_in_every_step(opened):
-    for step, window in every_step(opened, TAKEN):
-        start = opened.panel(step).headline
-        start.setFocus()
-        visited = [start]
-        for _ in range(100):
-            window.focusNextChild()
-            here = window.focusWidget()
-            if here is start:
-                break
-            visited.append(here)
-        stops = [widget for widget in _stops(window) if opened.panel(step).isAncestorOf(widget)]
-        grouped = {
-            b
-            for widget in visited
-            if hasattr(widget, "group") and widget.group()
-            for b in widget.group().buttons()
-        }
-        assert [
-            _heard(widget)
-            for widget in stops
-            if widget not in visited and widget not in grouped
-        ] == []
+def test_setup_is_disabled_without_setup_ports(qtbot, tmp_path):
+    stage = CoordinatorStage(qtbot, tmp_path)
+    stage.open_window().turn_to(SETUP)
+    assert "cannot set up" in told(stage.controller.setup)
+    stage.close()
 
-    opened.page.show_step(SetupStep.CLUSTER)
-    panel = opened.panel(SetupStep.CLUSTER)
-    panel.another.click()
-    panel.target.tool.place.setCurrentIndex(1)
-    for option in (AWS, BY_HAND):  # the other connection forms fit too
-        panel.target.ways.button(option).setChecked(True)
-        opened.settle()
-        assert complaints("cluster", opened.page.window()) == []
+
+def test_stored_plan_reopens_paused_without_changes(stage):
+    stage.store_plan()
+    stage.open_window()
+    assert stage.view.heading.text() == "The set-up is paused"
+    assert stage.page.progress.title.text() == f"Setting up {stage.backstage.cluster_id}"
+    assert not stage.facts.papers
+    assert not stage.page.progress.side.cost.isVisible()
+    assert stage.context.settings.setup_target.startswith("embedded\n")
+
+
+def test_setup_from_earlier_version_reopens_paused_and_continues(stage):
+    stage.backstage.with_users()
+    stage.remember()
+    stage.open_window()
+    assert stage.stop is None
+    stage.press("Continue the set-up")
+    assert (type(stage.stop), stage.stop.is_new) == (stops.VisitStop, False)
+
+
+def test_damaged_stored_plan_is_reported_and_kept(stage):
+    stage.store_plan()
+    (file := PlanStore(stage.places).current_file).write_text("[cluster")
+    stage.open_window()
+    assert stage.page.trouble.isVisible()
+    assert stage.page.plan.isVisible()
+    assert file.read_text() == "[cluster"
+
+
+def test_pause_wipes_typed_and_held_passwords(visiting):
+    side = visiting.page.progress.side
+    assert "the password of admin" in side.secrets.text()
+    visiting.type_password()
+    visiting.page.progress.pause.click()
+    assert typed_secrets(visiting) == []
+    visiting.settle()
+    assert not side.secrets.isVisible()
+    visiting.press("Continue the set-up")
+    assert visiting.stop.use is stops.PasswordUse.USERS
+
+
+def test_pause_during_change_takes_effect_after_it(visiting):
+    visiting.type_password()
+    visiting.page.progress.primary.click()
+    visiting.click(visiting.page.progress.pause)
+    assert visiting.stop is None
+    assert visiting.page.controller.progress.passwords_held == ()
+    assert visiting.acts().count("registration_cancelled") == 1
+    assert not list(visiting.stick.iterdir())
+
+
+def test_forget_asks_for_admin_password_again(visiting):
+    visiting.click(visiting.page.progress.side.forget)
+    assert visiting.stop.use is stops.PasswordUse.USERS
+    assert not visiting.page.progress.side.forget.isVisible()
+
+
+def test_passwords_are_wiped_after_15_minutes_without_input(visiting):
+    visiting.clock.move(minutes=10)
+    visiting.type_password()
+    visiting.clock.move(minutes=14)
+    visiting.poll()
+    assert typed_secrets(visiting)
+    assert visiting.page.controller.progress.passwords_held == ("admin",)
+    visiting.clock.move(minutes=2)
+    visiting.poll()
+    assert visiting.page.controller.progress.passwords_held == ()
+    visiting.type_password()  # a field is also cleared if the stop stays the same
+    visiting.clock.move(minutes=16)
+    visiting.poll()
+    assert typed_secrets(visiting) == []
+
+
+def test_leaving_tab_clears_typed_password(visiting):
+    visiting.type_password()
+    visiting.page.window().controller.turn_to(CEREMONY)
+    assert typed_secrets(visiting) == []
+
+
+def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
+    visiting.type_password()
+    visiting.page.progress.primary.click()
+    assert visiting.page.window().close()
+    assert visiting.context.setup.look().passwords_held == ()
+    restarted = SetupStage(qtbot, visiting.folder)
+    restarted.resume()
+    if isinstance(restarted.stop, stops.PasswordStop):
+        restarted.enter_password()
+    restarted.visit()
+    assert sum(run.backstage.asked_for(CreateUser) for run in (visiting, restarted)) == 1
+    restarted.close()
+
+
+def test_view_plan_and_new_plan_keep_stored_plan(visiting):
+    page, stored = visiting.page, PlanStore(visiting.places).load()
+    visiting.click(page.progress.view_plan)
+    assert page.plan.isVisible()
+    page.plan.left.emit()
+    assert isinstance(visiting.stop, stops.VisitStop)
+    visiting.click(page.progress.pause)
+    visiting.click(page.progress.new_plan)
+    assert page.plan.isVisible()
+    assert PlanStore(visiting.places).load() == stored
+
+
+def test_command_line_link_pauses_and_names_usable_plan(visiting):
+    visiting.click(visiting.page.progress.side.command)
+    (line,) = visiting.dialog(QDialog).findChild(CommandLines).lines
+    file = PlanStore(visiting.places).current_file
+    assert all(part in line for part in ("cluster setup --plan", str(file), "--home"))
+    assert open_plan(file).wishes == visiting.page.controller.plan.wishes
+    assert visiting.stop is None
+
+
+def test_steps_dialog_shows_evidence_and_saves_report(visiting):
+    visiting.click(visiting.page.progress.side.steps)
+    steps = visiting.dialog(StepsDialog)
+    assert "13. " in told(steps)
+    assert "This cannot be undone" in told(steps)
+    visiting.click(steps.report)
+    report, path = visiting.dialog(SetupReportDialog), visiting.folder / "setup.html"
+    visiting.choose(path)
+    visiting.click(report.save)
+    assert visiting.backstage.cluster_id in path.read_text()
+    path.write_text("kept")
+    visiting.choose(path)
+    visiting.click(report.save)
+    assert (report.message.property("panel"), path.read_text()) == ("stop", "kept")
+
+
+def test_deleting_cluster_pauses_setup_and_does_not_recreate_it(stage):
+    stage.backstage.placed()
+    stage.resume()
+    stage.click(stage.page.progress.delete)
+    dialog = stage.dialog(TearDownDialog)
+    dialog.typed.setText(stage.backstage.cluster_id)
+    stage.confirm(dialog)
+    stage.poll()
+    assert not stage.backstage.state_file.exists()
+    assert stage.stop is None
+    assert stage.page.progress.new_plan.isVisible()
+    assert not stage.page.progress.delete.isVisible()
+
+
+def test_cost_reminder_is_shown_on_all_tabs_until_dismissed(stage):
+    controller = stage.open_window()
+    controller.setup.reminded.emit("An HSM is running and being charged.")
+    controller.turn_to(CEREMONY)
+    assert "An HSM is running and being charged." in told(controller.reminder)
+    controller.reminder.go.click()
+    assert controller.setup.isVisible()
+    controller.reminder.dismiss.click()
+    assert not controller.reminder.isVisible()
+
+
+def test_finish_connects_window_to_cluster(stage):
+    stage.backstage.with_key()
+    stage.backstage.rehearse()
+    stage.store_plan()
+    controller = stage.open_window()
+    stage.press("Finish")
+    assert not isinstance(stage.context.state, SignedOut)
+    assert stage.context.connection == stage.backstage.target.connection
+    assert controller.window.tabs.currentIndex() == CEREMONY
+
+
+def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
+    context, controller = visiting.context, visiting.page.window().controller
+    context.connection = visiting.backstage.target.connection
+    context.do(lambda flow: flow.open_session())
+    context.do(lambda flow: flow.log_in("admin", Role.ADMIN, word("admin")))
+    visiting.settle()
+    name = visiting.stop.user.username
+    visiting.enter_password()
+    assert context.state.survey.user(name, "crypto-user")
+    visiting.click(visiting.page.progress.pause)
+    controller.turn_to(CEREMONY)
+    operation = CreateUserOperation("officer7", Role.ADMIN, Secret(PASSWORD))
+    context.do(lambda flow: flow.run(operation))
+    controller.turn_to(SETUP)
+    visiting.settle()
+    assert visiting.facts.survey.user("officer7", "admin")

@@ -1,0 +1,627 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The stops for errors, passwords, visits, approvals and permanent quorum values."""
+
+from collections.abc import Callable, Iterable, Sequence
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
+from typing import TypeVar
+
+from PySide6.QtWidgets import QLayout, QMenu, QPushButton, QWidget
+
+from approver_gui.codes.pictures import require_reader
+from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
+from approver_gui.flows.code_exchange import CodeContent
+from approver_gui.flows.files import drive_name
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
+from approver_gui.hsm.types import Role
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence
+from approver_gui.ui.blocks import CaptionedValue, ComparisonPhrase, Rule, TimeLeft
+from approver_gui.ui.codes import CodePanel, ReadCodeDialog
+from approver_gui.ui.coordinator.ceremony_parts import (
+    ApprovalSegments,
+    ApproverCards,
+    ApproverLine,
+)
+from approver_gui.ui.coordinator.fields import FIELD_PX, ChecksTable
+from approver_gui.ui.coordinator.setup.stop_view import (
+    SetupController,
+    StopView,
+    StopViews,
+    captioned,
+)
+from approver_gui.ui.dialogs import PlainDialog, SecretField, ask_files, ask_folder
+from approver_gui.ui.layouts import FlowLayout, TurningRow, marked, vbox, widget_of
+from approver_gui.ui.page_stack import scaled
+from approver_gui.ui.panels import DropArea, MessageBar, MessagePanel
+from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.widgets import Icon, Label, button, button_words
+from approver_gui.ui.worker import Timer
+
+TICK_MS, CODE_PX = 500, 420
+TokenStop = TypeVar("TokenStop", bound=stops.RegistrationStop | stops.ApprovalsStop)
+
+
+def role_name(role: Role) -> str:
+    return tr("Admin") if role is Role.ADMIN else tr("Crypto user")
+
+
+def names_of(users: Iterable[UserConfig]) -> str:
+    *others, last = [user.username for user in users] or [""]
+    return (
+        tr("{others} and {last}").format(others=", ".join(others), last=last)
+        if others
+        else last
+    )
+
+
+def _cautions(messages: Iterable[Sentence]) -> list[QWidget]:
+    return [MessagePanel("doubt", words=translate(message)) for message in messages]
+
+
+def _hint(icon: str, title: str, text: Label, *more: QLayout) -> QWidget:
+    parts = vbox(None, Label(title, role="strong", wrap=True), text, *more, None, spacing=2)
+    return widget_of(marked(Icon(icon), parts))
+
+
+def _menu_button(words: str, fill: Callable[[QMenu], None], role: str = "") -> QPushButton:
+    """Create a button that opens a menu, whose entries are added by ``fill`` each time."""
+
+    def show() -> None:
+        menu.clear()
+        fill(menu)
+        menu.popup(control.mapToGlobal(control.rect().bottomLeft()))
+
+    control = button(words, show, role=role)
+    menu = QMenu(control)
+    return control
+
+
+def _folder_button(controller: SetupController) -> QPushButton:
+    def use(folder: Path | None) -> None:
+        if folder:
+            controller.choose_folder(folder)
+
+    def ask() -> None:
+        use(ask_folder(control, tr("Token destination"), controller.token_folder()))
+
+    def fill(menu: QMenu) -> None:
+        for drive in controller.drives.media:
+            menu.addAction(button_words(drive_name(drive)), partial(use, drive))
+        menu.addAction(tr("Choose a folder..."), ask)
+
+    control = _menu_button(tr("Choose a drive or folder..."), fill, "link")
+    return control
+
+
+def _introduce(
+    view: "VisitView | RegistrationView", stop: stops.VisitStop | stops.RegistrationStop
+) -> None:
+    """Show the person's number and role, and offer to continue with another person."""
+
+    def fill(menu: QMenu) -> None:
+        for user in stop.others:
+            text = button_words(f"{user.username} ({role_name(user.role)})", 60)
+            menu.addAction(text, partial(choose, user))
+
+    def choose(user: UserConfig) -> None:
+        view.answer(lambda runner: runner.choose_person(user))
+
+    text = tr("Person {number} of {count}").format(number=stop.number, count=stop.count)
+    view.caption.tell(f"{text} \u00b7 {role_name(stop.user.role)}")
+    if stop.others:
+        view.footer_buttons = (_menu_button(tr("Choose another person..."), fill),)
+
+
+# --- Errors ---
+
+
+class FailureView(StopView[stops.FailureStop]):
+    """An error, or a change whose outcome is unknown."""
+
+    def __init__(self, controller: SetupController, stop: stops.FailureStop) -> None:
+        title, about = tr("The set-up has stopped"), ""
+        if stop.is_outcome_unknown:
+            title = tr("The outcome of the last change is unknown")
+            about = tr(
+                "The set-up queries the cluster before it continues, and does not repeat a"
+                " change that took effect."
+            )
+        super().__init__(controller, stop, title, about)
+        self.first = message = MessageBar()
+        checks = ChecksTable()
+        self.fill(message, checks)
+        message.show_trouble(stop.error)
+        checks.show_findings(controller.facts.stops if stop.step is SetupStep.VERIFY else ())
+
+    def act_words(self) -> str:
+        is_unknown = self.stop.is_outcome_unknown
+        return tr("Check the cluster and continue") if is_unknown else tr("Try again")
+
+    def act(self) -> None:
+        self.answer(lambda runner: runner.retry())
+
+
+# --- Passwords ---
+
+
+class OwnPasswordFields(QWidget):
+    """The password of one person, which is typed twice if it is new."""
+
+    def __init__(self, view: "PasswordView | VisitView", user: str, *, is_new: bool) -> None:
+        super().__init__()
+        self._user, self._view = user, view
+        caption = tr("New password for {user}") if is_new else tr("Password for {user}")
+        captions = [caption.format(user=user), tr("Repeat the password")][: 1 + is_new]
+        self.fields = [SecretField() for _ in captions]
+        layout = vbox(self, *map(captioned, captions, self.fields), spacing=10)
+        if is_new:
+            advice = tr("Do not reuse your approval key's passphrase.")
+            text = f"{translate(PASSWORD_RULE)} {advice}"
+            layout.addWidget(Label(text, role="small", wrap=True))
+        for field in self.fields:
+            field.setMaximumWidth(scaled(FIELD_PX))
+            field.textChanged.connect(view.changed)
+            field.returnPressed.connect(self._on_enter)
+        view.first = self.fields[0]
+
+    def _on_enter(self) -> None:
+        if empty := [field for field in self.fields if not field.text()]:
+            empty[0].setFocus()
+        else:
+            self._view.submit()
+
+    def lacks(self) -> str:
+        first, *repeated = self.fields
+        if not first.text():
+            return tr("Enter the password for {user}.").format(user=self._user)
+        if not repeated:
+            return ""
+        password = first.secret()
+        fault = password_fault(password)
+        password.wipe()
+        if fault or first.text() == repeated[0].text():
+            return translate(fault)
+        if first.text().startswith(repeated[0].text()):
+            return tr("Enter the same password again.")
+        return tr("The passwords do not match.")
+
+    def take(self) -> Secret:
+        password = self.fields[0].secret()
+        self._view.forget()
+        return password
+
+
+def _password_title(user: UserConfig, *, is_new: bool) -> str:
+    title = tr("{user}, choose your password") if is_new else tr("{user}, enter your password")
+    return title.format(user=user.username)
+
+
+class PasswordView(StopView[stops.PasswordStop]):
+    """The password of the first admin or of the key's owner."""
+
+    def __init__(self, controller: SetupController, stop: stops.PasswordStop) -> None:
+        use = stops.PasswordUse
+        about = {
+            use.ACTIVATION: tr(
+                "Type it yourself, and keep a copy in a safe. Anyone who knows it can manage"
+                " users as you. If it is lost and there is no other admin, users can no longer"
+                " be managed."
+            ),
+            use.USERS: tr("An admin's password is needed to create the remaining users."),
+            use.QUORUM: tr("An admin's password is needed to set the admin quorum."),
+            use.KEY: tr("The key's owner must log in to generate or check the key."),
+            use.TEST_SIGNATURE: tr("The key's owner must log in for the test signature."),
+        }[stop.use]
+        super().__init__(
+            controller, stop, _password_title(stop.user, is_new=stop.is_new), about
+        )
+        self.password = OwnPasswordFields(self, stop.user.username, is_new=stop.is_new)
+        self.fill(self.password)
+
+    def act_words(self) -> str:
+        return tr("Activate the cluster") if self.stop.is_new else tr("Continue")
+
+    def lacks(self) -> str:
+        return self.password.lacks()
+
+    def act(self) -> None:
+        password = self.password.take()
+        self.answer(lambda runner: runner.give_password(password), password)
+
+
+class VisitView(StopView[stops.VisitStop]):
+    """The start of a visit, at which a person enters their own password."""
+
+    def __init__(self, controller: SetupController, stop: stops.VisitStop) -> None:
+        name = stop.user.username
+        title = _password_title(stop.user, is_new=stop.is_new)
+        if not stop.needs_password:
+            title = tr("{user}, register your approval key").format(user=name)
+        super().__init__(controller, stop, title)
+        _introduce(self, stop)
+        self.password: OwnPasswordFields | None = None
+        if stop.needs_password:
+            self.password = OwnPasswordFields(self, name, is_new=stop.is_new)
+            warning = MessagePanel(
+                "shield", tr("Type it yourself, and do not share it"), self._why()
+            )
+            warning.set_kind("tint")
+            self.fill(warning, self.password)
+        else:
+            self.about.tell(
+                tr("Your password is still in memory, so you need not type it again.")
+            )
+        self._where = Label(role="small", wrap=True)
+        if stop.registers:
+            words = tr("Check that both computers show the same eight words for your key.")
+            choice = FlowLayout(_folder_button(controller))
+            sign = _hint("usb", tr("Next, sign on your own computer"), self._where, choice)
+            compare = _hint(
+                "key", tr("Then register your key"), Label(words, role="small", wrap=True)
+            )
+            self.fill(None, Rule(), TurningRow(sign, compare))
+        self.show_stop(stop)
+
+    def _why(self) -> str:
+        if not self.stop.registers:
+            return tr("Anyone who knows your password can log in to the cluster as you.")
+        text = tr(
+            "Anyone who knows your password can replace your approval key and approve as you."
+        )
+        quorum = tr("Anyone who knows {count} crypto users' passwords has a quorum.")
+        if self.stop.user.role is Role.ADMIN:
+            quorum = tr("Anyone who knows {count} admins' passwords has a quorum.")
+        return f"{text} {quorum.format(count=self.stop.quorum)}" if self.stop.quorum else text
+
+    def show_stop(self, stop: stops.VisitStop) -> None:
+        folder = self.controller.token_folder()
+        text = tr("Several drives are connected. Choose the one that carries the tokens.")
+        if folder in self.controller.drives.media:
+            text = tr(
+                "Take the drive {drive} with you, and bring it back before the token expires."
+            )
+        elif folder:
+            text = tr(
+                "Connect a USB drive for the token, or collect it from the folder {folder}."
+            )
+        self._where.show_text(text.format(drive=folder and drive_name(folder), folder=folder))
+
+    def act_words(self) -> str:
+        text = (
+            tr("Create {user} and save the token")
+            if self.stop.registers
+            else tr("Create {user}")
+        )
+        text = text if self.stop.is_new else tr("Save the token for {user}")
+        return text.format(user=button_words(self.stop.user.username))
+
+    def lacks(self) -> str:
+        if self.stop.registers and self.controller.token_folder() is None:
+            return tr("Choose a drive for the token.")
+        return self.password.lacks() if self.password else ""
+
+    def note(self) -> str:
+        folder = self.controller.token_folder()
+        if not (folder and self.stop.registers):
+            return super().note()
+        return tr("The token will be saved to {folder}.").format(folder=drive_name(folder))
+
+    def act(self) -> None:
+        secrets = (self.password.take(),) if self.password else ()
+        self.answer(lambda runner: runner.begin_visit(next(iter(secrets), None)), *secrets)
+
+
+# --- Open tokens ---
+
+
+class TokenView(StopView[TokenStop]):
+    """The base class for a token that is waiting for signed files."""
+
+    def __init__(
+        self, controller: SetupController, stop: TokenStop, title: str, phrase: ComparisonPhrase
+    ) -> None:
+        super().__init__(controller, stop, title)
+        self.phrase, self.left, self.problem = phrase, TimeLeft(), MessageBar()
+        self._status = Label(role="small", wrap=True)
+        choose = lambda: self._add(ask_files(self, tr("Open the returned files")))  # noqa: E731
+        links = (button(tr("Add files..."), choose, role="link"), _folder_button(controller))
+        self.links, self.drop = FlowLayout(*links, spacing=12), DropArea()
+        self.drop.dropped.connect(self._add)
+        vbox(self.drop, self._status, self.links, spacing=2, margin=(12, 8, 12, 6))
+        self.token_row = TurningRow(self.phrase, self.left)
+        Timer(self, TICK_MS, self._tick).start()
+
+    def accepts(self, stop: stops.Stop | None) -> bool:
+        return isinstance(stop, type(self.stop)) and stop.token.digest == self.stop.token.digest
+
+    def show_stop(self, stop: TokenStop) -> None:
+        self.stop, token = stop, stop.token
+        self.problem.show_trouble(token.problem)
+        text = tr("The token has not been saved. Choose another drive or folder.")
+        if token.is_expired:
+            text = tr("This token has expired. Request a new one, and have it signed again.")
+        elif token.saved:
+            text = tr(
+                "The token was saved as {path}. Signed files in that folder are read"
+                " automatically, and you can also drop them here."
+            ).format(path=token.saved.path)
+        self._status.show_text(text)
+        for control in self.drop.findChildren(QPushButton):
+            control.setVisible(not token.is_expired)
+        self._tick()
+
+    def _tick(self) -> None:
+        left = self.stop.token.expires_at - self.controller.context.clock()
+        self.left.show_left(timedelta() if self.stop.token.is_expired else left)
+
+    def _add(self, paths: Sequence[Path]) -> None:
+        if paths:
+            self.answer(lambda runner: runner.add_files(paths))
+
+    def act_words(self) -> str:
+        return tr("Request a new token") if self.stop.token.is_expired else ""
+
+    def note(self) -> str:
+        return tr("Pausing or closing the window cancels this token.")
+
+    def act(self) -> None:
+        self.answer(lambda runner: runner.replace_token())
+
+
+class RegistrationView(TokenView[stops.RegistrationStop]):
+    """The wait for a person's signed token, then the comparison of their key's words."""
+
+    def __init__(self, controller: SetupController, stop: stops.RegistrationStop) -> None:
+        title = tr("{user}, sign the token on your own computer")
+        about = tr(
+            "Open the token in Approver GUI, check that it shows these words, and sign it. Then"
+            " bring back the signed file and your public key."
+        )
+        if stop.key_fingerprint:
+            title = tr("{user}, compare the words of your key")
+            about = tr(
+                "Your signature was verified. Register the key only if your own computer shows"
+                " the same eight words for it."
+            )
+        phrase = ComparisonPhrase(
+            tr("Words of the received key") if stop.key_fingerprint else ""
+        )
+        phrase.show_digest(stop.key_fingerprint or stop.token.digest)
+        super().__init__(controller, stop, title.format(user=stop.user.username), phrase)
+        _introduce(self, stop)
+        self.about.tell(about)
+        warnings = _cautions([stop.warning] if stop.warning else [])
+        self.fill(self.token_row, *warnings, self.problem, None, self.drop)
+        if stop.key_fingerprint:
+            self.drop.hide()
+            self.footer_buttons = (
+                *self.footer_buttons,
+                button(tr("The words differ"), super().act),
+            )
+        self.show_stop(stop)
+
+    def accepts(self, stop: stops.Stop | None) -> bool:
+        is_same_key = (
+            isinstance(stop, stops.RegistrationStop)
+            and stop.key_fingerprint == self.stop.key_fingerprint
+        )
+        return is_same_key and super().accepts(stop)
+
+    def act_words(self) -> str:
+        return super().act_words() or tr("Register key")
+
+    def lacks(self) -> str:
+        is_ready = self.stop.key_fingerprint or self.stop.token.is_expired
+        return "" if is_ready else tr("Waiting for the signed file and the public key...")
+
+    def act(self) -> None:
+        if self.stop.token.is_expired:
+            super().act()
+        else:
+            self.answer(lambda runner: runner.register_key())
+
+
+class ApprovalsView(TokenView[stops.ApprovalsStop]):
+    """The collection of approvals for the admin quorum or the test signature."""
+
+    def __init__(self, controller: SetupController, stop: stops.ApprovalsStop) -> None:
+        title = tr("Approve the test signature")
+        about = tr(
+            "Approvers open the token on their own computers and check these words. The HSM"
+            " signs a harmless text as soon as there are enough approvals."
+        )
+        if stop.step is SetupStep.QUORUM:
+            title = tr("Approve the admin quorum")
+            about = tr(
+                "Admins open the token on their own computers and check these words. The"
+                " quorum is raised as soon as there are enough approvals."
+            )
+        super().__init__(controller, stop, title, ComparisonPhrase())
+        self.phrase.show_digest(stop.token.digest)
+        self.about.tell(about)
+        self._segments, self._people = ApprovalSegments(), ApproverCards(has_rules=False)
+        self.findings = MessagePanel("doubt")
+        for text, act in (
+            (tr("Show QR code..."), self._show_code),
+            (tr("Scan QR code..."), self._scan),
+        ):
+            self.links.addWidget(button(text, act, role="link"))
+        self.fill(
+            self.token_row,
+            self._segments,
+            self.findings,
+            self.problem,
+            self._people,
+            None,
+            self.drop,
+        )
+        self.show_stop(stop)
+
+    def show_stop(self, stop: stops.ApprovalsStop) -> None:
+        super().show_stop(stop)
+        needed, count = stop.tally.needed, stop.tally.needed - stop.tally.missing
+        self.caption.tell(
+            tr("Approvals: {count} of {needed}").format(count=count, needed=needed)
+        )
+        self._segments.show_count(count, needed)
+        states = {True: ("good", tr("Approved")), False: ("waiting", tr("Waiting"))}
+        self._people.show_lines(
+            [
+                ApproverLine(
+                    user.username, *states[user.username in stop.approved], role_name(user.role)
+                )
+                for user in stop.approvers
+            ]
+        )
+        bad = [
+            item
+            for item in stop.tally.findings
+            if item.verdict in (Verdict.DOUBT, Verdict.STOP)
+        ]
+        self.findings.tell("\n".join(dict.fromkeys(translate(item.words) for item in bad)))
+
+    def _show_code(self) -> None:
+        def show(parcel: bytes) -> None:
+            dialog, code = (
+                PlainDialog(tr("Show this QR code to the approvers"), self),
+                CodePanel("token", CODE_PX),
+            )
+            phrase = ComparisonPhrase()
+            phrase.show_digest(self.stop.token.digest)
+            vbox(
+                dialog,
+                code,
+                phrase,
+                FlowLayout(button(tr("Close"), dialog.accept), apart=1),
+                margin=16,
+            )
+            code.show_content(parcel)
+            dialog.open()
+
+        self.work(self.controller.runner.token_parcel, show)
+
+    def take_code(self, content: CodeContent) -> None:
+        self.answer(lambda runner: runner.add_scanned(content))
+
+    def _scan(self) -> None:
+        def take(dialog: ReadCodeDialog, content: CodeContent) -> None:
+            dialog.succeed()
+            self.take_code(content)
+
+        title = tr("Scan the approver's QR code")
+        self.work(require_reader, lambda _none: ReadCodeDialog(title, take, self).open())
+
+
+# --- Permanent choices ---
+
+
+class RaiseQuorumView(StopView[stops.RaiseQuorumStop]):
+    """The confirmation of the admin quorum."""
+
+    act_role = "stop"
+
+    def __init__(self, controller: SetupController, stop: stops.RaiseQuorumStop) -> None:
+        about = tr(
+            "From now on, {value} admins must approve before a user is created, changed or"
+            " deleted. If fewer admins can approve, user management is locked permanently."
+        ).format(value=stop.value)
+        super().__init__(controller, stop, tr("Raise the admin quorum"), about)
+        admins = CaptionedValue(tr("Admins whose key is known to work"), names_of(stop.admins))
+        self.fill(admins, *_cautions((*stop.cautions, UNDO[SetupStep.QUORUM])))
+
+    def act_words(self) -> str:
+        return tr("Raise the admin quorum to {value}").format(value=self.stop.value)
+
+    def act(self) -> None:
+        self.answer(lambda runner: runner.raise_quorum())
+
+
+class KeyView(StopView[stops.KeyStop]):
+    """The confirmation of the key's permanent quorum values."""
+
+    act_role = "stop"
+
+    def __init__(self, controller: SetupController, stop: stops.KeyStop) -> None:
+        key = stop.key
+        about = tr("These values can never be changed. To choose others, click View plan.")
+        super().__init__(controller, stop, tr("Confirm the key's quorum values"), about)
+        users = (key.owner, *key.share_with)
+        count = tr("{count} of {all}") if key.use else tr("none")
+        values = {
+            tr("Key"): f"{key.label} \u00b7 {key.kind.value}",
+            tr("Crypto users"): ", ".join(users),
+            tr("Approvals needed to sign"): count.format(count=key.use, all=len(users)),
+            tr("Approvals needed to manage the key"): count.format(
+                count=key.manage, all=len(users)
+            ),
+        }
+        self.fill(
+            *(CaptionedValue(*item) for item in values.items()), *_cautions(stop.cautions)
+        )
+
+    def act_words(self) -> str:
+        return tr("Generate key {label}").format(label=button_words(self.stop.key.label))
+
+    def act(self) -> None:
+        self.answer(lambda runner: runner.generate_key())
+
+
+# --- The end ---
+
+
+class FinishedView(StopView[stops.FinishedStop]):
+    """The result of the set-up, and what to do next."""
+
+    needs_person = False
+
+    def __init__(self, controller: SetupController, stop: stops.FinishedStop) -> None:
+        super().__init__(controller, stop, tr("Set-up is complete"))
+        last = controller.progress.steps[-1] if controller.progress else None
+        is_proven = last is not None and last.standing is StepStatus.DONE
+        result = MessagePanel(
+            "good" if is_proven else "doubt", words=translate(last.proven if last else None)
+        )
+        report = tr("It lists each step with its evidence. Keep a copy for your auditors.")
+        requests = tr(
+            "Click Finish to connect to the cluster. Then log in as the key's owner and"
+            " choose a file to sign."
+        )
+        link = FlowLayout(
+            button(tr("Set-up report..."), controller.report_asked.emit, role="link")
+        )
+        self.fill(
+            result,
+            *_cautions(stop.warnings),
+            _hint("file", tr("Save the report"), Label(report, role="small", wrap=True), link),
+            _hint(
+                "signed",
+                tr("Request your first signature"),
+                Label(requests, role="small", wrap=True),
+            ),
+        )
+
+    def act_words(self) -> str:
+        return tr("Finish")
+
+    def note(self) -> str:
+        return ""
+
+    def act(self) -> None:
+        self.controller.finish_asked.emit()
+
+
+PEOPLE_VIEWS: StopViews = {
+    stops.FailureStop: FailureView,
+    stops.PasswordStop: PasswordView,
+    stops.VisitStop: VisitView,
+    stops.RegistrationStop: RegistrationView,
+    stops.ApprovalsStop: ApprovalsView,
+    stops.RaiseQuorumStop: RaiseQuorumView,
+    stops.KeyStop: KeyView,
+    stops.FinishedStop: FinishedView,
+}

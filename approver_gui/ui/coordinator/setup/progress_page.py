@@ -1,0 +1,343 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The Progress page: the stages of a set-up, its current stop, and the side card."""
+
+from typing import Any
+
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QHideEvent, QResizeEvent
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from approver_gui.flows.setup.cluster import TearDownPlan
+from approver_gui.flows.setup.plan import SetupPlan
+from approver_gui.flows.setup.stops import (
+    FailureStop,
+    FinishedStop,
+    Milestone,
+    MilestoneProgress,
+    PartState,
+    Progress,
+    Stage,
+)
+from approver_gui.ui.blocks import GAP, SIDE_WIDTH, StatusLine, Surface, show_button_icon
+from approver_gui.ui.coordinator.ceremony_parts import Footer, StepBar, side_margin
+from approver_gui.ui.coordinator.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.context import alert_user
+from approver_gui.ui.coordinator.setup.cluster_stops import CLUSTER_VIEWS
+from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
+from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS
+from approver_gui.ui.coordinator.setup.side_card import MARKS, SideCard
+from approver_gui.ui.coordinator.setup.stop_view import SetupController, StopView, StopViews
+from approver_gui.ui.layouts import (
+    FlowLayout,
+    clear,
+    direction,
+    hbox,
+    marked,
+    reading_order,
+    set_tab_order,
+    vbox,
+    widget_of,
+)
+from approver_gui.ui.page_stack import ScrollArea, scaled
+from approver_gui.ui.panels import MessageBar
+from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.widgets import Heading, Icon, Label, OneLineLabel, button, set_property
+
+BESIDE_PX, LOW_PX, TALL_PX, CARD_PX = 760, 580, 800, 560
+"""The width for two cards side by side, the heights at which the layout changes, and the
+preferred height of the cards in a tall window."""
+
+
+class PausedView(StopView[None]):
+    """The state without a stop: the set-up is paused, or has not been queried yet."""
+
+    needs_person = False
+
+    def __init__(self, controller: SetupController, stop: None) -> None:
+        super().__init__(controller, stop, "")
+
+    def show_stop(self, stop: None) -> None:
+        title, about = tr("Working..."), ""
+        if not self.controller.is_working:
+            title = tr("The set-up is paused")
+            about = tr(
+                "Nothing changes until you continue. No password is in memory, and any open"
+                " token will be replaced."
+            )
+        self.heading.show_text(title)
+        self.about.tell(about)
+
+    def act_words(self) -> str:
+        return tr("Continue the set-up")
+
+    def act(self) -> None:
+        self.controller.open(None, run=True)
+
+
+def _milestone_row(row: MilestoneProgress, plan: SetupPlan) -> QWidget:
+    is_real, admin = not plan.target.is_rehearsal, plan.wishes.admins[0].username
+    automatic = tr("Automatic")
+    slow = tr("Automatic \u00b7 about 10 minutes") if is_real else automatic
+    task, result, hint = {
+        Milestone.CREATED: (
+            tr("Create the cluster and its first HSM"),
+            tr("Cluster and first HSM created"),
+            slow,
+        ),
+        Milestone.VERIFIED: (tr("Verify the HSM"), tr("HSM certificates verified"), automatic),
+        Milestone.SIGNED: (
+            tr("Sign the CSR with the issuing CA"),
+            tr("CSR signed by the issuing CA"),
+            tr("Needs the CA's key"),
+        ),
+        Milestone.BACKED_UP: (
+            tr("Back up the issuing CA"),
+            tr("Issuing CA backed up"),
+            tr("You write down a recovery code"),
+        ),
+        Milestone.INITIALISED: (
+            tr("Initialise the cluster"),
+            tr("Cluster initialised"),
+            tr("You confirm \u00b7 cannot be undone") if is_real else automatic,
+        ),
+        Milestone.CONNECTED: (
+            tr("Connect cloudhsm-cli"),
+            tr("cloudhsm-cli connected"),
+            tr("You confirm") if is_real else automatic,
+        ),
+        Milestone.ACTIVATED: (
+            tr("Activate the cluster"),
+            tr("Cluster activated"),
+            tr("{user} chooses a password").format(user=admin),
+        ),
+        Milestone.HSMS_ADDED: (tr("Add the remaining HSMs"), tr("All HSMs are ready"), slow),
+    }[row.milestone]
+    is_done = row.state is PartState.DONE
+    if is_done:
+        hint = time_of_day(row.done_at) if row.done_at else ""
+    elif row.state is PartState.SKIPPED:
+        hint = tr("Skipped")
+    status = StatusLine(MARKS[row.state], result if is_done else task, wrap=True)
+    set_property(status.words, "role", "" if is_done else "muted")
+    return widget_of(hbox(status, Label(hint, role="small"), grows=0, margin=(14, 0, 14, 0)))
+
+
+def _summary(plan: SetupPlan) -> str:
+    config = plan.wishes
+    admins, users = len(config.admins), len(config.crypto_users)
+    parts = (
+        tr("Rehearsal") if plan.target.is_rehearsal else plan.target.region,
+        tr("1 admin") if admins == 1 else tr("{count} admins").format(count=admins),
+        tr("1 crypto user") if users == 1 else tr("{count} crypto users").format(count=users),
+        config.key.label if config.key else "",
+    )
+    return " \u00b7 ".join(filter(None, parts))
+
+
+class ProgressPage(QWidget):
+    """The page that runs a plan and shows each stop inline."""
+
+    plan_asked = Signal()
+    new_plan_asked = Signal()
+
+    def __init__(self, controller: SetupController) -> None:
+        super().__init__()
+        self._controller = controller
+        self._views: StopViews = {
+            type(None): PausedView,
+            **PEOPLE_VIEWS,
+            **CLUSTER_VIEWS,
+        }
+        self._rows: tuple[MilestoneProgress, ...] = ()
+        self._error = controller.error
+        self.view: StopView[Any] = PausedView(controller, None)
+        self.title, self.summary = Heading(), Label(role="muted", wrap=True)
+        self.view_plan = button(tr("View plan"), self.plan_asked.emit)
+        self.stages, self.side = StepBar(len(Stage)), SideCard(controller)
+        self.trouble, self.notes = MessageBar(), Label(role="small", wrap=True)
+        self.pause = button(tr("Pause"), controller.pause)
+        self.delete = button(tr("Delete cluster..."), self._ask_to_delete)
+        self.new_plan = button(tr("New plan"), self.new_plan_asked.emit)
+        self.note = OneLineLabel()
+        self.primary = button("", lambda: self.view.submit(), role="primary")  # noqa: PLW0108
+        self._lay_out()
+        controller.changed.connect(self._render)
+        controller.drives.looked.connect(self._render_view)
+        controller.idle.connect(self._forget)
+
+    def _lay_out(self) -> None:
+        self._frame, self._main = Surface(""), Surface()
+        self._mark, self._needs_you = (
+            Icon("clock", size=18),
+            Label(tr("Needs you"), role="accent"),
+        )
+        self._slot = vbox(None, self.view, self.trouble, spacing=10, grows=0)
+        self._frame.setLayout(marked(self._mark, self._slot))
+        self._needs_you.setParent(self._frame)
+        self._before, self._after = vbox(), vbox()
+        parts = (self._before, self._frame, self._after, None, self.notes)
+        self._list = vbox(self._main, *parts, margin=12)
+        self._cards = hbox(self._main, self.side, spacing=GAP, grows=0)
+        self._both = widget_of(self._cards)
+        top = hbox(vbox(None, self.title, self.summary, spacing=0), self.view_plan, grows=0)
+        self._inside = vbox(None, top, self.stages, self._both, None)
+        self._area, self._footer = ScrollArea(self._inside), Footer()
+        controls = (self.pause, self.delete, self.new_plan, self.note, self.primary)
+        self._buttons = FlowLayout(*controls, apart=2, spacing=10)
+        self._footer.lines.addLayout(self._buttons)
+        vbox(self, self._area, self._footer, spacing=0, grows=0)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        side, gap = side_margin(self.width()), 8 if self.height() < scaled(LOW_PX) else GAP
+        is_beside, is_tall = self.width() >= scaled(BESIDE_PX), self.height() > scaled(TALL_PX)
+        self._inside.setContentsMargins(side, 3 * GAP if is_tall else gap, side, gap)
+        self._inside.setSpacing(gap * 3 // 4 + 2)
+        self._inside.setStretch(2, int(not is_tall))
+        self._inside.setStretch(3, int(is_tall))
+        self._both.setMinimumHeight(scaled(CARD_PX) if is_tall else 0)
+        for layout in (self._before, self._after, self._list):
+            layout.setSpacing(gap - 2)
+        self._cards.setDirection(direction(beside=is_beside))
+        self.side.setMinimumWidth(scaled(SIDE_WIDTH) if is_beside else 0)
+        self.side.setMaximumWidth(scaled(SIDE_WIDTH) if is_beside else self.maximumWidth())
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        self._forget()
+
+    def _forget(self) -> None:
+        self.view.forget()
+
+    def start(self) -> None:
+        """Move the focus to the stop's first field, or to its title if it has none."""
+        if self.isVisible():
+            first = self.view.first
+            if first is not None and first.isVisible() and first.isEnabled():
+                first.setFocus()
+            else:
+                self.view.heading.begin()
+            QTimer.singleShot(0, self, self._reveal)
+
+    def _reveal(self) -> None:
+        self._area.verticalScrollBar().setValue(0)
+        for widget in (self._frame, self.focusWidget() or self._frame):
+            self._area.ensureWidgetVisible(widget, 0, GAP)
+
+    def _ask_to_delete(self) -> None:
+        controller = self._controller
+        flow = controller.flow
+
+        def ask(plan: TearDownPlan) -> None:
+            dialog = TearDownDialog(controller.context.worker, flow, plan, self)
+            dialog.finished.connect(lambda _result: controller.look())
+            dialog.open()
+
+        controller.pause()  # otherwise the set-up would replace the deleted HSMs
+        controller.work(flow.tear_down_plan, ask)
+
+    def _render(self) -> None:
+        controller, plan = self._controller, self._controller.plan
+        if plan is None:
+            return
+        progress, is_working = controller.progress, controller.is_working
+        cluster = (progress.facts.cluster_id if progress else "") or plan.target.cluster_id
+        title = tr("Setting up {cluster}") if cluster else tr("Setting up a new cluster")
+        is_finished = isinstance(controller.stop, FinishedStop)
+        self.title.show_text(
+            cluster if is_finished and cluster else title.format(cluster=cluster)
+        )
+        self.summary.show_text(_summary(plan))
+        is_new = not self.view.accepts(controller.stop)
+        if is_new:
+            self._replace_view()
+        self._render_stages(progress, plan)
+        self._render_view()
+        self.side.show_progress(progress)
+        self.notes.tell("\n".join(map(translate, progress.notes)) if progress else "")
+        is_stopped = not controller.is_running or isinstance(controller.stop, FailureStop)
+        can_delete = progress is not None and progress.facts.described is not None
+        self.delete.setVisible(can_delete and (is_stopped or bool(self._rows)))
+        self.pause.setVisible(controller.is_running or is_working)
+        self.new_plan.setVisible(self.pause.isHidden())
+        self._footer.waiting.setVisible(is_working)
+        for control in (self.delete, self.view_plan, *self.view.footer_buttons):
+            control.setEnabled(not is_working)
+        set_tab_order((*reading_order(self._inside), *reading_order(self._buttons)))
+        self._render_focus(is_new=is_new)
+
+    def _render_focus(self, *, is_new: bool) -> None:
+        """Disable the view during a job, and give it the focus or show the error afterwards."""
+        error, is_idle = self._controller.error, not self._controller.is_working
+        was_idle = self.view.isEnabled()
+        if was_idle and not is_idle and self.isAncestorOf(self.window().focusWidget() or self):
+            self.title.begin()  # otherwise Qt would move the focus to a button
+        self.view.setEnabled(is_idle)
+        if is_idle and (is_new or not was_idle):
+            self.start()
+        if error is not self._error:
+            self._error = error
+            self.trouble.show_trouble(error)
+            if error and isinstance(self.view.first, QLineEdit):
+                alert_user(self, self.trouble.accessibleName())
+            elif error:
+                self.trouble.setFocus()
+
+    def _replace_view(self) -> None:
+        old, stop = self.view, self._controller.stop
+        old.forget()
+        self.view = self._views[type(stop)](self._controller, stop)
+        self._slot.replaceWidget(old, self.view)
+        self.view.title_line.addWidget(self._needs_you, 0, Qt.AlignmentFlag.AlignTop)
+        self.view.show()
+        for widget in (old, *old.footer_buttons):
+            widget.hide()
+            widget.deleteLater()
+        for control in self.view.footer_buttons:
+            self._buttons.insert(self._buttons.indexOf(self.note), control, is_apart=False)
+            control.show()
+        self.view.button_asked.connect(self.primary.setFocus)
+        self.view.changed.connect(self._render_footer)
+        self.view.changed.connect(self._controller.note_input)
+        if self.view.needs_person:
+            alert_user(self, self.view.heading.accessibleName())
+
+    def _render_stages(self, progress: Progress | None, plan: SetupPlan) -> None:
+        names = (tr("Cluster"), tr("People"), tr("Key"), tr("Test signature"))
+        stages = progress.stages if progress else dict.fromkeys(Stage, PartState.LATER)
+        stage = (progress.stage or Stage.TEST_SIGNATURE) if progress else Stage.CLUSTER
+        marks = [MARKS[stages[item]] if item in stages else "next" for item in Stage]
+        self.stages.show_steps(names, marks, list(Stage).index(stage))
+        rows = progress.milestones if progress and stage is Stage.CLUSTER else ()
+        if rows != self._rows:
+            self._rows, layout = rows, self._before
+            clear(self._before)
+            clear(self._after)
+            for row in rows:
+                if row.state is PartState.CURRENT:
+                    layout = self._after
+                else:
+                    layout.addWidget(_milestone_row(row, plan))
+        set_property(self._frame, "panel", "tint" if rows else "")
+        self._frame.setContentsMargins(*((13, 10, 13, 12) if rows else (8, 4, 8, 4)))
+        set_property(self.view.heading, "role", "question" if rows else "finding")
+        self._mark.setVisible(bool(rows))
+        self._needs_you.setVisible(bool(rows) and self.view.needs_person)
+        self._list.setStretch(1, int(not rows))
+        self._list.setStretch(3, int(bool(rows)))
+
+    def _render_view(self) -> None:
+        if self._controller.plan and self.view.accepts(self._controller.stop):
+            self.view.show_stop(self._controller.stop)
+            self._render_footer()
+
+    def _render_footer(self) -> None:
+        view, is_working = self.view, self._controller.is_working
+        label, lacking = view.act_words(), view.lacks()
+        self.primary.setText(label)
+        self.primary.setVisible(bool(label))
+        self.primary.setEnabled(not (lacking or is_working))
+        self.primary.setAccessibleDescription(lacking)
+        set_property(self.primary, "role", view.act_role)
+        show_button_icon(self.primary, view.act_icon)
+        self.note.tell(tr("Working...") if is_working else lacking or view.note())

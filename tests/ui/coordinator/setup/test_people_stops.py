@@ -1,0 +1,241 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the stops for errors, passwords, visits, approvals and quorum values."""
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QDialog, QMenu, QPushButton
+
+from approver_gui.errors import HsmOutcomeUnknownError
+from approver_gui.flows.code_exchange import content_of, last_answer
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.hsm.requests import CreateUser, RegisterQuorumKey
+from approver_gui.hsm.types import Role
+from approver_gui.text import say
+from approver_gui.tokens.codec import parse
+from approver_gui.ui.codes import CodePanel
+from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
+from approver_gui.ui.dialogs import SecretField
+from tests.flows.cluster_harness import after
+from tests.flows.setup.harness import USERS, WISHES
+from tests.hsm.approvers import approved, key_of
+from tests.journeys.test_accessibility import unheard
+from tests.journeys.test_small_screen import complaints
+from tests.ui.coordinator.setup.stage import SetupStage
+from tests.ui.findings import told
+
+
+@pytest.fixture
+def visiting(stage: SetupStage) -> SetupStage:
+    """Provide a set-up that has the admin's password and waits for user2."""
+    stage.backstage.placed()
+    stage.resume()
+    stage.enter_password()
+    return stage
+
+
+@pytest.fixture
+def approving(stage: SetupStage) -> SetupStage:
+    """Provide a set-up that waits for approvals of the test signature."""
+    stage.backstage.with_key()
+    stage.resume()
+    stage.enter_password()
+    return stage
+
+
+def button_of(stage: SetupStage, label: str) -> QPushButton:
+    buttons = stage.page.progress.findChildren(QPushButton)
+    (button,) = (item for item in buttons if item.text() == label and item.isVisible())
+    return button
+
+
+def choose_from_menu(stage: SetupStage, label: str, entry: str) -> None:
+    (button := button_of(stage, label)).click()
+    menu = button.findChild(QMenu)
+    next(action for action in menu.actions() if action.text().startswith(entry)).trigger()
+    menu.close()
+    stage.settle()
+
+
+def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
+    stage.backstage.placed()
+    stage.resume()
+    window, problems = stage.page.window(), []
+
+    def press_enter(text: str = "") -> None:
+        problems.extend((*complaints(type(stage.stop).__name__, window), *unheard(window)))
+        QTest.keyClicks(window.focusWidget(), text)
+        QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
+        stage.settle()
+
+    for name in ("admin", "user2", "user3", "user1"):
+        assert stage.stop.user.username == name
+        press_enter(f"word of {name}")
+        press_enter(f"word of {name}")
+        if name != "admin":
+            stage.write_reply()
+            stage.poll()
+            press_enter()
+    press_enter()
+    stage.approve("user2", "user3")
+    assert stage.view.heading.text() == "Set-up is complete"
+    press_enter()
+    assert stage.context.connection == stage.backstage.target.connection
+    assert problems == []
+
+
+def test_visit_explains_password_and_requires_valid_repetition(visiting):
+    progress, (first, again) = visiting.page.progress, visiting.view.password.fields
+    assert "Anyone who knows 2 crypto users' passwords has a quorum." in told(visiting.view)
+    for typed, repeated, hint in (
+        ("a:b c d e f", "a:b c d e f", "colon"),
+        ("word of user2", "word", "again"),
+        ("word of user2", "wort", "do not match"),
+    ):
+        first.setText(typed)
+        again.setText(repeated)
+        visiting.view.submit()
+        assert hint in progress.note.text()
+        assert not progress.primary.isEnabled()
+    visiting.type_password()
+    assert progress.note.text() == "The token will be saved to stick."
+    progress.primary.click()
+    assert (first.text(), again.text()) == ("", "")
+    visiting.settle()
+    assert visiting.backstage.asked_for(CreateUser) == 1
+
+
+def test_wrong_password_is_reported_and_field_keeps_focus(stage):
+    stage.backstage.with_users()
+    stage.resume()
+    stage.type_password("not the password")
+    stage.press()
+    stage.poll()
+    field = stage.page.window().focusWidget()
+    assert stage.page.progress.trouble.isVisible()
+    assert (type(field), field.text()) == (SecretField, "")
+    stage.enter_password()
+    assert not stage.page.progress.trouble.isVisible()
+
+
+def test_token_goes_to_plan_folder_without_drive(visiting):
+    visiting.drives = ()
+    visiting.poll()
+    visiting.enter_password()
+    assert visiting.stop.token.saved.path.parent == visiting.folder / "exchange"
+
+
+def test_one_of_several_drives_must_be_chosen(visiting):
+    (other := visiting.folder / "other").mkdir()
+    visiting.drives += (other,)
+    visiting.type_password()
+    visiting.poll()
+    assert not visiting.page.progress.primary.isEnabled()
+    choose_from_menu(visiting, "Choose a drive or folder...", "other")
+    visiting.press()
+    assert visiting.stop.token.saved.path.parent == other
+    choose_from_menu(visiting, "Choose a drive or folder...", "stick")
+    assert visiting.stop.token.saved.path.parent == visiting.stick
+
+
+def test_key_is_registered_only_after_its_words_are_shown(visiting):
+    visiting.enter_password()
+    assert " ".join(visiting.view.phrase.words) == visiting.stop.token.words
+    assert not visiting.page.progress.primary.isEnabled()
+    signed, _key = visiting.write_reply(folder=visiting.folder)
+    (wrong := visiting.folder / "wrong.pem").write_bytes(key_of("user3").public.pem())
+    visiting.view.drop.dropped.emit([signed, wrong])
+    visiting.settle()
+    assert "does not match the key" in told(visiting.page.progress.trouble)
+    assert not visiting.page.progress.primary.isEnabled()
+    visiting.write_reply()
+    visiting.poll()
+    assert visiting.stop.key_fingerprint == key_of("user2").public.fingerprint()
+    assert " ".join(visiting.view.phrase.words) == visiting.stop.key_words
+    assert not visiting.page.progress.trouble.isVisible()
+    assert visiting.backstage.asked_for(RegisterQuorumKey) == 0
+    visiting.press("Register key")
+    assert visiting.page.progress.side.heading.text() == "1 of 3 keys registered"
+
+
+def test_another_persons_key_causes_warning_and_can_be_refused(visiting):
+    visiting.visit()
+    visiting.enter_password()
+    visiting.write_reply(signer="user2")
+    visiting.poll()
+    assert "This key already belongs to crypto-user/user2" in told(visiting.view)
+    visiting.click(button_of(visiting, "The words differ"))
+    assert visiting.stop.key_fingerprint is None
+    assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
+
+
+def test_expired_token_is_replaced(visiting):
+    visiting.enter_password()
+    words = visiting.view.phrase.words
+    assert visiting.view.left.face.text() == "10:00"
+    visiting.clock.move(minutes=11)
+    visiting.poll()
+    assert visiting.view.left.state.text() == "expired"
+    visiting.press("Request a new token")
+    assert visiting.view.left.face.text() == "10:00"
+    assert visiting.view.phrase.words != words
+
+
+def test_choosing_another_person_discards_typed_password(visiting):
+    visiting.type_password()
+    choose_from_menu(visiting, "Choose another person...", "user3")
+    assert visiting.view.heading.text() == "user3, choose your password"
+    assert not any(field.text() for field in visiting.page.findChildren(SecretField))
+
+
+def test_unknown_outcome_stops_and_change_is_not_repeated(visiting):
+    error = HsmOutcomeUnknownError(say("No response"), say("It timed out."), say("Check it."))
+    visiting.backstage.troubles[RegisterQuorumKey] = after(error)
+    visiting.visit()
+    visiting.poll()
+    assert told(visiting.page.progress).count("It timed out.") == 1
+    visiting.press("Check the cluster and continue")
+    assert visiting.stop.user.username == "user3"
+    assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
+
+
+def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
+    admins = tuple(UserConfig(name, Role.ADMIN) for name in ("admin", "officer1"))
+    config = replace(WISHES, users=(*admins, *WISHES.users), admin_quorum=2, declined="")
+    stage.backstage.registered(config, ("admin", "officer1", *USERS))
+    stage.resume(config)
+    stage.enter_password()
+    stage.approve("admin", role="admin")
+    assert stage.view.caption.text() == "Approvals: 1 of 2"
+    assert dict(stage.facts.survey.quorum_values)["user"] == 1
+    stage.approve("officer1", role="admin")
+    assert dict(stage.facts.survey.quorum_values)["user"] == 2
+
+
+def test_token_and_approval_are_exchanged_as_qr_codes(approving):
+    approving.click(button_of(approving, "Show QR code..."))
+    shown = approving.dialog(QDialog)
+    assert shown.findChild(CodePanel).view.codes
+    shown.accept()
+    token = parse(approved(approving.stop.token.saved.path.read_bytes(), "user2"))
+    approving.view.take_code(content_of(last_answer(token, None)))
+    approving.settle()
+    assert approving.stop.approved == ("user2",)
+
+
+def test_enter_does_not_confirm_permanent_values(approving):
+    controller = approving.page.controller
+    views = (
+        KeyView(controller, stops.KeyStop(WISHES.key, ())),
+        RaiseQuorumView(controller, stops.RaiseQuorumStop(2, WISHES.admins, ())),
+    )
+    assert "2 of 3" in told(views[0])
+    for view in views:
+        view.setParent(approving.page)
+        view.show()
+        view.heading.setFocus()
+        QTest.keyClick(view.heading, Qt.Key.Key_Return)
+        assert not controller.is_working
