@@ -45,6 +45,7 @@ class OutgoingReply:
     code: bytes  # the content of its QR code; empty if it must be returned as a file
     is_rejection: bool = False
     files: tuple[str, ...] = ()  # the names of the saved tokens of a transaction with several
+    key_fingerprint: bytes = b""  # of the key that signed
 
 
 def _signed(result: Result) -> TokenSigned:
@@ -87,13 +88,15 @@ class SavedView(QWidget):
             FlowLayout(self._position, self.previous_reply, self.next_reply, apart=2)
         )
         self.words, self.stick = ComparisonPhrase(), EjectNotice()
+        self.key_words = ComparisonPhrase(tr("Words of your key"))
         self._afterwards = Label(role="muted", wrap=True)
         self.files = Label(role="small", wrap=True, focus=True)
         self.problem = MessagePanel("doubt")
         self.where = Label(role="small", wrap=True, focus=True)
         self.details = Disclosure(tr("Technical details"), self.where)
         card = Surface()
-        parts = (self._pager, self.subject, self.status, self.words, self.stick, self.problem)
+        phrases = (self.words, self.key_words)
+        parts = (self._pager, self.subject, self.status, *phrases, self.stick, self.problem)
         below = (self.files, self._afterwards, self.code.controls, None, self.details)
         vbox(card, *parts, *below, spacing=8, margin=GAP)
         self.next = button("", role="primary")
@@ -146,6 +149,7 @@ class SavedView(QWidget):
                     one.opened,
                     (has_codes and answer_to(one)) or b"",
                     files=_token_names(result),
+                    key_fingerprint=one.card.fingerprint,
                 )
                 for one, result in zip(signed, results, strict=True)
             ),
@@ -224,6 +228,11 @@ class SavedView(QWidget):
             )
         self.files.tell(_describe_files(reply.files))
         self.words.show_digest(opened.comparison_digest)
+        # After a registration, the coordinator compares the key's words, not the token's.
+        registers = isinstance(opened.token, RegistrationToken) and not reply.is_rejection
+        self.words.setVisible(not registers)
+        self.key_words.setVisible(registers)
+        self.key_words.show_digest(reply.key_fingerprint)
         position = tr("Reply {number} of {count}")
         self._position.show_text(position.format(number=self._at + 1, count=len(self.replies)))
         self._pager.setVisible(len(self.replies) > 1)
