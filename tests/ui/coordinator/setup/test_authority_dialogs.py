@@ -12,6 +12,7 @@ from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.keys.store import Protection
 from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportCaCertificateDialog,
+    ImportDialog,
     MakeDialog,
     RequestCertificateDialog,
     RestoreAuthorityDialog,
@@ -19,12 +20,22 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
 )
 from approver_gui.ui.recovery_code import RecoveryCodeDialog
 from tests.cluster.authority_harness import a_request
+from tests.flows.setup.harness import authority_pair
 from tests.journeys.test_accessibility import unheard
 from tests.journeys.test_small_screen import complaints
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.coordinator.setup.two_machines import ask, certify, complete, make_root, opened
+from tests.ui.coordinator.setup.two_machines import (
+    ask,
+    certify,
+    complete,
+    fill_in,
+    make_root,
+    opened,
+)
 from tests.ui.findings import told
+from tests.ui.habit import holding, type_everywhere
+from tests.ui.onlooker import type_twice
 
 
 @pytest.fixture
@@ -104,6 +115,52 @@ def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage
     stage.confirm(dialog)
     assert "contains a CSR" in told(dialog.trouble)
     dialog.close()
+
+
+def test_ca_is_created_after_an_invalid_country_is_corrected(stage, below):
+    below.make.click()
+    dialog = stage.dialog(MakeDialog)
+    stage.settle()
+    fill_in(dialog, "issuer", "Example issuing authority")
+    dialog.country.setText("d1")
+    stage.confirm(dialog)
+    assert "country" in told(dialog.trouble)
+    dialog.country.setText("de")
+    stage.confirm(dialog)
+    assert below.chosen.card.subject == "C=DE, CN=Example issuing authority"
+    assert "Back it up" in told(below.said)
+
+
+def open_import(stage, listed) -> ImportDialog:
+    """Open the import dialog and choose a CA's key and certificate."""
+    listed.bring.click()
+    dialog = stage.dialog(ImportDialog)
+    stage.settle()
+    fields = {"ca.key": dialog.key, "ca.crt": dialog.certificate}
+    for (name, field), data in zip(fields.items(), authority_pair(), strict=True):
+        (stage.stick / name).write_bytes(data)
+        field.take(stage.stick / name)
+    return dialog
+
+
+def test_ca_is_imported_from_a_key_file_without_a_passphrase(stage, below):
+    dialog = open_import(stage, below)
+    dialog.name.setText("ours")
+    type_twice(dialog.passphrase)
+    stage.confirm(dialog)
+    assert backup_cells(below) == {"ours": "no backup"}
+
+
+def test_ca_passphrase_is_never_stored(stage, below):
+    def making() -> MakeDialog:
+        below.make.click()
+        return stage.dialog(MakeDialog)
+
+    subject = ["Common Name (CN)", "Organisation (optional)"]
+    assert type_everywhere(stage, making) == ["Local name", *subject]
+    assert type_everywhere(stage, lambda: open_import(stage, below)) == ["Local name"]
+    assert holding(stage.folder) == []
+    assert below.care.cards() == ()
 
 
 @pytest.fixture
