@@ -169,7 +169,7 @@ def list_chosen(
     Raises RefusedError if there are none, or more than fit in the queue. A transaction counts
     as one file.
     """
-    files = with_folders(with_batch_folders(chosen))
+    files = with_folders(with_batch_folders(chosen), registrations=True)
     if len(files) > MAX_CHOSEN:  # refused without reading the sheets or the journal
         raise too_many_files(len(files))
     rows = list_files(files, journal, now)
@@ -253,7 +253,7 @@ def files_on(drives: Iterable[Path], received: Path) -> tuple[Path, ...]:
     paths: list[Path] = []
     for folder in (*with_batch_folders(tuple(drives)), *scans):
         with suppress(ApproverError):  # the user did not choose this folder
-            paths += with_folders((folder,)) if folder.is_dir() else ()
+            paths += with_folders((folder,), registrations=True) if folder.is_dir() else ()
     return tuple(paths)
 
 

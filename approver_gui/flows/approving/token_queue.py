@@ -15,9 +15,9 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError, OtherFileError, RefusedError, TokenFileError
 from approver_gui.flows.files import read_file, unreadable
-from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
+from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import say
-from approver_gui.tokens.codec import digests, parse
+from approver_gui.tokens.codec import comparison_digest, digests, parse
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 
@@ -122,14 +122,20 @@ def too_many_files(count: int) -> RefusedError:
 MAX_NAMES = 2_000  # only this many files of a folder are examined; real batches are smaller
 
 
-def with_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
+def with_folders(chosen: Sequence[Path], *, registrations: bool = False) -> tuple[Path, ...]:
     """Return the chosen paths, with each folder replaced by the token files in it.
 
     Approvers save signed files in the same folder as the tokens. If several files contain the
     same token, only the one with the fewest approvals is returned. For a folder without tokens,
     its receipts are returned. Raises RefusedError if there are neither.
+
+    If ``registrations`` is true, unsigned registration tokens are included. They must never be
+    signed as part of a batch.
     """
-    inside = (_tokens_in(path) if path.is_dir() else (path,) for path in chosen)
+    inside = (
+        _tokens_in(path, registrations=registrations) if path.is_dir() else (path,)
+        for path in chosen
+    )
     paths = tuple(dict.fromkeys(chain.from_iterable(inside)))
     if not paths:
         raise RefusedError(
@@ -152,7 +158,7 @@ def with_batch_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
     return tuple(paths)
 
 
-def _tokens_in(folder: Path) -> tuple[Path, ...]:
+def _tokens_in(folder: Path, *, registrations: bool) -> tuple[Path, ...]:
     try:
         files = sorted(path for path in folder.iterdir() if path.is_file())[:MAX_NAMES]
     except OSError as error:
@@ -176,6 +182,9 @@ def _tokens_in(folder: Path) -> tuple[Path, ...]:
             ):
                 (digest,), this = digests(token), (len(signed), path)
                 best[digest] = min(this, best.get(digest, this))
+            case RegistrationToken(entries=entries) if registrations:
+                if not any(entry.signature for entry in entries):
+                    best.setdefault(comparison_digest(token), (0, path))
             case _:
                 continue
     return tuple(sorted(path for _signed, path in best.values()) or receipts)
