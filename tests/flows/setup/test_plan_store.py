@@ -3,6 +3,7 @@
 
 import shlex
 import tarfile
+from collections import Counter
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
@@ -13,18 +14,28 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.key_purposes import read_key_purposes, record_purpose
 from approver_gui.flows.ceremony.operations import KeyKind, KeyName
 from approver_gui.flows.cluster_connection import OverSsh
+from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.flow import open_setup
+from approver_gui.flows.setup.plan import PURPOSES
 from approver_gui.flows.setup.plan_checks import inspect_cluster
 from approver_gui.flows.setup.plan_draft import AuthoritySource, draft_of
 from approver_gui.flows.setup.plan_review import Topic, locked_topics, problems
 from approver_gui.flows.setup.plan_store import PlanStore, recover_setup
 from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.flows.setup.runner import SetupRunner
 from approver_gui.flows.setup.target import target_text
 from approver_gui.hsm.types import Role
+from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.payloads.formats import Purpose
 from approver_gui.settings import AppFolders, load
+from approver_gui.signing.rsa_key import from_der
+from approver_gui.signing.token_file import Approval
+from approver_gui.tokens import codec, operation_file
+from tests.flows.cluster_harness import word
 from tests.flows.setup.harness import USERS, WISHES, SetupHarness, login
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of
+from tests.flows.setup.runs import Run
+from tests.hsm.approvers import key_of
 
 RELEASED = Path(__file__).parents[2] / "data/released-setups-0.2.0.tar.xz"
 
@@ -192,3 +203,63 @@ def test_planned_purpose_is_recorded_once_and_only_for_its_cluster(harness):
     )
     assert read_key_purposes(journal, cluster).of(KeyName(key.reference)) == {Purpose.PAYMENTS}
     assert read_key_purposes(journal, None).uses == ()
+
+
+class PlannedRun(Run):
+    """A run of a given plan in a set-up harness, with that harness's passwords."""
+
+    def __init__(self, harness, plan):
+        self.drive, self.backups = harness.folder / "usb", harness.folder / "ca"
+        self.drive.mkdir()
+        self.backups.mkdir()
+        store = PlanStore(harness.places)
+        store.save(plan)
+        self.runner = SetupRunner(store.load(), ports_of(harness), store.save)
+        self.runner.use_folder(self.drive)
+
+    def sign(self, stop, *names):
+        """Sign the token and its sheet, with the keys from the test data if it has them."""
+        if not isinstance(stop, stops.ApprovalsStop):
+            super().sign(stop, *names)
+            return
+        path = stop.token.saved.path
+        token = codec.parse(path.read_bytes())
+        sheet = operation_file.parse_operation(path.with_suffix(".sheet.json").read_bytes())
+        for name in names:
+            file = self.drive.with_name(f"{name}.der")
+            key = from_der(file.read_bytes(), trusted=True) if file.exists() else key_of(name)
+            token = token.with_approval(Approval(name, "crypto-user", key.sign(token.digest)))
+            signed_sheet = operation_file.dump(sheet.signed(signature_of(key, sheet)))
+            (self.drive / f"{name}.signed.sheet.json").write_bytes(signed_sheet)
+        (self.drive / "signed.json").write_bytes(codec.dump(token))
+
+    def answer(self, stop):
+        if isinstance(stop, stops.PasswordStop):
+            self.runner.give_password(word(stop.user.username))
+        elif isinstance(stop, stops.VisitStop) and stop.needs_password:
+            self.runner.begin_visit(word(stop.user.username))
+        else:
+            super().answer(stop)
+
+
+@pytest.mark.parametrize(
+    "released", ["fetched", "signed", "one-user", "registered", "key"], indirect=True
+)
+def test_released_setup_continues_to_the_end_without_repeating_a_change(released):
+    draft = recover(released).draft
+    for name in USERS[len(draft.crypto_users) :]:
+        draft = draft.with_person(name, Role.CRYPTO_USER)
+    PlannedRun(released, draft.plan()).until(stops.FinishedStop)
+    acts = Counter(released.acts())
+    once = ("authority_chosen", "csr_signed", "activation_begun", "key_making_begun")
+    assert [acts[act] for act in (*once, "execution_begun")] == [1] * 5
+    assert (acts["user_creation_begun"], acts["hsm_creation_begun"]) == (3, 2)
+
+
+@pytest.mark.parametrize("purpose", PURPOSES)
+def test_defaults_lead_to_a_verified_test_signature(tmp_path, purpose):
+    plan = a_draft(tmp_path).with_purpose(purpose).plan()
+    with closing(SetupHarness(tmp_path, hsms=None)) as harness:
+        harness.state_file = plan.target.connection.state_file
+        facts = PlannedRun(harness, plan).until(stops.FinishedStop).facts
+    assert (facts.rehearsed.approvers, facts.roster.policy) == (USERS[:2], plan.policy)
