@@ -132,6 +132,7 @@ class PlanDraft:
 
     authority: AuthoritySource = AuthoritySource.CREATE
     existing_authority: str = ""  # the name of the CA, for EXISTING
+    saved_authority: str = ""  # the name in the opened plan, which uses that CA if it exists
     authority_name: str = "issuing"
     common_name: str = "CloudHSM issuing CA"
     organisation: str = ""
@@ -301,6 +302,11 @@ class PlanDraft:
         taken = {ca_info.name for ca_info in draft.authorities}
         if self.authority_name not in taken:
             return draft
+        if (
+            self.authority is AuthoritySource.CREATE
+            and self.authority_name == self.saved_authority
+        ):
+            draft = draft.with_existing_authority(self.authority_name)
         names = (f"issuing-{number}" for number in count(2))
         return replace(draft, authority_name=next(name for name in names if name not in taken))
 
@@ -600,14 +606,14 @@ def draft_of(plan: SetupPlan, blank: PlanDraft) -> PlanDraft:
             issuer_file=str(config.certificate),
             signed_file=str(config.signed or ""),
         )
-    draft = replace(
+    return replace(
         draft,
+        authority=AuthoritySource.CREATE,
+        authority_name=config.name,
+        saved_authority=config.name,
         common_name=config.common_name,
         organisation=config.organisation,
         country=config.country,
         years=config.years,
         needs_keyring=config.needs_keyring,
-    )
-    if any(ca_info.name == config.name for ca_info in blank.authorities):
-        return draft.with_existing_authority(config.name)
-    return replace(draft, authority=AuthoritySource.CREATE, authority_name=config.name)
+    ).with_authorities(blank.authorities)

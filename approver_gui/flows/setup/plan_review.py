@@ -125,9 +125,15 @@ def _aws_problems(draft: PlanDraft) -> _Remarks:
         return
     is_manual = draft.where is Where.WITHOUT_AWS
     if not _is_valid(aws, draft.region) and (draft.region.strip() or not is_manual):
-        yield say("Region missing or invalid"), say("Enter an AWS region, such as eu-central-1.")
+        yield (
+            say("Region missing or invalid"),
+            say("Enter an AWS region, such as eu-central-1."),
+        )
     if draft.where is not Where.NEW_AWS and not _is_valid(cluster_id_of, draft.cluster_id):
-        yield say("Cluster ID missing or invalid"), say("Enter the cluster's ID, such as cluster-abc234.")
+        yield (
+            say("Cluster ID missing or invalid"),
+            say("Enter the cluster's ID, such as cluster-abc234."),
+        )
     if is_manual:
         return
     if not _is_valid(aws, "eu-central-1", "", draft.profile):

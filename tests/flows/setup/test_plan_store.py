@@ -187,6 +187,14 @@ def test_changes_that_the_existing_cluster_would_refuse_are_problems(harness, tm
         assert [str(problem.title) for problem in problems(changed)] == [title]
 
 
+def test_opened_plan_uses_its_ca_once_it_exists_but_a_new_plan_creates_one(harness, tmp_path):
+    harness.chosen()
+    authorities, new = harness.flow().authorities(), a_draft(tmp_path, authority_name="ours")
+    opened = draft_of(new.plan(), new).with_authorities(authorities)
+    assert (opened.authority, opened.plan()) == (AuthoritySource.EXISTING, new.plan())
+    assert new.with_authorities(authorities).plan().authority.name == "issuing-2"
+
+
 def test_planned_purpose_is_recorded_once_and_only_for_its_cluster(harness):
     key = harness.with_key().key
     flow = open_setup(harness.target, ports_of(harness))
