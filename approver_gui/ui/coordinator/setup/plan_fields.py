@@ -7,7 +7,7 @@ from typing import Any
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QWheelEvent
-from PySide6.QtWidgets import QLayout, QLineEdit, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QWidget
 
 from approver_gui.ui.blocks import Disclosure, Surface
 from approver_gui.ui.fields import ComboBox
@@ -15,6 +15,8 @@ from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_o
 from approver_gui.ui.page_stack import scaled
 from approver_gui.ui.theme import tr
 from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, with_accessible_name
+
+_SHORT_NAME = 12  # in characters; a longer name is elided if its chip does not fit
 
 
 class FieldCell(QWidget):
@@ -50,11 +52,11 @@ def field_row(*cells: QWidget, narrowest: int = 130) -> TurningRow:
     return row
 
 
-def section(title: str, aside: Sequence[QWidget], *rows: QWidget | QLayout) -> Surface:
+def section(title: str, aside: Sequence[QWidget], *rows: QWidget) -> Surface:
     """Return a card with a title, and the widgets ``aside`` at the right of the title."""
     card = Surface()
     heading = FlowLayout(Label(title, role="question"), *aside, apart=len(aside), spacing=6)
-    vbox(card, heading, *rows, margin=(20, 14, 20, 12))
+    vbox(card, heading, *rows, spacing=10, margin=(20, 14, 20, 10))
     return card
 
 
@@ -62,7 +64,11 @@ def disclosure_row(summary: Label, first: Disclosure, *others: Disclosure) -> QW
     """Put several disclosures' links and a summary on one line, above their contents."""
     links = (other.link for other in others)
     line = FlowLayout(first.link, summary, *links, apart=len(others), spacing=10)
-    return widget_of(vbox(None, line, *(part.content for part in (first, *others))))
+    row = widget_of(vbox(None, line, *(part.content for part in (first, *others))))
+    for part in (first, *others):
+        part.setParent(row)  # now empty, but it still connects its link to its content
+        part.hide()
+    return row
 
 
 class ChoiceField(ComboBox):
@@ -70,7 +76,7 @@ class ChoiceField(ComboBox):
 
     def __init__(self) -> None:
         super().__init__()
-        self.set_width_in_characters(6)
+        self.set_width_in_characters(4)
 
     def show_choices(self, choices: Mapping[Any, str], chosen: object) -> None:
         self.offer([(pair, pair[1]) for pair in choices.items()])
@@ -126,7 +132,9 @@ class NameChips(QWidget):
             self._flow.addWidget(widget)
 
     def _chip(self, name: str, *, is_fixed: bool) -> QWidget:
-        chip, line = Surface("chip"), hbox(ElidedLabel(name), spacing=2, margin=(10, 4, 6, 4))
+        label = ElidedLabel(name) if len(name) > _SHORT_NAME else Label(name)
+        margin = (10, 5, 10, 5) if is_fixed else (10, 4, 4, 4)
+        chip, line = Surface("chip"), hbox(label, spacing=2, margin=margin)
         chip.setLayout(line)
         if not is_fixed:
             remove = button("\u00d7", lambda: self._remove(name), role="remove")

@@ -9,8 +9,8 @@ from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QButtonGroup, QLineEdit, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.flows.setup.config import FIRST_ADMIN
 from approver_gui.flows.setup.facts import Facts
@@ -27,7 +27,7 @@ from approver_gui.flows.setup.plan_draft import (
 from approver_gui.flows.setup.plan_review import Topic, locked_topics, name_problem
 from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import ClusterMode, KeyKind
-from approver_gui.ui.blocks import Disclosure
+from approver_gui.ui.blocks import Disclosure, Rule
 from approver_gui.ui.coordinator.operation_forms import cosigner_advice
 from approver_gui.ui.coordinator.setup.plan_fields import (
     ChoiceField,
@@ -77,7 +77,7 @@ class PlanForm(QWidget):
         self._locks: list[tuple[QWidget, Topic]] = []
         self.marks: dict[Topic, Icon] = {}
         self.chips: dict[Role, NameChips] = {}
-        vbox(self, self._where(), self._people(), self._key(), None, spacing=12)
+        self.column = vbox(self, self._where(), self._people(), self._key(), None, spacing=12)
 
     def show_draft(self, draft: PlanDraft, done: Facts | None) -> None:
         """Show a draft, and lock the fields for whatever ``done`` shows to be complete."""
@@ -173,19 +173,15 @@ class PlanForm(QWidget):
     # --- Cards ---
 
     def _where(self) -> QWidget:
-        fixed, group = partial(self._lock, Topic.WHERE), QButtonGroup(self)
+        fixed = partial(self._lock, Topic.WHERE)
         titles = {
             Where.REHEARSAL: tr("Rehearsal"),
             Where.NEW_AWS: tr("New AWS cluster"),
             Where.EXISTING: tr("Existing cluster"),
             Where.WITHOUT_AWS: tr("Without AWS access"),
         }
-        self.places = {where: button(title, role="chip") for where, title in titles.items()}
-        for where, chip in self.places.items():
-            chip.setCheckable(True)
-            chip.toggled.connect(partial(self._on_where, where))
-            group.addButton(fixed(chip))
-        self._renderers.append(lambda draft: self.places[draft.where].setChecked(True))
+        chips = (fixed(self._place(where, title)) for where, title in titles.items())
+        places = widget_of(FlowLayout(*chips, spacing=6))
         region = self._suggesting("region", "eu-central-1")
         self.suggest(region, _REGIONS.split())
         self.cluster_id = self._suggesting("cluster_id", "cluster-abc234")
@@ -200,18 +196,18 @@ class PlanForm(QWidget):
             first.line.setStretch(at, stretch)
         file = self._text("existing_file", tr("Leave empty for a cluster in AWS"))
         existing = fixed(path_cell(tr("Embedded cluster file"), file, ask_file))
-        self._shown_if(lambda draft: draft.where is Where.EXISTING, existing)
+        self._shown_if(lambda draft: draft.where is Where.EXISTING and not self._done, existing)
         self.host_settings = Disclosure(tr("AWS and host settings"), self._host_fields())
-        self._ca_settings = Disclosure(tr("CA settings"), self._authority_fields())
+        ca_settings = Disclosure(tr("CA settings"), self._authority_fields())
         self._renderers.append(self._name_host_settings)
-        more = disclosure_row(
-            self._summary(_host_summary), self.host_settings, self._ca_settings
-        )
-        return section(tr("Where"), tuple(self.places.values()), first, existing, more)
+        more = disclosure_row(self._summary(_host_summary), self.host_settings, ca_settings)
+        return section(tr("Where"), (places,), first, existing, more)
 
-    def _on_where(self, where: Where, is_chosen: bool) -> None:
-        if is_chosen:
-            self._edit(_setter("where"), where)
+    def _place(self, where: Where, title: str) -> QWidget:
+        chip = button(title, lambda: self._edit(_setter("where"), where), role="chip")
+        chip.setCheckable(True)
+        self._renderers.append(lambda draft: chip.setChecked(draft.where is where))
+        return chip
 
     def _name_host_settings(self, draft: PlanDraft) -> None:
         title = tr("Rehearsal settings") if draft.is_rehearsal else tr("AWS and host settings")
@@ -303,10 +299,9 @@ class PlanForm(QWidget):
         )
         parts = {AuthoritySource.CREATE: widget_of(new), AuthoritySource.ELSEWHERE: files}
         for source, part in parts.items():
-            self._shown_if(lambda d, s=source: d.authority is s, part)  # type: ignore[misc]
-            self._lock(Topic.AUTHORITY, part)
+            self._shown_if(partial(_has_source, source), self._lock(Topic.AUTHORITY, part))
         manage = button(tr("Issuing CAs..."), lambda: self.authorities_asked.emit(False))
-        return widget_of(vbox(None, *parts.values(), hbox(manage, None)))
+        return widget_of(vbox(None, Rule(), *parts.values(), hbox(manage, None)))
 
     def _people(self) -> QWidget:
         admins = self._role(
@@ -322,9 +317,10 @@ class PlanForm(QWidget):
             self._quorum("use", "approvers", PlanDraft.with_approvals),
         )
         columns = TurningRow(admins, users, narrowest=250)
-        caption = Label(tr("Reason for no admin quorum"), role="small", wrap=True)
+        columns.line.setSpacing(20)
+        caption = self._summary(lambda _draft: tr("Reason for no admin quorum"))
         reason = with_accessible_name(
-            self._text(_reason, put=_setter("reason")), caption.text()
+            self._text(_reason, put=_setter("reason")), tr("Reason for no admin quorum")
         )
         line = self._lock(Topic.ADMINS, widget_of(hbox(caption, reason, spacing=12, grows=1)))
         self._shown_if(lambda draft: not draft.admin_quorum, line)
@@ -334,7 +330,7 @@ class PlanForm(QWidget):
     def _quorum(self, name: str, people: str, put: Setter | None = None) -> ChoiceField:
         def choices(draft: PlanDraft) -> dict[int, str]:
             able = len(getattr(draft, people))
-            text = tr("{needed} of {able}")
+            text = tr("{needed} of {able}") if able else "{needed}"
             values = sorted({*quorum_choices(able), getattr(draft, name)})
             return {n: text.format(needed=n, able=able) if n else tr("None") for n in values}
 
@@ -376,14 +372,16 @@ class PlanForm(QWidget):
             FieldCell(tr("Owner (requests signatures)"), owner),
             narrowest=170,
         )
-        kind = self._choice("kind", lambda d: {k: k.value for k in (*d.kinds(), d.kind)})
+        kind = self._choice("kind", lambda d: {k: _kind_name(k) for k in (*d.kinds(), d.kind)})
         manage = FieldCell(
             tr("Approvals to manage the key"), self._quorum("manage", "approvers")
         )
-        self._shares = CheckList(tr("Shared with"))
-        self._shares.changed.connect(lambda: self._edit(_with_shares, self._shares.ticked()))
+        self.shares = CheckList(tr("Shared with"))
+        self.shares.list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.shares.list.setTextElideMode(Qt.TextElideMode.ElideMiddle)
+        self.shares.changed.connect(lambda: self._edit(_with_shares, self.shares.ticked()))
         self._renderers.append(self._show_shares)
-        shares = FieldCell(tr("Shared with"), self._shares)
+        shares = FieldCell(tr("Shared with"), self.shares)
         rules = vbox(
             None,
             self._flag(
@@ -404,15 +402,16 @@ class PlanForm(QWidget):
         )
         wallet = Label(cosigner_advice(), role="small", wrap=True)
         self._shown_if(lambda draft: draft.kind is KeyKind.K256, wallet)
-        self._key_settings = Disclosure(tr("Key settings"), settings)
-        more = disclosure_row(self._summary(_key_summary), self._key_settings)
+        more = disclosure_row(
+            self._summary(_key_summary), Disclosure(tr("Key settings"), settings)
+        )
         return section(tr("Signing key"), (), fixed(first), wallet, more)
 
     def _show_shares(self, draft: PlanDraft) -> None:
         others = tuple(dict.fromkeys(n for n in draft.crypto_users if n != draft.owner))
-        self._shares.offer(others)
+        self.shares.offer(others)
         for name in others:
-            self._shares.tick(name, on=name in draft.share_with)
+            self.shares.tick(name, on=name in draft.share_with)
 
 
 # --- Reading and changing a draft's values ---
@@ -451,6 +450,10 @@ def _hsm_choices(draft: PlanDraft) -> dict[int, str]:
     counts = sorted({*range(DEFAULT_HSMS, MOST_HSMS + 1), draft.hsms})
     least = tr("{count} (minimum)").format(count=DEFAULT_HSMS)
     return {count: str(count) for count in counts} | {DEFAULT_HSMS: least}
+
+
+def _has_source(source: AuthoritySource, draft: PlanDraft) -> bool:
+    return draft.authority is source
 
 
 def _authority_of(draft: PlanDraft) -> object:
@@ -521,8 +524,12 @@ def _host_summary(draft: PlanDraft) -> str:
     return " \u00b7 ".join((*parts, place))
 
 
+def _kind_name(kind: KeyKind) -> str:
+    return f"{kind.key_type.upper()} {kind.told}"
+
+
 def _key_summary(draft: PlanDraft) -> str:
-    parts = [draft.kind.value]
+    parts = [_kind_name(draft.kind)]
     parts.append(tr("can be deleted") if draft.destroyable else tr("protected from deletion"))
     if draft.use and draft.requires_sheet:
         parts.append(tr("signed sheets required"))

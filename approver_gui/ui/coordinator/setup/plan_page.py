@@ -5,12 +5,14 @@ import shlex
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 
 from PySide6.QtCore import QLocale, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.cluster_connection import TOOL, Connection
 from approver_gui.flows.setup import plan_checks, plan_review
 from approver_gui.flows.setup.cost import hsm_words, price_of
@@ -19,7 +21,7 @@ from approver_gui.flows.setup.flow import CaInfo, authority_manager
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.plan_checks import PlanCheck, check_inputs
 from approver_gui.flows.setup.plan_draft import PLAN_FILE, PlanDraft, Where, draft_of, new_draft
-from approver_gui.flows.setup.plan_review import CostEstimate, NeedKind, Topic
+from approver_gui.flows.setup.plan_review import CostEstimate, NeedKind, PlanRemark, Topic
 from approver_gui.flows.setup.plan_writer import open_plan, save_plan
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.blocks import GAP, SIDE_SHARE, SIDE_WIDTH, Rule, Surface
@@ -47,6 +49,8 @@ from approver_gui.ui.worker import Worker, ignore
 
 Row = tuple[str, str, str]
 """An entry of the side card: its icon's name, its title and its text."""
+_NARROW_SIDE, _ROOMY, _WIDEST = 288, 1100, 1280
+"""The side card's width on a page narrower than _ROOMY, and the content's maximum width."""
 _NEED_ICONS = {NeedKind.PEOPLE: "people", NeedKind.DRIVE: "usb", NeedKind.FILE: "file"}
 
 
@@ -90,10 +94,11 @@ class CostCard(Surface):
         if locale.language() is not QLocale.Language.German:
             locale = QLocale("en")
         amount = f"{price.currency} {locale.toString(int(estimate.per_month))}"
+        hourly = price.per_hsm_hour + Decimal("0.00")  # at least two decimal places
         basis = tr("{hsms} at {currency} {price} per hour each").format(
             hsms=translate(hsm_words(estimate.hsms)),
             currency=price.currency,
-            price=str(price.per_hsm_hour).replace(".", locale.decimalPoint()),
+            price=f"{hourly:f}".replace(".", locale.decimalPoint()),
         )
         if not estimate.is_real:
             basis = tr("A real cluster would cost {amount} per month.").format(amount=amount)
@@ -142,6 +147,7 @@ class PlanPage(Page):
         self.draft = new_draft(context.places, context.clock())
         self.running: PlanDraft | None = None  # the plan of the set-up in progress
         self._done: Facts | None = None
+        self._remarks: dict[Verdict, tuple[PlanRemark, ...]] = {}
         self._checks: tuple[PlanCheck, ...] = ()
         self._checked: object = None  # the inputs that ``_checks`` are valid for
         self._pending: object = None  # the inputs of the latest unfinished checks
@@ -179,18 +185,27 @@ class PlanPage(Page):
         state = vbox(None, *self._state, spacing=0)
         buttons = (self.back, self.start_button)
         note = Icon("note", lambda: colours().muted, 18)
-        footer.setLayout(
-            hbox(note, state, *buttons, spacing=10, margin=(24, 8, 24, 8), grows=1)
-        )
+        self._footer = hbox(note, state, *buttons, spacing=10, grows=1)
+        footer.setLayout(self._footer)
         title = hbox(self.headline, self.open_button, self.save_button, grows=0)
         columns = hbox(ScrollArea(self.form), self._side, spacing=GAP, grows=0)
-        body = vbox(None, title, self.error, columns, spacing=12, margin=(24, 14, 24, 14))
-        body.setStretch(2, 1)
-        vbox(self, body, footer, spacing=0, grows=0)
+        self._body = vbox(None, title, self.error, columns, spacing=12, grows=2)
+        vbox(self, self._body, footer, spacing=0, grows=0)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        self._side.setFixedWidth(min(scaled(SIDE_WIDTH), round(self.width() * SIDE_SHARE)))
+        side = SIDE_WIDTH if self.width() >= scaled(_ROOMY) else _NARROW_SIDE
+        self._side.setFixedWidth(min(scaled(side), round(self.width() * SIDE_SHARE)))
+        margin = max(24, (self.width() - scaled(_WIDEST)) // 2)
+        self._body.setContentsMargins(margin, 14, margin, 14)
+        self._footer.setContentsMargins(margin, 8, margin, 8)
         super().resizeEvent(event)
+
+    def focusNextPrevChild(self, next: bool) -> bool:  # noqa: A002 - Qt's name
+        """Update the Tab order first, because chips and remarks are created during editing."""
+        first = (self.headline, self.open_button, self.save_button, self.error)
+        inner = (*reading_order(self.form.column), *reading_order(self._summary))
+        set_tab_order((*first, *inner, self.check_button, self.back, self.start_button))
+        return super().focusNextPrevChild(next)
 
     # --- Choosing what to edit ---
 
@@ -247,6 +262,8 @@ class PlanPage(Page):
         def show(draft: PlanDraft) -> None:
             self.show_draft(draft)
             self._is_from_file = True
+            if draft.tool != TOOL or draft.host.prefix:  # show the programs that it would run
+                self.form.host_settings.set_open(True)
             self._check()
 
         if path := ask_file(self, tr("Open a plan"), tr("Plans (*.toml);;All files (*)")):
@@ -323,7 +340,8 @@ class PlanPage(Page):
         draft, ports, inputs = self.draft, self.context.office, self._inputs()
         if ports is None:
             return
-        if draft.where is Where.EXISTING and self._listed != (draft.region, draft.profile):
+        lists = draft.where is Where.EXISTING and not (draft.is_rehearsal or self.running)
+        if lists and self._listed != (draft.region, draft.profile):
             self._listed = draft.region, draft.profile
             self._checker.run(
                 lambda: [item.cluster_id for item in plan_checks.list_clusters(draft, ports)],
@@ -334,11 +352,13 @@ class PlanPage(Page):
             return
         self._pending, inspects = inputs, self._needs_inspection()
 
-        def job() -> tuple[Facts | None, tuple[PlanCheck, ...]]:
-            inspected = plan_checks.inspect_cluster(draft, ports) if inspects else draft
-            return inspected.facts if inspects else None, plan_checks.check_plan(
-                inspected, ports
-            )
+        state = self.context.state
+        is_connected = self.context.connection == draft.connection()
+        keys = state.survey.keys if isinstance(state, LoggedIn) and is_connected else ()
+
+        def job() -> tuple[PlanDraft | None, tuple[PlanCheck, ...]]:
+            inspected = plan_checks.inspect_cluster(draft, ports, keys) if inspects else None
+            return inspected, plan_checks.check_plan(inspected or draft, ports)
 
         def failed(error: ApproverError) -> None:
             self._take_checks(
@@ -349,17 +369,17 @@ class PlanPage(Page):
         self._render()
 
     def _take_checks(
-        self, inputs: object, facts: Facts | None, checks: tuple[PlanCheck, ...]
+        self, inputs: object, inspected: PlanDraft | None, checks: tuple[PlanCheck, ...]
     ) -> None:
         if inputs != self._pending:
             return
         draft, wants_start, self._pending = self.draft, self._wants_start, None
         if inputs == self._inputs():
             self._checked, self._checks = inputs, checks
-            if facts:  # keep the people if the user has already entered some
-                draft = (
-                    draft.with_facts(facts) if draft.crypto_users else draft.prefilled(facts)
-                )
+            if inspected and inspected.facts:
+                # Keep the people if the user has already entered some.
+                attach = draft.with_facts if draft.crypto_users else draft.prefilled
+                draft = attach(inspected.facts, inspected.keys)
         self._wants_start = False
         self._show(draft)
         if wants_start and self.isVisible() and self.start_button.isEnabled():
@@ -400,26 +420,24 @@ class PlanPage(Page):
     def _estimate(self) -> CostEstimate:
         return plan_review.estimate(self.draft, price_of(self.context.settings))
 
-    def _rows(self, *verdicts: Verdict) -> list[Row]:
-        """Return the remarks and current check results that have one of the verdicts."""
-        rules = {Verdict.STOP: plan_review.problems, Verdict.DOUBT: plan_review.advice}
+    def _rows(self, verdict: Verdict) -> list[Row]:
+        """Return the remarks and current check results that have a verdict."""
         checks = self._checks if self._checked and self._checked == self._inputs() else ()
-        return [
-            (verdict.value, translate(item.title), translate(item.text))
-            for verdict in verdicts
-            for items in (
-                rules[verdict](self.draft) if verdict in rules else (),
-                [check for check in checks if check.verdict is verdict],
-            )
-            for item in items
-        ]
+        items: list[PlanRemark | PlanCheck] = [*self._remarks.get(verdict, ())]
+        items += (check for check in checks if check.verdict is verdict)
+        return [(verdict.value, translate(item.title), translate(item.text)) for item in items]
 
     def _render(self) -> None:
         draft, running = self.draft, self.running
+        self._remarks = {
+            Verdict.DOUBT: plan_review.advice(draft),
+            Verdict.STOP: plan_review.problems(draft),
+        }
         problems, warnings = self._rows(Verdict.STOP), self._rows(Verdict.DOUBT)
         self.form.show_draft(draft, self._done)
-        marks = {remark.topic: "doubt" for remark in plan_review.advice(draft)}
-        marks |= {remark.topic: "stop" for remark in plan_review.problems(draft)}
+        marks = {
+            item.topic: key.value for key, items in self._remarks.items() for item in items
+        }
         for topic, icon in self.form.marks.items():
             icon.draw(marks.get(topic, "good"))
         self.headline.show_text(tr("Set-up plan") if running else tr("Plan the set-up"))
@@ -434,14 +452,6 @@ class PlanPage(Page):
         self.results.show_rows(self._rows(Verdict.GOOD))
         self._render_checks()
         self._render_footer(len(problems), len(warnings))
-        if layout := self.layout():
-            inner = (
-                *reading_order(self.form.layout() or layout),
-                *reading_order(self._summary),
-            )
-            outer = (self.check_button, self.back, self.start_button)
-            first = (self.headline, self.open_button, self.save_button, self.error)
-            set_tab_order((*first, *inner, *outer))
 
     def _render_checks(self) -> None:
         inputs = self._inputs()
@@ -473,7 +483,7 @@ class PlanPage(Page):
             title, label = tr("The set-up has started."), tr("Apply changes...")
             text = tr("Settings for completed steps can no longer be changed.")
         if problems:
-            text = tr("Correct the problems under Before you start.")
+            text = tr("Correct the problems first.")
         if self.context.office is None:
             problems, text = 1, tr("This window cannot set up a cluster.")
         for state, words in zip(self._state, (title, text), strict=True):
