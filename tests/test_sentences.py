@@ -17,6 +17,7 @@ ABOUT_CERTIFICATES = {
     "cluster/certificates.py",
     "cluster/chains.py",
     "cluster/issuing.py",
+    "ui/coordinator/setup/cluster_stops.py",
 }
 
 

@@ -14,12 +14,12 @@ Prices change and differ by region, so the amount is only an estimate of the AWS
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from decimal import ROUND_HALF_UP, Decimal
+from decimal import ROUND_HALF_UP, Decimal, InvalidOperation
 from enum import Enum
 
 from approver_gui.cluster.port import Description
 from approver_gui.journal import Act, Entry
-from approver_gui.settings import Settings
+from approver_gui.settings import HIGHEST_HSM_PRICE, Settings
 from approver_gui.text import Sentence, say, utc
 
 GONE = "DELETED"
@@ -48,6 +48,20 @@ class Price:
         return message.put(
             price=self.per_hsm_hour, currency=self.currency, source=_SOURCE, date=self.noted_on
         )
+
+
+def parse_price(text: str) -> str:
+    """Convert an entered price to the format used in the settings.
+
+    Raises ValueError if the text is not a valid price.
+    """
+    try:
+        value = Decimal(text.strip().replace(",", "."))
+    except InvalidOperation:
+        raise ValueError(text) from None
+    if not (value.is_finite() and 0 <= value <= HIGHEST_HSM_PRICE):
+        raise ValueError(text)
+    return f"{abs(value).quantize(Decimal('0.0001')).normalize():f}"  # abs() turns -0 into 0
 
 
 def price_of(settings: Settings) -> Price:

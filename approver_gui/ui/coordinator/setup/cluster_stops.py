@@ -307,8 +307,8 @@ class WarningsView(StopView[stops.WarningsStop]):
 
     def __init__(self, controller: SetupController, stop: stops.WarningsStop) -> None:
         about = tr(
-            "These checks confirm that the HSM is genuine and that the CSR contains its own"
-            " key. Your reason appears in the journal and the report."
+            "The checks of the HSM's certificates found these warnings. If you accept them,"
+            " your reason appears in the journal and the report."
         )
         super().__init__(controller, stop, tr("Review the certificate warnings"), about)
         checks = ChecksTable()
@@ -356,8 +356,6 @@ class NewCaView(StopView[stops.PassphraseStop]):
         self.passphrase.first.returnPressed.connect(self.passphrase.again.setFocus)
         self.passphrase.again.returnPressed.connect(self.submit)
         keyring.look()
-        if not controller.runner.plan.authority.needs_keyring:
-            self.protection.alone.setChecked(True)
 
     def _on_protection(self) -> None:
         self.passphrase.protect(alone=self.protection.alone.isChecked())
@@ -369,6 +367,11 @@ class NewCaView(StopView[stops.PassphraseStop]):
     def lacks(self) -> str:
         if not self.passphrase.first.text():
             return tr("Enter the CA passphrase.")
+        if (
+            self.controller.runner.plan.authority.needs_keyring
+            and self.protection.alone.isChecked()
+        ):
+            return tr("The plan requires a keyring for this CA.")
         return self.passphrase.lacks() or self.protection.lacks()
 
     def act(self) -> None:
@@ -385,8 +388,11 @@ class UnlockCaView(StopView[stops.PassphraseStop]):
             "{subject} signs the cluster's CSR. The certificate is checked against the CSR"
             " before it is stored."
         )
-        title = tr("Enter the issuing CA's passphrase")
-        super().__init__(controller, stop, title, about.format(subject=stop.subject))
+        title, subject = (
+            tr("Enter the issuing CA's passphrase"),
+            stop.subject.removeprefix("CN="),
+        )
+        super().__init__(controller, stop, title, about.format(subject=subject))
         self.passphrase = SecretField()
         _input(self, self.passphrase).setMaximumWidth(scaled(FIELD_PX))
         self.lost = Label(role="small", wrap=True)
@@ -652,6 +658,7 @@ class HostView(StopView[stops.HostStop]):
     def __init__(self, controller: SetupController, stop: stops.HostStop) -> None:
         super().__init__(controller, stop, tr("Connect cloudhsm-cli"), translate(stop.note))
         self._shown_address, self._problem = stop.address, ""
+        self._wants_manual = False
         self.address = _input(self, QLineEdit(stop.address, maxLength=100))
         self.address.setMaximumWidth(scaled(FIELD_PX))
         self.address.textChanged.connect(self._preview)
@@ -660,10 +667,24 @@ class HostView(StopView[stops.HostStop]):
         self.advice = MessagePanel("doubt", tr("Recommendation"))
         status = Label(role="muted", wrap=True)
         address = captioned(tr("HSM address"), self.address)
-        self.fill(status, address, self.commands, self.manual, self.advice)
+        self._sudo = _link(tr("Show the commands for sudo"), self._show_manual)
+        parts = (self.commands, FlowLayout(self._sudo), self.manual, self.advice)
+        self.fill(status, address, *parts)
+        self.first = None if stop.address else self.address
         status.tell(translate(stop.status))
         self.footer_buttons = (button(tr("Check again"), partial(self.answer, ignore)),)
         self._show_commands(stop.address, stop.commands)
+
+    def show_stop(self, stop: stops.HostStop) -> None:
+        self.stop = stop
+        if self.controller.error and not self._sudo.isHidden():
+            self._show_manual()
+
+    def _show_manual(self) -> None:
+        self._wants_manual = True
+        self.manual.show()
+        self.manual.copy.setFocus()
+        self._sudo.hide()
 
     def _preview(self, typed: str) -> None:
         address, run = typed.strip(), self.controller.context.worker.run
@@ -684,6 +705,8 @@ class HostView(StopView[stops.HostStop]):
             " computer. sudo asks for your password there. Then click Check again."
         )
         self.manual.show_lines(plan.by_hand, caption)
+        self.manual.setVisible(bool(plan.by_hand) and self._wants_manual)
+        self._sudo.setVisible(bool(plan.by_hand) and not self._wants_manual)
         self.advice.tell("\n".join(translate(step.words) for step in plan.advice))
         self.refresh()
 

@@ -2,7 +2,6 @@
 """The dialogs that the set-up opens, and the one that signs a CSR on a CA's computer."""
 
 from contextlib import suppress
-from decimal import Decimal, InvalidOperation
 from functools import partial
 from pathlib import Path
 from threading import Event
@@ -25,7 +24,7 @@ from approver_gui.flows.setup.flow import (
     Root,
     SetupFlow,
 )
-from approver_gui.settings import HIGHEST_HSM_PRICE, LONGEST_REMINDER_H, Settings
+from approver_gui.settings import LONGEST_REMINDER_H, Settings
 from approver_gui.text import safe_text
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.fields import ChecksTable, RequestKeyField
@@ -38,7 +37,6 @@ from approver_gui.ui.widgets import ElidedLabel, Label, button, set_property, sh
 from approver_gui.ui.worker import Worker
 
 MAX_PASTED = 64 * 1024
-_SMALLEST = Decimal("0.0001")
 
 
 class PasteDialog(TaskDialog):
@@ -134,7 +132,7 @@ class PriceDialog(TaskDialog):
     def lacks(self) -> str:
         lacking = tr("Enter the price as a number, such as 1.50.")
         with suppress(ValueError):
-            _price(self.price.text())
+            cost.parse_price(self.price.text())
             lacking = tr("Enter a currency such as EUR and a date such as 2026-11-25.")
             self._changed()
             return ""
@@ -150,25 +148,11 @@ class PriceDialog(TaskDialog):
         Raises ValueError if a value is not allowed in the settings file.
         """
         changed = self._context.settings.with_price(
-            _price(self.price.text()),
+            cost.parse_price(self.price.text()),
             self.currency.text().strip().upper(),
             self.noted_on.text().strip(),
         )
         return changed.with_cost_reminder(self.every.value())
-
-
-def _price(text: str) -> str:
-    """Convert an entered price to the format used in the settings.
-
-    Raises ValueError if the text is not a valid price.
-    """
-    try:
-        value = Decimal(text.strip().replace(",", "."))
-    except InvalidOperation:
-        raise ValueError(text) from None
-    if not (value.is_finite() and 0 <= value <= HIGHEST_HSM_PRICE):
-        raise ValueError(text)
-    return f"{abs(value).quantize(_SMALLEST).normalize():f}"  # abs() turns -0 into 0
 
 
 def cluster_id_hint(field: QLineEdit, cluster_id: str) -> str:
