@@ -330,7 +330,7 @@ class TokenView(StopView[TokenStop]):
         self._status = Label(role="small", wrap=True)
         choose = lambda: self._add(ask_files(self, tr("Open the returned files")))  # noqa: E731
         links = (button(tr("Add files..."), choose, role="link"), _folder_button(controller))
-        self.links, self.drop = FlowLayout(*links, spacing=12), DropArea()
+        self.links, self.drop = FlowLayout(*links, spacing=12), DropArea(tr("Drop replies here"))
         self.drop.dropped.connect(self._add)
         vbox(self.drop, self._status, self.links, spacing=2, margin=(12, 8, 12, 6))
         self.token_row = TurningRow(self.phrase, self.left)

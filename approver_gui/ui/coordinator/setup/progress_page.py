@@ -5,7 +5,7 @@ from typing import Any
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QHideEvent, QResizeEvent
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QDialog, QLineEdit, QWidget
 
 from approver_gui.flows.setup.cluster import TearDownPlan
 from approver_gui.flows.setup.plan import SetupPlan
@@ -132,6 +132,19 @@ def _summary(plan: SetupPlan) -> str:
         config.key.label if config.key else "",
     )
     return " \u00b7 ".join(filter(None, parts))
+
+
+def _remove(view: StopView[Any]) -> None:
+    """Delete a view, but only after any dialog that it opened, whose code may be running."""
+    dialogs = [dialog for dialog in view.findChildren(QDialog) if dialog.isVisible()]
+    for widget in (view, *view.footer_buttons):
+        widget.hide()
+        if dialogs:
+            dialogs[0].destroyed.connect(widget.deleteLater)
+        else:
+            widget.deleteLater()
+    for dialog in reversed(dialogs):
+        dialog.reject()
 
 
 class ProgressPage(QWidget):
@@ -290,15 +303,14 @@ class ProgressPage(QWidget):
         self._slot.replaceWidget(old, self.view)
         self.view.title_line.addWidget(self._needs_you, 0, Qt.AlignmentFlag.AlignTop)
         self.view.show()
-        for widget in (old, *old.footer_buttons):
-            widget.hide()
-            widget.deleteLater()
+        _remove(old)
         for control in self.view.footer_buttons:
             self._buttons.insert(self._buttons.indexOf(self.note), control, is_apart=False)
             control.show()
         self.view.button_asked.connect(self.primary.setFocus)
         self.view.changed.connect(self._render_footer)
-        self.view.changed.connect(self._controller.note_input)
+        for field in self.view.findChildren(QLineEdit):
+            field.textEdited.connect(lambda _text: self._controller.note_input())
         if self.view.needs_person:
             alert_user(self, self.view.heading.accessibleName())
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QDialog, QMenu, QPushButton
+from PySide6.QtWidgets import QDialog, QFileDialog, QMenu, QPushButton
 
 from approver_gui.errors import HsmOutcomeUnknownError
 from approver_gui.flows.code_exchange import content_of, last_answer
@@ -170,6 +170,15 @@ def test_another_persons_key_causes_warning_and_can_be_refused(visiting):
     visiting.click(button_of(visiting, "The words differ"))
     assert visiting.stop.key_fingerprint is None
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
+
+
+def test_file_chooser_closes_when_reply_is_found(visiting):
+    visiting.enter_password()
+    visiting.write_reply()
+    choosers = visiting.when_modal(QFileDialog, lambda _dialog: visiting.page.controller.poll())
+    visiting.click(button_of(visiting, "Add files..."))
+    assert len(choosers) == 1
+    visiting.press("Register key")
 
 
 def test_expired_token_is_replaced(visiting):
