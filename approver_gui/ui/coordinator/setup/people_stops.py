@@ -327,12 +327,19 @@ class TokenView(StopView[TokenStop]):
     ) -> None:
         super().__init__(controller, stop, title)
         self.phrase, self.left, self.problem = phrase, TimeLeft(), MessageBar()
-        self._status = Label(role="small", wrap=True)
+        self._place, self._status = (
+            Label(role="strong", wrap=True),
+            Label(role="small", wrap=True),
+        )
         choose = lambda: self._add(ask_files(self, tr("Open the returned files")))  # noqa: E731
         links = (button(tr("Add files..."), choose, role="link"), _folder_button(controller))
-        self.links, self.drop = FlowLayout(*links, spacing=12), DropArea(tr("Drop replies here"))
+        self.links, self.drop = (
+            FlowLayout(*links, spacing=12),
+            DropArea(tr("Drop replies here")),
+        )
         self.drop.dropped.connect(self._add)
-        vbox(self.drop, self._status, self.links, spacing=2, margin=(12, 8, 12, 6))
+        text = vbox(None, self._place, self._status, self.links, spacing=2)
+        vbox(self.drop, marked(Icon("usb"), text), margin=(12, 10, 12, 6))
         self.token_row = TurningRow(self.phrase, self.left)
         Timer(self, TICK_MS, self._tick).start()
 
@@ -347,10 +354,12 @@ class TokenView(StopView[TokenStop]):
             text = tr("This token has expired. Request a new one, and have it signed again.")
         elif token.saved:
             text = tr(
-                "The token was saved as {path}. Signed files in that folder are read"
-                " automatically, and you can also drop them here."
+                "Signed files next to {path} are read automatically. You can also drop them"
+                " here."
             ).format(path=token.saved.path)
         self._status.show_text(text)
+        place = tr("Token saved to {folder}").format(folder=drive_name(token.folder))
+        self._place.tell(place if token.saved and not token.is_expired else "")
         for control in self.drop.findChildren(QPushButton):
             control.setVisible(not token.is_expired)
         self._tick()
@@ -396,7 +405,7 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         _introduce(self, stop)
         self.about.tell(about)
         warnings = _cautions([stop.warning] if stop.warning else [])
-        self.fill(self.token_row, *warnings, self.problem, None, self.drop)
+        self.fill(self.token_row, *warnings, self.problem, self.drop)
         if stop.key_fingerprint:
             self.drop.hide()
             self.footer_buttons = (

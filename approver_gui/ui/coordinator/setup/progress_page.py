@@ -114,7 +114,7 @@ def _milestone_row(row: MilestoneProgress, plan: SetupPlan) -> QWidget:
     }[row.milestone]
     is_done = row.state is PartState.DONE
     if is_done:
-        hint = time_of_day(row.done_at) if row.done_at else ""
+        hint = time_of_day(row.done_at).rpartition(":")[0] if row.done_at else ""
     elif row.state is PartState.SKIPPED:
         hint = tr("Skipped")
     status = StatusLine(MARKS[row.state], result if is_done else task, wrap=True)
@@ -188,6 +188,7 @@ class ProgressPage(QWidget):
         self._frame.setLayout(marked(self._mark, self._slot))
         self._needs_you.setParent(self._frame)
         self._before, self._after = vbox(), vbox()
+        self.notes.setContentsMargins(8, 0, 8, 0)
         parts = (self._before, self._frame, self._after, None, self.notes)
         self._list = vbox(self._main, *parts, margin=12)
         self._cards = hbox(self._main, self.side, spacing=GAP, grows=0)
@@ -267,7 +268,7 @@ class ProgressPage(QWidget):
         self._render_stages(progress, plan)
         self._render_view()
         self.side.show_progress(progress)
-        self.notes.tell("\n".join(map(translate, progress.notes)) if progress else "")
+        self.notes.tell(" ".join(map(translate, progress.notes)) if progress else "")
         is_stopped = not controller.is_running or isinstance(controller.stop, FailureStop)
         can_delete = progress is not None and progress.facts.described is not None
         self.delete.setVisible(can_delete and (is_stopped or bool(self._rows)))

@@ -161,6 +161,9 @@ class SideCard(Surface):
             role = tr("Key owner") if person.is_owner else role_name(person.user.role)
             lines.append(ApproverLine(person.user.username, MARKS[person.state], status, role))
         self.people.show_lines(lines)
+        for card in self.people.cards:  # align the status icons
+            widest = max(other.status.sizeHint().width() for other in self.people.cards)
+            card.status.setMinimumWidth(widest)
         held = [
             tr("the password of {user}").format(user=name)
             for name in (progress.passwords_held if progress else ())

@@ -1,14 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for reopening, pausing and leaving a set-up, and for the side card."""
 
+from dataclasses import replace
+
 import pytest
 from PySide6.QtWidgets import QDialog
 
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.flows.cluster_connection import parse_connection
 from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.cost import price_of
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.flows.setup.target import AwsChoice, SetupTarget
 from approver_gui.hsm.requests import CreateUser
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
@@ -230,3 +235,19 @@ def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     controller.turn_to(SETUP)
     visiting.settle()
     assert visiting.facts.survey.user("officer7", "admin")
+
+
+def test_real_cluster_shows_its_cost_and_causes_reminder(stage):
+    cluster_id = "cluster-abc234defgh"
+    stage.plane = plane = stage.backstage.plane
+    described = replace(plane.describe(stage.backstage.cluster_id), cluster_id=cluster_id)
+    plane.describe = lambda _cluster_id: described
+    connection = parse_connection(f"local:tool={stage.folder / 'no-cloudhsm-cli'}")
+    stage.store_plan(target=SetupTarget(AwsChoice("eu-central-1", cluster_id), connection))
+    stage.clock.move(hours=20)
+    controller = stage.open_window()
+    cost = stage.page.progress.side.cost
+    assert cost.isVisible()
+    assert cost.amount.text() == f"EUR {40 * price_of(stage.context.settings).per_hsm_hour:.2f}"
+    assert cost.words.text().startswith("2 HSMs since")
+    assert controller.reminder.isVisible()
