@@ -334,7 +334,7 @@ class TokenView(StopView[TokenStop]):
         choose = lambda: self._add(ask_files(self, tr("Open the returned files")))  # noqa: E731
         links = (button(tr("Add files..."), choose, role="link"), _folder_button(controller))
         self.links, self.drop = (
-            FlowLayout(*links, spacing=12),
+            FlowLayout(*links, spacing=4),
             DropArea(tr("Drop replies here")),
         )
         self.drop.dropped.connect(self._add)

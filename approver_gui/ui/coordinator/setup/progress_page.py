@@ -71,7 +71,7 @@ class PausedView(StopView[None]):
         return tr("Continue the set-up")
 
     def act(self) -> None:
-        self.controller.open(None, run=True)
+        self.controller.resume()
 
 
 def _milestone_row(row: MilestoneProgress, plan: SetupPlan) -> QWidget:
@@ -162,6 +162,7 @@ class ProgressPage(QWidget):
             **CLUSTER_VIEWS,
         }
         self._rows: tuple[MilestoneProgress, ...] = ()
+        self._is_named = False  # whether the current milestone has a row above the view
         self._error = controller.error
         self.view: StopView[Any] = PausedView(controller, None)
         self.title, self.summary = Heading(), Label(role="muted", wrap=True)
@@ -322,15 +323,16 @@ class ProgressPage(QWidget):
         marks = [MARKS[stages[item]] if item in stages else "next" for item in Stage]
         self.stages.show_steps(names, marks, list(Stage).index(stage))
         rows = progress.milestones if progress and stage is Stage.CLUSTER else ()
-        if rows != self._rows:
-            self._rows, layout = rows, self._before
+        is_named = progress is None or isinstance(progress.stop, FailureStop | None)
+        if (rows, is_named) != (self._rows, self._is_named):
+            self._rows, self._is_named, layout = rows, is_named, self._before
             clear(self._before)
             clear(self._after)
             for row in rows:
+                if is_named or row.state is not PartState.CURRENT:
+                    layout.addWidget(_milestone_row(row, plan))
                 if row.state is PartState.CURRENT:
                     layout = self._after
-                else:
-                    layout.addWidget(_milestone_row(row, plan))
         set_property(self._frame, "panel", "tint" if rows else "")
         self._frame.setContentsMargins(*((13, 10, 13, 12) if rows else (8, 4, 8, 4)))
         set_property(self.view.heading, "role", "question" if rows else "finding")

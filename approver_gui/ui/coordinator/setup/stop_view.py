@@ -66,7 +66,7 @@ class SetupController(QObject):
         self._input_at = context.clock()
         self._runner: SetupRunner | None = None
         self._backup_folder: Path | None = None
-        self._jobs = 0
+        self._jobs, self._runs_when_open = 0, False
         self._timer = Timer(self, POLL_MS, self.poll)
 
     @property
@@ -116,38 +116,48 @@ class SetupController(QObject):
             self.answer(lambda runner: runner.use_folder(folder))
         self.changed.emit()
 
-    def open(self, plan: SetupPlan | None, *, run: bool) -> None:
-        """Pause the current set-up, store a plan and then show or run it.
-
-        If ``plan`` is None, the stored plan is read, which the command line may have changed.
-        """
-        earlier, ports, store = (
-            self._runner,
-            self.context.office,
-            PlanStore(self.context.places),
-        )
+    def open(self, plan: SetupPlan, *, run: bool) -> None:
+        """End the current set-up, store a plan, and then show or run it."""
+        earlier, ports = self._runner, self.context.office
+        store = PlanStore(self.context.places)
         if ports is None:
             raise AssertionError("the window offers no set-up without its ports")
-        if plan:
-            self.plan, self.progress, self._runner = plan, None, None
 
-        def create(current: SetupPlan) -> SetupRunner:
+        def create() -> SetupRunner:
             if earlier:
                 earlier.close()
-            current = plan or store.load() or current
-            store.save(current)
-            return SetupRunner(current, ports, store.save)
+            store.save(plan)
+            return SetupRunner(plan, ports, store.save)
 
         def opened(runner: SetupRunner) -> None:
             self._runner = self.context.setup = runner
-            if run:
+            if self._runs_when_open:
                 self.answer(ignore)
             else:
                 self.look()
 
-        if self.plan:
-            self.drives.look()
-            self.work(partial(create, self.plan), opened)
+        self.plan, self.progress, self._runner, self._runs_when_open = plan, None, None, run
+        self.drives.look()
+        self.work(create, opened)
+
+    def resume(self) -> None:
+        """Continue the set-up, unless the command line or another window changed its plan.
+
+        The changed plan is then shown paused.
+        """
+        store, runner = PlanStore(self.context.places), self._runner
+
+        def compare(stored: SetupPlan | None) -> None:
+            if stored and runner and stored != runner.plan:
+                self.open(stored, run=False)
+            else:
+                self.answer(ignore)
+
+        self.drives.look()
+        if runner:
+            self.work(store.load, compare)
+        elif self.plan:  # the plan could not be stored or opened
+            self.open(self.plan, run=True)
 
     def look(self) -> None:
         """Query the cluster without changing it."""
@@ -163,10 +173,10 @@ class SetupController(QObject):
             except ApproverError as error:  # it is paused, but the cluster was not queried
                 if last is None:
                     raise
-                return replace(
-                    last, stop=None, passwords_held=(), is_passphrase_held=False
-                ), error
+                paused = replace(last, stop=None, passwords_held=(), is_passphrase_held=False)
+                return paused, error
 
+        self._runs_when_open = False
         self.idle.emit()
         if self._runner:
             self.work(partial(job, self._runner), self._take_outcome)

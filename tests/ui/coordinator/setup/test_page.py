@@ -251,3 +251,34 @@ def test_real_cluster_shows_its_cost_and_causes_reminder(stage):
     assert cost.amount.text() == f"EUR {40 * price_of(stage.context.settings).per_hsm_hour:.2f}"
     assert cost.words.text().startswith("2 HSMs since")
     assert controller.reminder.isVisible()
+    stage.click(stage.page.progress.new_plan)
+    assert f"A new plan does not delete {cluster_id}" in told(stage.page.notice)
+
+
+def test_plan_changed_elsewhere_is_shown_before_it_runs(stage):
+    stage.store_plan()
+    stage.open_window()
+    changed = stage.store_plan(rehearse=False)
+    stage.press()
+    assert (stage.stop, stage.page.controller.plan) == (None, changed)
+    assert not stage.facts.papers
+
+
+def test_pause_directly_after_start_changes_nothing(stage):
+    stage.open_window()
+    stage.page.plan.started.emit(stage.store_plan())
+    stage.click(stage.page.progress.pause)
+    assert stage.stop is None
+    assert not stage.facts.papers
+
+
+def test_default_plan_continues_with_one_click_after_pause(stage):
+    stage.open_window()
+    draft = stage.page.plan.draft
+    for name in ("alex", "robin", "casey"):
+        draft = draft.with_person(name, Role.CRYPTO_USER)
+    stage.page.plan.started.emit(draft.plan())
+    stage.settle()
+    stage.click(stage.page.progress.pause)
+    stage.press("Continue the set-up")
+    assert isinstance(stage.stop, stops.PassphraseStop)
