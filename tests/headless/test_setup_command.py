@@ -9,28 +9,32 @@ from datetime import timedelta
 
 import pytest
 
+from approver_gui.cluster.certificates import fingerprint
 from approver_gui.cluster.port import (
     AwsClusterState,
     CertificateRole,
     Description,
     HsmOfCluster,
 )
+from approver_gui.flows.cluster_connection import Embedded, host
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.signals import StoppedError
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.refusals import refusal
-from approver_gui.hsm.requests import Activate, RegisterQuorumKey
+from approver_gui.hsm.requests import Activate, CreateUser, RegisterQuorumKey
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens.codec import digests, parse
 from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed_by
 from tests.flows.cluster_harness import after, before, unknown
+from tests.flows.setup.runs import move_to_aws
 from tests.headless.codes import CLUSTER, DONE, LOCKED, REFUSED, TOO_FEW, UNKNOWN, USAGE
 from tests.headless.console import everything_below
 from tests.headless.setup_site import USERS, WORD, NearSite, Site, now
 from tests.hsm.approvers import public_pem, signed
+from tests.hsm.embedded.owned import quick_foundry
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
 
 NAME = "cluster-abc234"
@@ -424,3 +428,102 @@ def test_setup_resumes_after_company_ca_signs_csr(site):
     assert last.code == DONE, last.out + last.err
     assert "execution_done" in site.acts()
     assert site.deed().anchor == issuing + policy + root
+
+
+# --- New clusters and further HSMs ---
+
+
+@pytest.fixture
+def empty_site(tmp_path):
+    """Return a ``Site`` whose cluster has no HSM."""
+    Cluster.create(tmp_path / "bare.cluster", hsms=0, foundry=quick_foundry)
+    site = NearSite(tmp_path)
+    site.write_plan(has_roots=False, more="[host]\nskip = true\n")
+    site.pauses = lambda _seconds: None
+    return site
+
+
+def test_plan_without_id_creates_one_cluster_and_gets_its_id(empty_site):
+    site, plane = empty_site, move_to_aws(empty_site)
+    original = site.plan.read_text()
+    assert "each charged by the hour: 2" in site.run_bare("--dry-run").out
+    ended = site.run()
+    assert (ended.code, "STOP   Verify the HSM" in ended.out) == (REFUSED, True), ended.err
+    assert "Adding an HSM in zone-a. Charges start now." in ended.err
+    assert (
+        site.plan.read_text().replace(f'id = "{NAME}"\n', "")
+        == original
+        != site.plan.read_text()
+    )
+    site.plan.write_text(original)
+    ended = site.run()
+    assert (ended.code, f"in these subnets: {NAME}" in ended.out) == (TOO_FEW, True)
+    assert (len(plane.created), plane.zones) == (1, ["zone-a"])
+
+
+def test_plan_pays_for_hsms_only_if_it_states_their_number(empty_site):
+    site, plane = empty_site, move_to_aws(empty_site, f'id = "{NAME}"\n')
+    assert (site.run().code, plane.zones) == (TOO_FEW, [])
+    plane.create_hsm(NAME, "zone-a")
+    plane.delay = 0
+    warning = "WARNING: The cluster will have only one HSM."
+    assert warning in site.run_bare("--dry-run").out
+    for root, pem in plane.roots(NAME).items():
+        table = f'[[roots]]\nroot = "{root.value}"\nfingerprint = "{fingerprint(pem).hex()}"\n'
+        site.plan.write_text(site.plan.read_text() + table)
+    assert "wait   Connect cloudhsm-cli" in site.run().out
+    host(Embedded(site.state)).place(site.deed().anchor)
+    ended = site.run("--wait", 0)
+    assert ("done   Users and roles" in ended.out, warning in ended.err) == (True, True)
+    assert plane.zones == ["zone-a"]
+    site.edit_plan(("region =", "hsms = 2\nregion ="))
+    assert warning not in site.run_bare("--dry-run").out
+    assert "Waiting: further HSM" in site.run("--wait", 0).err
+    assert (plane.zones, plane.delay) == (["zone-a", "zone-b"], 0)
+
+
+def test_missing_embedded_cluster_is_created_only_if_the_plan_states_its_hsms(site):
+    site.write_plan(has_roots=False)
+    site.state.unlink()
+    assert "Embedded cluster not found" in site.run().err
+    site.edit_plan(("connect =", "hsms = 2\nconnect ="))
+    assert "wait   Register quorum keys" in site.run("--wait", 0).out
+
+
+def test_json_result_contains_the_error_after_a_failure(site):
+    site.troubles[Activate] = after(unknown())
+    report = site.run("--json").json
+    assert (report["exit_code"], report["error"]["title"]) == (UNKNOWN, str(unknown().title))
+    assert set(report["error"]) == {"title", "detail", "hint"}
+    assert "error" not in site.run("--json", "--wait", 0).json
+
+
+def test_json_result_contains_the_error_of_a_stopped_step(site):
+    site.write_plan(has_roots=False)
+    report = site.run("--json").json
+    assert (report["exit_code"], "C4" in report["error"]["detail"]) == (REFUSED, True)
+
+
+def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
+    site.give_keys(*USERS)
+    site.write_plan()
+    site.troubles[CreateUser] = before(refusal("InvalidQuorumSignature"))
+    assert site.run().code == CLUSTER
+    site.troubles.clear()
+    asked: list[tuple[str, int]] = []
+
+    def typed(question: str) -> str:
+        if "assphrase" in question:
+            return PASSPHRASE
+        asked.append((question, site.acts().count("registration_done")))
+        return WORD if len(asked) > 1 else "a wrong password"
+
+    ended = site.run_bare(typed=typed)
+    assert ended.code == DONE, ended.out + ended.err
+    assert [item for item in asked if "again" not in item[0]] == [
+        *[("Password for admin: ", 0)] * 2,
+        ("New password for user2: ", 0),
+        ("New password for user3: ", 1),
+        ("New password for user1: ", 2),
+    ]
+    assert "done   Register quorum keys" in ended.out

@@ -2,7 +2,7 @@
 """The state that the stages of a running set-up share, and the progress derived from it."""
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from typing import TypeVar
 
@@ -88,6 +88,17 @@ def hsm_count(facts: Facts) -> int | None:
     if facts.described:
         return len(existing_hsms(facts.described))
     return len(facts.survey.hsms) if facts.survey and facts.survey.hsms else None
+
+
+def single_hsm_warning(plan: SetupPlan, facts: Facts) -> Sentence | None:
+    """Return a warning if the command would leave the cluster with one HSM, otherwise None."""
+    if max(hsm_count(facts) or 0, wanted_hsms(plan, is_scripted=True)) != 1:
+        return None
+    return say(
+        "The cluster will have only one HSM. Key commands then fail unless the key"
+        " availability check is turned off, and keys are lost if the HSM fails before its next"
+        " backup. To add a second HSM, set cluster.hsms = 2 in the plan."
+    )
 
 
 def is_changing(described: Description) -> bool:
@@ -210,8 +221,9 @@ class RunState:
             return None
         if facts.issuer is None:
             return PartState.LATER
-        if not self._authorities.needs_backup(name):
-            return PartState.DONE if name in self._authorities.last_backups() else None
+        with suppress(ApproverError):  # the backup itself reports a damaged CA
+            if not self._authorities.needs_backup(name):
+                return PartState.DONE if name in self._authorities.last_backups() else None
         if any(skip.authority == name for skip in facts.noted.skipped_backups):
             return PartState.SKIPPED
         return None if facts.is_activated or self.options.is_scripted else PartState.LATER

@@ -25,6 +25,8 @@ from approver_gui.files import make_public_folder
 from approver_gui.flows.ceremony.key_purposes import record_purpose
 from approver_gui.flows.ceremony.operations import key_cautions, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
+from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup import steps
@@ -36,6 +38,7 @@ from approver_gui.flows.setup.open_token import TokenExchange, remove_stale_file
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.registration import (
     FirstSignatureFlow,
+    OpenCeremony,
     Registration,
     UserQuorumChange,
     approvals_of,
@@ -144,8 +147,8 @@ class SetupRunner(ClusterStage):
                 self._refresh()
             while stop is None:
                 stop = self.advance()
-            if isinstance(stop, FinishedStop):
-                remove_stale_files(self.flow)
+            if self._token is None:
+                self._remove_stale_files()
         except ApproverError as error:
             self.cancel_token()
             stop = self._failed(error)
@@ -159,8 +162,6 @@ class SetupRunner(ClusterStage):
         if self._stop is None:
             self._secrets.note_input()
             self.flow.look()
-            if self._token is None:
-                remove_stale_files(self.flow)
         elif isinstance(self._stop, WaitingStop | ManualStop | EarlierClusterStop) or (
             isinstance(self._stop, HostStop) and not self._is_answered
         ):
@@ -237,16 +238,17 @@ class SetupRunner(ClusterStage):
         had_token = self._token is not None
         self.close()
         if had_token:
-            self._remove_stale_files()
             self.flow.look()
         if self._next_view() is None:
             self._stop = self._finished()
         return self._report()
 
     def close(self) -> None:
-        """Wipe all secrets and end any session, without querying the cluster."""
+        """Pause without querying the cluster."""
         self._wipe()
-        self.cancel_token()
+        if self._token:
+            self.cancel_token()
+            self._remove_stale_files()
         self._stop = self._failure = self._chosen = None
 
     def forget_secrets(self) -> Progress:
@@ -329,12 +331,16 @@ class SetupRunner(ClusterStage):
 
     def _visit(self, view: StepView) -> Stop | None:
         facts, waiting = self.facts, self._waiting_people()
-        if view.standing is StepStatus.STOPPED or not waiting:
+        if view.standing is StepStatus.STOPPED:
+            waiting = tuple(
+                user for user in waiting if facts.user(user) and self._is_missing(user)
+            )
+        if not waiting:
             raise unfinished_step(view)
         if self.options.creates_users_first:
             waiting = facts.lacking() or facts.unregistered()
         user = self._chosen if self._chosen and self._chosen in waiting else waiting[0]
-        is_new = facts.user(user) is None
+        is_new = self._is_missing(user)
         if is_new and ADMIN not in self._secrets:
             return PasswordStop(ADMIN, PasswordUse.USERS)
         config, key = self.plan.wishes, self.plan.wishes.key
@@ -349,6 +355,11 @@ class SetupRunner(ClusterStage):
             quorum=quorum or 0,
             others=self._others(user),
         )
+
+    def _is_missing(self, user: UserConfig) -> bool:
+        """Return whether a user must be created, because at least one HSM lacks it."""
+        listed = self.facts.user(user)
+        return listed is None or listed.is_repaired_by_repeating
 
     def _position(self) -> tuple[int, int]:
         """Return the number of the current visit and the number of all visits."""
@@ -376,7 +387,8 @@ class SetupRunner(ClusterStage):
             user = self._chosen = stop.user
             if self._token:
                 return
-            if self.flow.look().user(user) is None:  # another window may have created the user
+            self.flow.look()  # another window may have created the user
+            if self._is_missing(user):
                 with self._secrets.borrowed(user) as new, self._login(ADMIN) as admin:
                     require_new_password(new, user.username)
                     self.flow.create_user(admin, user, new)
@@ -488,8 +500,33 @@ class SetupRunner(ClusterStage):
 
         Raises an error that explains why, if the files do not answer the open token.
         """
+        self._add(tuple((path.name, read_file(path, MAX_FILE_BYTES)) for path in paths))
+
+    def token_parcel(self) -> bytes:
+        """Return the open token and the files that accompany it, packed for QR codes."""
+        pending = self._open_ceremony()
+        ceremony = (
+            pending.ceremony if pending.attached() else replace(pending.ceremony, sheet=None)
+        )
+        return pack_tokens([ceremony]).parcel
+
+    def add_scanned(self, content: CodeContent) -> None:
+        """Accept the signatures or files from an approver's QR code; see :meth:`add_files`."""
+        files = tuple(content.files.items())
+        for part in content.answer.parts if content.answer else ():
+            files += answer_files(part, answered(part, [self._open_ceremony().ceremony]))
+        self._add(files)
+
+    def _open_ceremony(self) -> OpenCeremony:
+        token = self._token
+        if token is None or token.is_expired or isinstance(token.pending, Registration):
+            raise wrong_state_error(
+                say("No approvals are being collected."), say("Start it again.")
+            )
+        return token.pending
+
+    def _add(self, files: Files) -> None:
         with self._answering(object):
-            files = tuple((path.name, read_file(path, MAX_FILE_BYTES)) for path in paths)
             if self.offer(files) or self._token is None:
                 return
             pending = self._token.pending

@@ -63,7 +63,7 @@ class SlowPlane:
             cluster_id=cluster_id,
             hsms=tuple(hsms),
             zones=("zone-a", "zone-b"),
-            certificates=described.certificates if hsms else {},
+            certificates=described.certificates if hsms and hsms[0].state == "ACTIVE" else {},
         )
 
     def create(self, wish: NewCluster) -> Description:

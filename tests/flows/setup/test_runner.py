@@ -210,8 +210,9 @@ def test_hsm_is_not_requested_again_after_a_lost_response(aws_run):
 
 def test_wait_for_aws_ends_through_polling_and_times_out(aws_run):
     assert aws_run.runner.run().stop.work is stops.AwsWork.FIRST_HSM
-    aws_run.skipped = timedelta(minutes=46)
     aws_run.plane.delay = 5
+    aws_run.runner.run()
+    aws_run.skipped = timedelta(minutes=46)
     assert "Timed out" in str(aws_run.runner.run().stop.error.title)
     aws_run.runner.retry()
     aws_run.runner.run()
@@ -252,8 +253,9 @@ def test_backup_counts_only_with_its_code_and_a_skip_appears_in_the_report(run):
     assert progress.stop.use is PasswordUse.ACTIVATION
     states = {part.milestone: part.state for part in progress.milestones}
     assert states[Milestone.BACKED_UP] is PartState.SKIPPED
-    rows = [row for section in run.runner.flow.report().sections for row in section.rows]
-    assert str(dict(rows)["Backup of the private key"]).endswith(": only a rehearsal")
+    sections = run.runner.flow.report().sections
+    rows = {str(name): str(value) for section in sections for name, value in section.rows}
+    assert rows["Backup of the private key"].endswith(": only a rehearsal")
 
 
 def test_plan_can_name_another_ca_until_the_cluster_is_initialised(run):
@@ -428,6 +430,7 @@ def test_unknown_outcome_stops_the_run_and_is_checked_but_not_repeated(run):
     with pytest.raises(RefusedError, match="no longer waiting"):
         run.runner.begin_visit(password_of("user2"))
     assert run.runner.poll().stop.is_outcome_unknown
+    del run.site.troubles[CreateUser]
     run.runner.retry()
     assert run.until(stops.FailureStop).stop.step is SetupStep.KEY
     run.runner.retry()

@@ -1,0 +1,296 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The input that ``cluster setup`` needs from people: secrets and signed tokens."""
+
+import hashlib
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from functools import partial
+from pathlib import Path
+from typing import Protocol
+
+from approver_gui.errors import (
+    ApproverError,
+    HsmOutcomeUnknownError,
+)
+from approver_gui.files import make_public_folder
+from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.ceremony.operations import require_new_password
+from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
+from approver_gui.flows.files import writing
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.plan import (
+    PlanSecrets,
+    SetupPlan,
+    parse_secrets,
+)
+from approver_gui.flows.setup.registration import (
+    Registration,
+    verified_pair,
+)
+from approver_gui.flows.watched_folder import Files, WatchedFolder
+from approver_gui.headless import merge_command
+from approver_gui.headless.exit_codes import UsageError
+from approver_gui.headless.passphrases import ask_new_secret, ask_secret
+from approver_gui.headless.terminal import (
+    Terminal,
+    read_rest,
+    refuse_terminal,
+)
+from approver_gui.journal import Journal
+from approver_gui.keys.passphrase import require_usable
+from approver_gui.keys.store import KeyStore
+from approver_gui.signing.approval import Decision
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.messages import Secret
+from approver_gui.text import first_words, safe_text, say, utc
+from approver_gui.tokens.codec import combined_digest
+
+# --- Secrets -----------------------------------------------------------------------------
+
+
+class SecretCache:
+    """A cache that keeps passwords and passphrases until :meth:`wipe` is called.
+
+    If a file descriptor is given, secrets are read from it as TOML instead of being prompted
+    for.
+    """
+
+    def __init__(self, terminal: Terminal, descriptor: int | None) -> None:
+        self._terminal, self.is_given = terminal, descriptor is not None
+        secrets = PlanSecrets()
+        if descriptor is not None:
+            refuse_terminal(descriptor)
+            secrets = parse_secrets(read_rest(descriptor))
+        self._passwords, self._passphrases = dict(secrets.passwords), dict(secrets.passphrases)
+
+    def password(self, username: str, *, is_new: bool = False) -> Secret:
+        """Return an HSM user's password.
+
+        A new password is checked, and must be typed twice at a prompt.
+        """
+        require = partial(require_new_password, username=username) if is_new else None
+        return self._secret("password", self._passwords, username, require)
+
+    def require_new(self, usernames: Iterable[str]) -> None:
+        """Check that these users' cached passwords meet the cluster's requirements."""
+        for name in usernames:
+            if name in self._passwords:
+                require_new_password(self._passwords[name], name)
+
+    def passphrase(self, name: str, *, is_new: bool = False) -> Secret:
+        """Return the passphrase of a key or CA; see :meth:`password`."""
+        require = require_usable if is_new else None
+        return self._secret("passphrase", self._passphrases, name, require)
+
+    def forget(self, username: str) -> None:
+        """Wipe a password and remove it from the cache."""
+        self._passwords.pop(username, Secret("")).wipe()
+
+    def forget_passphrase(self, name: str) -> None:
+        self._passphrases.pop(name, Secret("")).wipe()
+
+    def wipe(self) -> None:
+        for secret in (*self._passwords.values(), *self._passphrases.values()):
+            secret.wipe()
+
+    def _secret(
+        self,
+        kind: str,
+        known: dict[str, Secret],
+        name: str,
+        require: Callable[[Secret], None] | None,
+    ) -> Secret:
+        if name not in known and self.is_given:
+            raise UsageError(
+                say("A password or passphrase is missing"),
+                say("--secrets-fd: the [{table}] table has no entry for {name}.").put(
+                    table=f"{kind}s", name=name
+                ),
+                say(
+                    "Add the entry and run the command again. Completed steps are not repeated."
+                ),
+            )
+        if name not in known and require:
+            prompt = f"New {kind} for {safe_text(name)}"
+            known[name] = ask_new_secret(self._terminal, prompt, None, require)
+        elif name not in known:
+            prompt = f"{kind.capitalize()} for {safe_text(name)}"
+            known[name] = ask_secret(self._terminal, prompt, None)
+        if require:
+            require(known[name])
+        return Secret(known[name].reveal())
+
+
+# --- Collecting signatures ---
+
+LOOK_S = 1.0
+_ACKNOWLEDGED = "A rehearsal with an embedded cluster, as its plan says"
+
+
+@dataclass(frozen=True, slots=True)
+class SigningMeans:
+    """The dependencies for signing with local keys and waiting for signed files."""
+
+    store: KeyStore
+    journal: Journal
+    clock: Callable[[], datetime]
+    pause: Callable[[float], None]
+
+
+class WaitingToken(Protocol):
+    """A token that is waiting for signatures while its session stays open."""
+
+    def hand_out(self, folder: Path) -> HandedOutToken: ...
+
+    def cancel(self) -> None: ...
+
+
+class SignerCoordinator:
+    """A collector of token signatures, from local keys or through a shared folder.
+
+    ``wait_s`` is the maximum wait in seconds, or None to wait until the token expires.
+    """
+
+    def __init__(
+        self,
+        terminal: Terminal,
+        plan: SetupPlan,
+        desk: SigningMeans,
+        wallet: SecretCache,
+        wait_s: int | None,
+    ) -> None:
+        self._terminal, self._plan, self._signing_means = terminal, plan, desk
+        self._secret_cache, self._wait_s = wallet, wait_s
+        self._opened: set[str] = set()
+        # path and SHA-256 of the pending token's files
+        self._written: list[tuple[Path, bytes]] = []
+        self._digests: tuple[bytes, ...] = ()  # digests of the pending token
+
+    @contextmanager
+    def handed_out(self, waiting: WaitingToken) -> Iterator[Path]:
+        """Write a token to the shared folder and yield its path.
+
+        On an error, the token is cancelled and its files are removed, unless the outcome is
+        unknown.
+        """
+        with writing(self._plan.registrations):
+            make_public_folder(self._plan.registrations)
+        handed = waiting.hand_out(self._plan.registrations)
+        self._digests = (handed.digest, *handed.others)
+        self._written = [] if handed.was_there else [(handed.path, handed.file_digest)]
+        try:
+            yield handed.path
+        except HsmOutcomeUnknownError:
+            raise
+        except BaseException:
+            with suppress(ApproverError):  # an error here would hide the original error
+                waiting.cancel()
+            self._remove_written_files()
+            raise
+
+    def require_keys(self, users: Sequence[UserConfig]) -> None:
+        """Check that these users' local keys, as named in the plan, can be unlocked.
+
+        Call this before requesting a token.
+        """
+        named = dict.fromkeys(
+            self._plan.signers[user.username] for user in self._local_signers(users)
+        )
+        names = [name for name in named if name not in self._opened]
+        for name in names:  # check that every key exists before asking for a passphrase
+            self._signing_means.store.card(name)
+        for name in names:
+            passphrase = self._secret_cache.passphrase(name)
+            try:
+                self._signing_means.store.unlock(name, passphrase).close()
+            finally:
+                passphrase.wipe()
+            self._opened.add(name)
+
+    def can_sign(self, users: Sequence[UserConfig], needed: int = 1) -> bool:
+        """Return whether signatures can be obtained, from local keys or by waiting.
+
+        This is True if enough of these users have local keys, or if waiting is allowed.
+        """
+        return len(self._local_signers(users)) >= needed or self._wait_s != 0
+
+    def sign_at_once(self, token: Path, users: Sequence[UserConfig], needed: int) -> None:
+        """Sign a token with the plan's local keys, saving the signed files next to it."""
+        for user in self._local_signers(users)[:needed]:
+            self._sign(token, user)
+
+    def registered(self, registration: Registration) -> tuple[bytes, bytes] | None:
+        """Wait for a registration's signed file and public key.
+
+        Returns None if time runs out.
+        """
+        known: dict[str, bytes] = {}
+        pairs: list[tuple[bytes, bytes]] = []
+
+        def take(files: Files) -> bool:
+            known.update(files)
+            pair = verified_pair(known.items(), registration.check) if files else None
+            if pair:
+                (_signed, reply), (_key, public_pem) = pair
+                pairs.append((reply, public_pem))
+            return bool(pairs)
+
+        whom = f"{registration.username} ({registration.role.value})"
+        self.wait_for(whom, registration.deadline.at, take)
+        return pairs[0] if pairs else None
+
+    def wait_for(self, whom: str, until: datetime, take: Callable[[Files], bool]) -> bool:
+        """Poll the shared folder until ``take`` returns True for the new files.
+
+        Returns False if time runs out first.
+        """
+        if self._wait_s is not None:
+            until = min(until, self._signing_means.clock() + timedelta(seconds=self._wait_s))
+        returned = WatchedFolder(self._plan.registrations)
+        is_announced = False
+        while not take(merge_command.scan_for_new_files(self._terminal, returned)):
+            if self._signing_means.clock() >= until:
+                return False
+            if not is_announced:
+                waiting = f"Waiting for {safe_text(whom)} until {utc(until)}"
+                self._terminal.remark(f"{waiting}: {safe_text(str(self._plan.registrations))}")
+                if self._digests:
+                    words = first_words(combined_digest(self._digests))
+                    self._terminal.remark(f"  Compare before signing: {words}")
+                is_announced = True
+            self._signing_means.pause(LOOK_S)
+        return True
+
+    def _sign(self, token: Path, user: UserConfig) -> None:
+        key_name = self._plan.signers[user.username]
+        flow = ApproveFlow(
+            self._signing_means.store, self._signing_means.journal, self._signing_means.clock
+        )
+        opened = flow.open(token)
+        reason = _ACKNOWLEDGED if opened.verdict is Verdict.DOUBT else ""
+        decision = Decision(key_name, user.username, user.role.value, reason)
+        flow.require(opened, decision)
+        passphrase = self._secret_cache.passphrase(key_name)
+        try:
+            signed = flow.approve(opened, decision, passphrase, keep_unlocked=False)
+        finally:
+            passphrase.wipe()
+        saved = flow.save(signed, flow.propose_path(opened, user.username))
+        self._written.append((saved.path, saved.file_digest))
+        if saved.public_key_path:
+            key = hashlib.sha256(saved.signed.card.public.pem()).digest()
+            self._written.append((saved.public_key_path, key))
+
+    def _local_signers(self, users: Sequence[UserConfig]) -> Sequence[UserConfig]:
+        return [user for user in users if user.username in self._plan.signers]
+
+    def _remove_written_files(self) -> None:
+        for path, digest in self._written:
+            status = "Removed"
+            with suppress(ApproverError):
+                if not remove_token_file(path, digest, self._signing_means.journal):
+                    status = "Not removed because the file has changed"
+            shown_path = safe_text(str(path))
+            self._terminal.remark(f"{status}; its token is no longer valid: {shown_path}")
