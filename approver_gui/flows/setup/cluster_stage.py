@@ -590,6 +590,7 @@ class ClusterStage(RunState):
         if not self._confirms:
             self.flow.place_at_host(host.address)
             return None
+        self.flow.planned_hsms = self._wanted_hsms
         hsms = facts.described.hsms if facts.described else ()
         addresses = tuple(hsm.address for hsm in hsms if hsm.address)
         note = security_group_note(facts, is_rehearsal=self.plan.target.is_rehearsal)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A set-up token from its request to its end: its files, its replies and its expiry."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from datetime import datetime
 from hashlib import sha256
@@ -15,12 +15,13 @@ from approver_gui.flows.setup.registration import (
     Registration,
     UserQuorumChange,
     VerifiedReply,
+    token_of,
     verified_pair,
 )
 from approver_gui.flows.setup.stops import OpenToken
 from approver_gui.flows.watched_folder import Files, WatchedFolder
 from approver_gui.incoming.pem import is_pem
-from approver_gui.journal import Act, Task, TaskOutcome, act_of
+from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
 from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import say
 from approver_gui.tokens.codec import comparison_digest, digests, parse
@@ -36,7 +37,10 @@ class TokenExchange:
         pending: Registration | UserQuorumChange | FirstSignatureFlow,
         cluster: ClusterInfo,
         folder: Path,
+        *,
+        removes_replies: bool,
     ) -> None:
+        self._removes_replies = removes_replies
         self.pending, self._cluster, self._folder = pending, cluster, folder
         self.is_expired = False
         self.reply: VerifiedReply | None = None  # only for a registration
@@ -82,11 +86,14 @@ class TokenExchange:
         self._watched.setdefault(folder, WatchedFolder(folder))
         files = {path: sha256(data).digest() for path, data in saved.beside}
         files[saved.path] = saved.file_digest
+        own = b"".join((saved.digest, *saved.others))
         self._cluster.record(
             Act.SETUP_TOKEN_SAVED,
+            token=own.hex(),
             files=tuple(map(str, files)),
             digests=tuple(digest.hex() for digest in files.values()),
         )
+        remove_stale_files(self._cluster, with_replies=self._removes_replies, keep=own)
 
     def scan(self) -> None:
         """Accept the new files in every folder to which the token was saved."""
@@ -157,20 +164,30 @@ class TokenExchange:
         return sum(entry.act == Act.EXECUTION_BEGUN for entry in journal.about())
 
 
-def remove_stale_files(cluster: ClusterInfo) -> None:
-    """Delete the files of the set-up's earlier tokens. Call it only if no token is open.
+def remove_stale_files(cluster: ClusterInfo, *, with_replies: bool, keep: bytes = b"") -> None:
+    """Delete the files of the set-up's tokens, except the token with the digests ``keep``.
 
-    A file that has been changed is kept. A file on a drive that is not connected is deleted by
-    a later call.
+    ``with_replies`` includes their signed copies, which approvers would otherwise be offered
+    for review. A changed file is kept. A file on a drive that is not connected is deleted by a
+    later call.
     """
-    for path, digest in dict.fromkeys(_token_files(cluster)):
+    entries = [entry for entry in cluster.entries() if entry.act == Act.SETUP_TOKEN_SAVED]
+    kept = [entry for entry in entries if entry.text("token") == keep.hex()] if keep else []
+    files = set(_recorded_files(entries)) - set(_recorded_files(kept))
+    tokens = {entry.text("token") for entry in entries} - {keep.hex(), ""}
+    for folder in {path.parent for path, _digest in files} if with_replies else ():
+        files.update(
+            (folder / name, sha256(data).digest())
+            for name, data in WatchedFolder(folder).look()
+            if token_of(data).hex() in tokens
+        )
+    for path, digest in sorted(files):
         if path.parent != cluster.folder:  # the working folder has the test file's original
             remove_token_file(path, digest, cluster.means.journal)
 
 
-def _token_files(cluster: ClusterInfo) -> Iterator[tuple[Path, bytes]]:
-    for entry in cluster.entries():
-        if entry.act == Act.SETUP_TOKEN_SAVED:
-            for name, digest in zip(entry.texts("files"), entry.texts("digests"), strict=False):
-                with suppress(ValueError):
-                    yield Path(name), bytes.fromhex(digest)
+def _recorded_files(entries: Iterable[Entry]) -> Iterator[tuple[Path, bytes]]:
+    for entry in entries:
+        for name, digest in zip(entry.texts("files"), entry.texts("digests"), strict=False):
+            with suppress(ValueError):
+                yield Path(name), bytes.fromhex(digest)

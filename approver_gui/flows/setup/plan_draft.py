@@ -494,9 +494,14 @@ class PlanDraft:
         return plan
 
     def _must_state_hsms(self, target: SetupTarget) -> bool:
-        """Return whether the number of HSMs is not the default, or must be paid for."""
+        """Return whether the number of HSMs is not the default, or needs consent."""
         if self.hsms != DEFAULT_HSMS or self.saved_hsms == DEFAULT_HSMS:
             return True
+        if (
+            isinstance(target.connection, Embedded)
+            and not target.connection.state_file.exists()
+        ):
+            return True  # otherwise the command takes the missing file for a mistake
         has_too_few = self.known is not None and self.existing_hsms < self.hsms
         return isinstance(target.plane, AwsChoice) and (has_too_few or not target.cluster_id)
 

@@ -41,10 +41,10 @@ ADMIN = UserConfig(FIRST_ADMIN, Role.ADMIN)
 class RunOptions:
     """The differences between a set-up in the window and one on the command line.
 
-    If ``is_scripted`` is true, nobody has confirmed anything but the plan file. The runner then
-    pays only for HSMs that the file states, trusts only the roots that it states, keeps a CA
-    that was chosen earlier and does not stop for the CA's backup. It reports the confirmations
-    of a real cluster for an embedded cluster too.
+    If ``is_scripted`` is true, the plan file is the only confirmation. The runner then pays
+    only for HSMs that the file states, trusts only the roots that it states, keeps a CA that
+    was chosen earlier and does not stop for the CA's backup. It deletes no signed files, and
+    reports the confirmations of a real cluster for an embedded cluster too.
     """
 
     is_scripted: bool = False

@@ -428,8 +428,9 @@ class SetupRunner(ClusterStage):
 
     def _hand_out(self, pending: Registration | UserQuorumChange | FirstSignatureFlow) -> None:
         try:
-            self._token = TokenExchange(pending, self.flow, self.folder)
-            remove_stale_files(self.flow)
+            self._token = TokenExchange(
+                pending, self.flow, self.folder, removes_replies=not self.options.is_scripted
+            )
             if self.folder == self.plan.registrations:  # a missing drive is never created
                 with writing(self.folder):
                     make_public_folder(self.folder)
@@ -571,7 +572,7 @@ class SetupRunner(ClusterStage):
 
     def _remove_stale_files(self) -> None:
         with suppress(ApproverError):  # the next token's request tries again
-            remove_stale_files(self.flow)
+            remove_stale_files(self.flow, with_replies=not self.options.is_scripted)
 
     # --- The admin quorum, the key and the test signature ---
 

@@ -32,7 +32,10 @@ def test_opening_and_saving_a_plan_loses_no_setting(tmp_path, dice):
     blank = a_draft(tmp_path, users=0)
     for _ in range(300):
         plan = random_plan(dice, tmp_path)
-        assert draft_of(plan, blank).plan() == plan
+        saved = draft_of(plan, blank).plan()
+        if plan.target.is_rehearsal:  # its file is missing, so the plan must ask for HSMs
+            plan = replace(plan, hsms=plan.hsms or 2)
+        assert saved == plan
 
 
 def test_plan_from_the_released_version_is_saved_without_new_settings(tmp_path):
@@ -44,10 +47,10 @@ def test_plan_from_the_released_version_is_saved_without_new_settings(tmp_path):
     assert tomllib.loads(write_plan(plan, RELEASED_PLAN).decode()) == before
 
 
-def test_number_of_hsms_is_written_if_the_plan_pays_for_them(tmp_path):
-    assert an_aws_draft(tmp_path).plan().hsms == 2
+def test_number_of_hsms_is_written_if_the_plan_creates_the_cluster(tmp_path):
+    assert an_aws_draft(tmp_path).plan().hsms == a_draft(tmp_path).plan().hsms == 2
     existing = an_aws_draft(tmp_path, where=Where.EXISTING, cluster_id="cluster-abc234")
-    assert existing.plan().hsms is a_draft(tmp_path).plan().hsms is None
+    assert existing.plan().hsms is None
 
 
 @pytest.mark.parametrize("name", ["line\nbreak", "not\udcffunicode"])

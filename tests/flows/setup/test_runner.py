@@ -14,6 +14,7 @@ from approver_gui.errors import (
     RefusedError,
     WrongPassphraseError,
 )
+from approver_gui.flows.code_exchange import CodeContent, content_of
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import AuthorityConfig, HostConfig
@@ -28,6 +29,7 @@ from tests.flows.cluster_harness import after, unknown
 from tests.flows.setup.runs import CLUSTER, Run, password_of
 from tests.headless.console import everything_below
 from tests.headless.setup_site import now
+from tests.hsm.approvers import approved
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
 
 USER1, USER2, USER3 = (UserConfig(f"user{n}", Role.CRYPTO_USER) for n in (1, 2, 3))
@@ -113,7 +115,7 @@ def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last
     assert [progress.stage for progress in seen[3:5]] == [Stage.CLUSTER, Stage.PEOPLE]
     assert {part.state for part in seen[-1].milestones} == {PartState.DONE}
     assert [person.state.value for person in seen[6].people] == ["done", "current", "later"]
-    assert sorted(path.name[:4] for path in run.drive.iterdir()) == ["user"] * 8  # replies only
+    assert sorted(path.suffix for path in run.drive.iterdir()) == [".pem"] * 3
     stored = b"".join(data for data in everything_below(run.site.folder).values() if data)
     assert b"password of" not in stored
     assert PASSPHRASE.encode() not in stored
@@ -129,6 +131,7 @@ def test_aws_run_confirms_permanent_changes_and_has_both_hsms_before_the_first_u
         *visits("admin", "sam", "user2", "user3", "user1"),
         *("RaiseQuorum", "Approvals", "Key", "Approvals", "Finished"),
     ]
+    assert not seen[names.index("Host")].stop.commands.advice
     first_visit = seen[names.index("Visit admin")]
     assert not first_visit.stop.needs_password
     assert [hsm.state for hsm in first_visit.facts.described.hsms] == ["ACTIVE"] * 2
@@ -366,6 +369,30 @@ def test_expired_token_is_removed_and_can_be_replaced(run, kind):
     new = run.runner.run().stop.token
     assert (new.is_expired, new.digest == old.digest) == (False, False)
     run.until(stops.FinishedStop)
+
+
+def test_drive_that_returns_after_a_restart_loses_the_old_token_and_its_signed_copy(run):
+    stop = run.until(stops.RegistrationStop).stop
+    run.sign(stop, "user2")
+    (run.drive / "notes.json").write_text("{}")
+    away = run.drive.rename(run.site.folder / "away")
+    run.restart()
+    run.until(stops.RegistrationStop)
+    away.rename(run.drive)
+    new = run.runner.poll().stop
+    assert new.key_fingerprint is None
+    names = {path.name for path in run.drive.iterdir()}
+    assert names == {"notes.json", "user2.pem", new.token.saved.path.name}
+
+
+def test_approvals_can_be_exchanged_as_qr_codes(run):
+    stop = run.until(stops.ApprovalsStop).stop
+    token = stop.token.saved.path.read_bytes()
+    assert token in content_of(run.runner.token_parcel()).files.values()
+    with pytest.raises(RefusedError, match="do not approve"):
+        run.runner.add_scanned(CodeContent({"token.json": token}))
+    run.runner.add_scanned(CodeContent({"signed.json": approved(token, "user1", "user3")}))
+    assert run.runner.run().facts.rehearsed.approvers
 
 
 def test_token_is_saved_when_its_drive_is_connected(run):
