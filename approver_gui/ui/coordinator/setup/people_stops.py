@@ -2,7 +2,6 @@
 """The stops for errors, passwords, visits, approvals and permanent quorum values."""
 
 from collections.abc import Callable, Iterable, Sequence
-from datetime import timedelta
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
@@ -51,7 +50,11 @@ def role_name(role: Role) -> str:
 
 
 def names_of(users: Iterable[UserConfig]) -> str:
-    *others, last = [user.username for user in users] or [""]
+    return joined([user.username for user in users])
+
+
+def joined(items: Sequence[str]) -> str:
+    *others, last = items or [""]
     return (
         tr("{others} and {last}").format(others=", ".join(others), last=last)
         if others
@@ -351,7 +354,9 @@ class TokenView(StopView[TokenStop]):
         self.problem.show_trouble(token.problem)
         text = tr("The token has not been saved. Choose another drive or folder.")
         if token.is_expired:
-            text = tr("This token has expired. Request a new one, and have it signed again.")
+            text = tr(
+                "Request a new token and have it signed. Earlier signatures no longer count."
+            )
         elif token.saved:
             text = tr(
                 "Signed files next to {path} are read automatically. You can also drop them"
@@ -360,13 +365,14 @@ class TokenView(StopView[TokenStop]):
         self._status.show_text(text)
         place = tr("Token saved to {folder}").format(folder=drive_name(token.folder))
         self._place.tell(place if token.saved and not token.is_expired else "")
-        for control in self.drop.findChildren(QPushButton):
-            control.setVisible(not token.is_expired)
+        if token.is_expired:
+            self.heading.show_text(tr("The token has expired"))
+            for part in (self.about, self.token_row, *self.drop.findChildren(QPushButton)):
+                part.hide()
         self._tick()
 
     def _tick(self) -> None:
-        left = self.stop.token.expires_at - self.controller.context.clock()
-        self.left.show_left(timedelta() if self.stop.token.is_expired else left)
+        self.left.show_left(self.stop.token.expires_at - self.controller.context.clock())
 
     def _add(self, paths: Sequence[Path]) -> None:
         if paths:
@@ -376,6 +382,8 @@ class TokenView(StopView[TokenStop]):
         return tr("Request a new token") if self.stop.token.is_expired else ""
 
     def note(self) -> str:
+        if self.stop.token.is_expired:
+            return super().note()
         return tr("Pausing or closing the window cancels this token.")
 
     def act(self) -> None:
@@ -493,6 +501,9 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
             if item.verdict in (Verdict.DOUBT, Verdict.STOP)
         ]
         self.findings.tell("\n".join(dict.fromkeys(translate(item.words) for item in bad)))
+        if stop.token.is_expired:
+            for part in (self.caption, self._segments, self._people, self.findings):
+                part.hide()
 
     def _show_code(self) -> None:
         def show(parcel: bytes) -> None:

@@ -19,7 +19,7 @@ from approver_gui.ui.coordinator.ceremony_parts import ApproverCards, ApproverLi
 from approver_gui.ui.coordinator.evidence_page import ReportBrowser
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
-from approver_gui.ui.coordinator.setup.people_stops import names_of, role_name
+from approver_gui.ui.coordinator.setup.people_stops import joined, names_of, role_name
 from approver_gui.ui.coordinator.setup.stop_view import SetupController
 from approver_gui.ui.dialogs import PlainDialog, ask_new_file
 from approver_gui.ui.layouts import FlowLayout, hbox, vbox
@@ -170,7 +170,7 @@ class SideCard(Surface):
         ]
         held += [tr("the CA's passphrase")] * bool(progress and progress.is_passphrase_held)
         text = tr("In memory until its last use, or 15 minutes without input: {secrets}.")
-        self.secrets.tell(text.format(secrets=", ".join(held)) if held else "")
+        self.secrets.tell(text.format(secrets=joined(held)) if held else "")
         self.forget.setVisible(bool(held))
 
     def _who_is_needed(self, progress: Progress) -> tuple[str, str, str]:

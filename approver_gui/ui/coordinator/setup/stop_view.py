@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
+from os.path import lexists
 from pathlib import Path
 from typing import Any, Generic, TypeVar
 
@@ -43,6 +44,16 @@ S = TypeVar("S", bound=Stop | None)
 T = TypeVar("T")
 POLL_MS = 1000
 IDLE = timedelta(minutes=15)
+
+
+def _poll(runner: SetupRunner, drives: Sequence[Path]) -> Progress:
+    """Poll the runner, following a token's drive if it returns under another mount point."""
+    stop = runner.progress.stop if runner.progress else None
+    saved = stop.token.saved if isinstance(stop, RegistrationStop | ApprovalsStop) else None
+    if saved and not lexists(saved.path):
+        for drive in [drive for drive in drives if lexists(drive / saved.path.name)][:1]:
+            runner.use_folder(drive)
+    return runner.poll()
 
 
 class SetupController(QObject):
@@ -251,7 +262,9 @@ class SetupController(QObject):
             self._input_at = self.context.clock()
             self.idle.emit()
         if runner and self.is_running and not self.context.worker.is_busy:
-            self.context.worker.run(runner.poll, polled, self.fail)
+            self.context.worker.run(
+                partial(_poll, runner, self.drives.media), polled, self.fail
+            )
             self.drives.look()
 
     def close(self) -> None:

@@ -172,6 +172,25 @@ def test_another_persons_key_causes_warning_and_can_be_refused(visiting):
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
 
 
+def test_reply_is_found_if_drive_returns_under_another_mount_point(visiting):
+    visiting.enter_password()
+    visiting.write_reply()
+    visiting.drives = (visiting.stick.rename(visiting.folder / "stick1"),)
+    visiting.poll()
+    visiting.poll()
+    visiting.press("Register key")
+
+
+def test_approvals_of_expired_token_are_not_shown(approving):
+    approving.approve("user2")
+    assert "Approved" in told(approving.view)
+    approving.clock.move(minutes=11)
+    approving.poll()
+    assert "Approved" not in told(approving.view)
+    approving.press("Request a new token")
+    assert approving.view.caption.text() == "Approvals: 0 of 2"
+
+
 def test_file_chooser_closes_when_reply_is_found(visiting):
     visiting.enter_password()
     visiting.write_reply()
@@ -187,7 +206,8 @@ def test_expired_token_is_replaced(visiting):
     assert visiting.view.left.face.text() == "10:00"
     visiting.clock.move(minutes=11)
     visiting.poll()
-    assert visiting.view.left.state.text() == "expired"
+    assert visiting.view.heading.text() == "The token has expired"
+    assert not visiting.view.phrase.isVisible()
     visiting.press("Request a new token")
     assert visiting.view.left.face.text() == "10:00"
     assert visiting.view.phrase.words != words
