@@ -1,21 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 """The fields of the Plan page: captioned rows, lists of names and paths."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Sequence
 from pathlib import Path
-from typing import Any
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QWheelEvent
-from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QStyleOptionComboBox, QWidget
 
+from approver_gui.flows.setup.plan_choices import Options
 from approver_gui.ui.blocks import Disclosure, Surface
 from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
 from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.theme import tr
+from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, with_accessible_name
 
+_LIST_PADDING = 54  # a list's arrow and padding in the style sheet, in pixels
 _SHORT_NAME = 12  # in characters; a longer name is elided if its chip does not fit
 
 
@@ -46,9 +47,12 @@ def path_cell(
     )
 
 
-def field_row(*cells: QWidget, narrowest: int = 130) -> TurningRow:
+def field_row(*cells: QWidget, wide: int | None = None, narrowest: int = 170) -> TurningRow:
+    """Return a row of cells in which the cell at index ``wide`` is twice as wide."""
     row = TurningRow(*cells, narrowest=narrowest)
     row.line.setSpacing(12)
+    if wide is not None:
+        row.line.setStretch(wide, 2)
     return row
 
 
@@ -77,11 +81,26 @@ class ChoiceField(ComboBox):
     def __init__(self) -> None:
         super().__init__()
         self.set_width_in_characters(4)
+        self.setInsertPolicy(ComboBox.InsertPolicy.NoInsert)
 
-    def show_choices(self, choices: Mapping[Any, str], chosen: object) -> None:
-        self.offer([(pair, pair[1]) for pair in choices.items()])
-        self.choose((chosen, choices.get(chosen)))
+    def show_choices(self, options: Options, chosen: object) -> None:
+        self.offer([(pair, translate(pair[1])) for pair in options.items()])
+        self.choose((chosen, options.get(chosen)))
         self.setToolTip(plain_tip(self.currentText()))
+
+    def suggest(self, names: Sequence[str]) -> None:
+        """Replace the list of an editable field without changing its text."""
+        text = self.currentText()
+        with QSignalBlocker(self.lineEdit() or self):
+            self.clear()
+            self.addItems(names)
+            self.setCurrentIndex(self.findText(text))
+            self.setEditText(text)
+
+    def initStyleOption(self, option: QStyleOptionComboBox) -> None:
+        super().initStyleOption(option)
+        middle, width = Qt.TextElideMode.ElideMiddle, self.width() - _LIST_PADDING
+        option.currentText = self.fontMetrics().elidedText(option.currentText, middle, width)
 
     def value(self) -> object:
         pair = self.thing()

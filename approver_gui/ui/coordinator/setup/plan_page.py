@@ -1,28 +1,28 @@
 # SPDX-License-Identifier: Apache-2.0
 """The Plan page, on which the whole set-up is decided before anything is created."""
 
-import shlex
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from decimal import Decimal
+from functools import partial
 
-from PySide6.QtCore import QLocale, Signal
+from PySide6.QtCore import QLocale, Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.cluster_connection import TOOL, Connection
-from approver_gui.flows.setup import plan_checks, plan_review
+from approver_gui.flows.cluster_connection import Connection
+from approver_gui.flows.setup import plan_review
 from approver_gui.flows.setup.cost import hsm_words, price_of
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import CaInfo, authority_manager
 from approver_gui.flows.setup.plan import SetupPlan
-from approver_gui.flows.setup.plan_checks import PlanCheck, check_inputs
+from approver_gui.flows.setup.plan_checks import PlanCheck, list_clusters
 from approver_gui.flows.setup.plan_draft import PLAN_FILE, PlanDraft, Where, draft_of, new_draft
-from approver_gui.flows.setup.plan_review import CostEstimate, NeedKind, PlanRemark, Topic
+from approver_gui.flows.setup.plan_review import Need, NeedKind
+from approver_gui.flows.setup.plan_state import CheckOutcome, PlanState
 from approver_gui.flows.setup.plan_writer import open_plan, save_plan
+from approver_gui.settings import Settings
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.blocks import GAP, SIDE_SHARE, SIDE_WIDTH, Rule, Surface
 from approver_gui.ui.coordinator.context import CoordinatorContext
@@ -47,35 +47,38 @@ from approver_gui.ui.widgets import Heading, Icon, Label, button, set_property
 from approver_gui.ui.window import Page
 from approver_gui.ui.worker import Worker, ignore
 
-Row = tuple[str, str, str]
-"""An entry of the side card: its icon's name, its title and its text."""
 _NARROW_SIDE, _ROOMY, _WIDEST = 288, 1100, 1280
 """The side card's width on a page narrower than _ROOMY, and the content's maximum width."""
 _NEED_ICONS = {NeedKind.PEOPLE: "people", NeedKind.DRIVE: "usb", NeedKind.FILE: "file"}
 
 
 class RemarkList(QWidget):
-    """A titled list of remarks that is hidden while it is empty."""
+    """A titled list of findings or prerequisites that is hidden while it is empty."""
 
     def __init__(self, title: str) -> None:
         super().__init__()
-        self.rows: tuple[Row, ...] = ()
+        self.items: Sequence[PlanCheck | Need] = ()
         self._list = vbox()
         vbox(self, Label(title, role="strong", wrap=True), self._list)
 
-    def show_rows(self, rows: Sequence[Row]) -> None:
-        self.setHidden(not rows)
-        if tuple(rows) == self.rows:
+    def show_items(self, items: Sequence[PlanCheck | Need]) -> None:
+        self.setHidden(not items)
+        if items == self.items:
             return
-        self.rows = tuple(rows)
+        self.items = items
         clear(self._list)
-        kinds = {"stop": tr("Problem"), "doubt": tr("Warning")}
-        for mark, title, text in rows:
-            label = Label(title, role="strong" if text else "", wrap=True, focus=True)
-            label.setAccessibleDescription(". ".join(filter(None, (kinds.get(mark), text))))
-            details = (Label(text, role="small", wrap=True),) if text else ()
-            content = vbox(None, label, *details, spacing=0)
-            self._list.addWidget(widget_of(marked(Icon(mark, size=18), content)))
+        for item in items:
+            if isinstance(item, Need):
+                icon, labels = _NEED_ICONS[item.kind], [Label(translate(item.text), wrap=True)]
+            else:
+                icon, text = item.verdict.value, translate(item.text)
+                title = Label(translate(item.title), role="strong", wrap=True)
+                kind = {"stop": tr("Problem"), "doubt": tr("Warning")}.get(icon, tr("Checked"))
+                title.setAccessibleDescription(f"{kind}. {text}")
+                labels = [title, Label(text, role="small", wrap=True)]
+            labels[0].setFocusPolicy(Qt.FocusPolicy.TabFocus)
+            content = vbox(None, *labels, spacing=0)
+            self._list.addWidget(widget_of(marked(Icon(icon, size=18), content)))
 
 
 class CostCard(Surface):
@@ -89,10 +92,9 @@ class CostCard(Surface):
         amount = FlowLayout(self._amount, self._unit)
         vbox(self, caption, amount, self._basis, spacing=0, margin=(12, 8, 12, 10))
 
-    def show_estimate(self, estimate: CostEstimate, language: str) -> None:
-        price, locale = estimate.price, QLocale(language_of(language))
-        if locale.language() is not QLocale.Language.German:
-            locale = QLocale("en")
+    def show_estimate(self, draft: PlanDraft, settings: Settings) -> None:
+        estimate = plan_review.estimate(draft, price := price_of(settings))
+        locale = QLocale("de" if language_of(settings.language) == "de" else "en")
         amount = f"{price.currency} {locale.toString(int(estimate.per_month))}"
         hourly = price.per_hsm_hour + Decimal("0.00")  # at least two decimal places
         basis = tr("{hsms} at {currency} {price} per hour each").format(
@@ -114,22 +116,19 @@ class StartDialog(TaskDialog):
 
     has_badge = False  # the window's session may belong to another cluster
 
-    def __init__(
-        self, draft: PlanDraft, cost: CostEstimate, warnings: Sequence[Row], page: "PlanPage"
-    ) -> None:
-        texts = tr("Start the set-up?"), tr("Start")
-        if page.running:
+    def __init__(self, state: PlanState, settings: Settings, parent: QWidget) -> None:
+        texts, warnings = (tr("Start the set-up?"), tr("Start")), state.findings(Verdict.DOUBT)
+        if state.running:
             texts = tr("Change the plan?"), tr("Apply changes")
-        super().__init__(*texts, page, role="doubt" if warnings else "primary")
-        card, remarks = CostCard(), RemarkList(tr("Warnings"))
-        if cost.is_real:
+        super().__init__(*texts, parent, role="doubt" if warnings else "primary")
+        if not state.draft.is_rehearsal:
             self.note(tr("AWS charges for each HSM by the hour until you delete it."))
-        if cost.is_real and (draft.tool != TOOL or draft.host.prefix):
-            commands = ", ".join(filter(None, (draft.tool, shlex.join(draft.host.prefix))))
+        if commands := state.custom_commands():
             self.note(tr("The plan runs these commands: {commands}").format(commands=commands))
+        card, remarks = CostCard(), RemarkList(tr("Warnings"))
         self.put_above(card, remarks)
-        card.show_estimate(cost, page.context.settings.language)
-        remarks.show_rows(warnings)
+        card.show_estimate(state.draft, settings)
+        remarks.show_items(warnings)
         self.cancel.setFocus()
 
 
@@ -141,32 +140,29 @@ class PlanPage(Page):
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
-        self.context = context
+        self._context = context
         self._checker = Worker(self)  # AWS or a host can be slow, and must not delay other jobs
         self._checker.crashed.connect(context.worker.crashed)
-        self.draft = new_draft(context.places, context.clock())
-        self.running: PlanDraft | None = None  # the plan of the set-up in progress
-        self._done: Facts | None = None
-        self._remarks: dict[Verdict, tuple[PlanRemark, ...]] = {}
-        self._checks: tuple[PlanCheck, ...] = ()
-        self._checked: object = None  # the inputs that ``_checks`` are valid for
-        self._pending: object = None  # the inputs of the latest unfinished checks
-        self._wants_start = self._is_from_file = False
+        self.state = PlanState(new_draft(context.places, context.clock()))
+        self._to_start: PlanDraft | None = None  # Start was clicked, and waits for the checks
         self._listed: object = None  # the region and profile whose clusters are suggested
-        self.form = PlanForm(self.draft)
-        self.form.edited.connect(self._show)
-        self.form.settled.connect(self._check)
+        self.form = PlanForm(self.state)
+        self.form.edited.connect(lambda draft: self._render(self.state.with_draft(draft)))
+        self.form.settled.connect(lambda: self._check(self.state))
         self.form.authorities_asked.connect(self._open_authorities)
         self._lay_out()
-        context.settings_changed.connect(self._render)
+        context.settings_changed.connect(lambda: self._render(self.state))
         self.show_plan(None)
+
+    @property
+    def draft(self) -> PlanDraft:
+        return self.state.draft
 
     def _lay_out(self) -> None:
         self.headline, self.error = Heading(), MessageBar()
         self.open_button = button(tr("Open plan..."), self._on_open)
         self.save_button = button(tr("Save plan..."), self._on_save)
-        self._price = button(tr("Price..."), self._on_price, role="link")
-        self.cost = CostCard(self._price)
+        self.cost = CostCard(button(tr("Price..."), self._on_price, role="link"))
         self.remarks = RemarkList(tr("Before you start"))
         self.needs, self.results = RemarkList(tr("You will need")), RemarkList(tr("Checked"))
         self._rule = Rule()
@@ -178,11 +174,11 @@ class PlanPage(Page):
         self._check_row = widget_of(vbox(None, Rule(), line, spacing=6))
         self._side = Surface()
         vbox(self._side, ScrollArea(self._summary), self._check_row, margin=12, grows=0)
-        self._state = Label(role="strong", wrap=True), Label(role="small", wrap=True)
+        self._status = Label(role="strong", wrap=True), Label(role="small", wrap=True)
         self.back = button(tr("Back to progress"), self.left.emit)
         self.start_button = button("", self._on_start)
         footer = EdgeFrame("footer")
-        state = vbox(None, *self._state, spacing=0)
+        state = vbox(None, *self._status, spacing=0)
         buttons = (self.back, self.start_button)
         note = Icon("note", lambda: colours().muted, 18)
         self._footer = hbox(note, state, *buttons, spacing=10, grows=1)
@@ -219,38 +215,33 @@ class PlanPage(Page):
 
         Whatever ``facts`` shows to be done already cannot be changed.
         """
-        blank = new_draft(self.context.places, self.context.clock(), self.draft.authorities)
+        blank = new_draft(self._context.places, self._context.clock(), self.draft.authorities)
         self.back.setVisible(can_leave)
         self.show_draft(blank)
         if plan is None:
             self._read_authorities()
             return
 
-        def show(draft: PlanDraft) -> None:
-            if self.running is first:  # otherwise another plan was shown in the meantime
-                self.running = draft
-                self._show(draft)
+        first = draft_of(plan, blank)
 
-        self._done = facts
-        self.running = first = draft_of(plan, blank)
-        self._show(first)
+        def show(draft: PlanDraft) -> None:
+            if self.state.running is first:  # otherwise another plan was shown in the meantime
+                self._render(PlanState(draft, draft, facts).with_draft(draft))
+
+        self._render(PlanState(first, first, facts).with_draft(first))
         self._load(lambda: plan, show)  # the set-up may have created its CA by now
 
     def show_draft(self, draft: PlanDraft) -> None:
         """Show a draft that has not been started, such as one from an earlier version."""
-        self.running = self._done = self._checked = self._pending = None
-        self._is_from_file = False
         self.error.show_trouble(None)
-        self._show(draft)
+        self._render(PlanState(draft))
 
     def use_connection(self, connection: Connection) -> None:
         """Propose to set up the existing cluster that a connection leads to."""
-        if self.running is None:
-            self._show(self.draft.with_connection(connection))
-            self._check()
+        self._check(PlanState(self.draft.with_connection(connection)))
 
     def _load(self, read: Callable[[], SetupPlan], show: Callable[[PlanDraft], None]) -> None:
-        context, list_authorities = self.context, self._authority_lister()
+        context, list_authorities = self._context, self._authority_lister()
 
         def job() -> PlanDraft:
             blank = new_draft(context.places, context.clock(), list_authorities())
@@ -260,11 +251,10 @@ class PlanPage(Page):
 
     def _on_open(self) -> None:
         def show(draft: PlanDraft) -> None:
-            self.show_draft(draft)
-            self._is_from_file = True
-            if draft.tool != TOOL or draft.host.prefix:  # show the programs that it would run
+            self.error.show_trouble(None)
+            self._check(PlanState(draft, is_from_file=True))
+            if self.state.custom_commands():
                 self.form.host_settings.set_open(True)
-            self._check()
 
         if path := ask_file(self, tr("Open a plan"), tr("Plans (*.toml);;All files (*)")):
             self._load(lambda: open_plan(path), show)
@@ -275,39 +265,31 @@ class PlanPage(Page):
         if path := ask_new_file(self, tr("Save the plan"), PLAN_FILE):
             draft, message = self.draft, tr("The plan was saved to {path}").format(path=path)
             self.error.show_trouble(None)
-            self.context.worker.run(
+            self._context.worker.run(
                 lambda: save_plan(draft.plan(), path),
                 lambda _none: self.said.emit(message),
                 self.error.fail,
             )
 
     def _on_price(self) -> None:
-        PriceDialog(self.context, self).open()
+        PriceDialog(self._context, self).open()
 
     # --- Issuing CAs ---
 
     def _authority_lister(self) -> Callable[[], Sequence[CaInfo]]:
-        ports = self.context.office
+        ports = self._context.office
         return lambda: authority_manager(ports).inventory().cards if ports else ()
 
     def _read_authorities(self, *, chooses_new: bool = False) -> None:
         def show(authorities: Sequence[CaInfo]) -> None:
-            known = {ca_info.name for ca_info in self.draft.authorities}
-            added = [ca_info.name for ca_info in authorities if ca_info.name not in known]
-            draft = self.draft.with_authorities(authorities)
-            is_open = Topic.AUTHORITY not in plan_review.locked_topics(self._done)
-            if chooses_new and added and is_open:
-                draft = draft.with_existing_authority(added[0])
-            self._show(draft)
+            self._render(self.state.with_authorities(authorities, chooses_new=chooses_new))
 
-        self.context.worker.run(self._authority_lister(), show, self.error.show_trouble)
+        self._context.worker.run(self._authority_lister(), show, self.error.show_trouble)
 
     def _open_authorities(self, imports: bool) -> None:
-        def reload() -> None:
-            self._read_authorities(chooses_new=imports)
-
-        if ports := self.context.office:
-            dialog = AuthoritiesDialog(self.context, ports, reload, self)
+        if ports := self._context.office:
+            reload = partial(self._read_authorities, chooses_new=imports)
+            dialog = AuthoritiesDialog(self._context, ports, reload, self)
             dialog.open()
             if imports:
                 dialog.bring.click()
@@ -315,74 +297,34 @@ class PlanPage(Page):
     # --- Read-only checks ---
 
     def _on_check(self) -> None:
-        self._checked = self._pending = self._listed = None
-        self._is_from_file = False
-        self._check()
+        self._listed = None
+        self._check(replace(self.state, outcome=None, is_from_file=False))
 
-    def _needs_inspection(self) -> bool:
-        """Return whether the draft's cluster should be queried for its users and key.
-
-        A plan file chooses which program runs as cloudhsm-cli, so opening one is not enough.
-        """
-        draft, file = self.draft, self.draft.embedded_file
-        exists = file.is_file() if file else draft.where is Where.EXISTING
-        return exists and self.running is None and not self._is_from_file
-
-    def _inputs(self) -> object:
-        inputs = check_inputs(self.draft)
-        inspects = self._needs_inspection()
-        return (
-            (inputs, inspects) if inputs and (inspects or not self.draft.is_rehearsal) else None
-        )
-
-    def _check(self) -> None:
-        """Start the checks, unless their inputs are incomplete or have not changed."""
-        draft, ports, inputs = self.draft, self.context.office, self._inputs()
-        if ports is None:
-            return
-        lists = draft.where is Where.EXISTING and not (draft.is_rehearsal or self.running)
-        if lists and self._listed != (draft.region, draft.profile):
+    def _check(self, state: PlanState) -> None:
+        """Show a state, and start its checks unless they are current or already running."""
+        draft, ports, session = state.draft, self._context.office, self._context.state
+        lists = draft.where is Where.EXISTING and not (draft.is_rehearsal or state.running)
+        if ports and lists and self._listed != (draft.region, draft.profile):
             self._listed = draft.region, draft.profile
             self._checker.run(
-                lambda: [item.cluster_id for item in plan_checks.list_clusters(draft, ports)],
-                lambda names: self.form.suggest(self.form.cluster_id, names),
+                lambda: [cluster.cluster_id for cluster in list_clusters(draft, ports)],
+                self.form.cluster_id.suggest,
                 ignore,  # the check of AWS access reports the same error
             )
-        if inputs in (None, self._checked, self._pending):
-            return
-        self._pending, inspects = inputs, self._needs_inspection()
-
-        state = self.context.state
-        is_connected = self.context.connection == draft.connection()
-        keys = state.survey.keys if isinstance(state, LoggedIn) and is_connected else ()
-
-        def job() -> tuple[PlanDraft | None, tuple[PlanCheck, ...]]:
-            inspected = plan_checks.inspect_cluster(draft, ports, keys) if inspects else None
-            return inspected, plan_checks.check_plan(inspected or draft, ports)
-
-        def failed(error: ApproverError) -> None:
-            self._take_checks(
-                inputs, None, (PlanCheck(error.title, Verdict.STOP, error.detail),)
+        if ports and state.needs_checks and state.inputs != state.pending:
+            is_connected = self._context.connection == draft.connection()
+            keys = session.survey.keys if isinstance(session, LoggedIn) and is_connected else ()
+            state = replace(state, pending=state.inputs)
+            self._checker.run(
+                partial(state.run_checks, ports, keys), self._take, self.error.fail
             )
+        if state is not self.state:
+            self._render(state)
 
-        self._checker.run(job, lambda result: self._take_checks(inputs, *result), failed)
-        self._render()
-
-    def _take_checks(
-        self, inputs: object, inspected: PlanDraft | None, checks: tuple[PlanCheck, ...]
-    ) -> None:
-        if inputs != self._pending:
-            return
-        draft, wants_start, self._pending = self.draft, self._wants_start, None
-        if inputs == self._inputs():
-            self._checked, self._checks = inputs, checks
-            if inspected and inspected.facts:
-                # Keep the people if the user has already entered some.
-                attach = draft.with_facts if draft.crypto_users else draft.prefilled
-                draft = attach(inspected.facts, inspected.keys)
-        self._wants_start = False
-        self._show(draft)
-        if wants_start and self.isVisible() and self.start_button.isEnabled():
+    def _take(self, outcome: CheckOutcome) -> None:
+        resumes = self._to_start is self.draft and outcome.inputs == self.state.inputs
+        self._render(self.state.with_outcome(outcome))
+        if resumes and self.isVisible():
             self._on_start()
 
     # --- Starting ---
@@ -395,105 +337,35 @@ class PlanPage(Page):
         return not invalid
 
     def _on_start(self) -> None:
-        if not self._commit_names() or self._rows(Verdict.STOP):
+        self._to_start = None
+        if not (self._commit_names() and self.state.can_start):
             return
-        self._is_from_file = False
-        self._check()
-        self._wants_start = self._inputs() not in (None, self._checked)
-        if self._wants_start:
+        self._check(replace(self.state, is_from_file=False))
+        if self.state.needs_checks:
+            self._to_start = self.draft
             return
-        draft = self.draft
-        dialog = StartDialog(draft, self._estimate(), self._rows(Verdict.DOUBT), self)
+        dialog, draft = StartDialog(self.state, self._context.settings, self), self.draft
         dialog.accepted.connect(lambda: self.started.emit(draft.plan()))
         dialog.open_for(dialog.succeed)
 
-    # --- Display ---
-
-    def _show(self, draft: PlanDraft) -> None:
-        if self._done and self._done.cluster_id:
-            with suppress(ValueError):  # the connection is being edited
-                draft = draft.with_facts(self._done)
-        self._wants_start = self._wants_start and draft == self.draft
-        self.draft = draft
-        self._render()
-
-    def _estimate(self) -> CostEstimate:
-        return plan_review.estimate(self.draft, price_of(self.context.settings))
-
-    def _rows(self, verdict: Verdict) -> list[Row]:
-        """Return the remarks and current check results that have a verdict."""
-        checks = self._checks if self._checked and self._checked == self._inputs() else ()
-        items: list[PlanRemark | PlanCheck] = [*self._remarks.get(verdict, ())]
-        items += (check for check in checks if check.verdict is verdict)
-        return [(verdict.value, translate(item.title), translate(item.text)) for item in items]
-
-    def _render(self) -> None:
-        draft, running = self.draft, self.running
-        self._remarks = {
-            Verdict.DOUBT: plan_review.advice(draft),
-            Verdict.STOP: plan_review.problems(draft),
-        }
-        problems, warnings = self._rows(Verdict.STOP), self._rows(Verdict.DOUBT)
-        self.form.show_draft(draft, self._done)
-        marks = {
-            item.topic: key.value for key, items in self._remarks.items() for item in items
-        }
-        for topic, icon in self.form.marks.items():
-            icon.draw(marks.get(topic, "good"))
-        self.headline.show_text(tr("Set-up plan") if running else tr("Plan the set-up"))
-        self.open_button.setHidden(running is not None)
-        self.cost.show_estimate(self._estimate(), self.context.settings.language)
-        self.remarks.show_rows([*problems, *warnings])
-        self._rule.setHidden(not self.remarks.rows)
-        needs = plan_review.needs(draft)
-        self.needs.show_rows(
-            [(_NEED_ICONS[need.kind], translate(need.text), "") for need in needs]
-        )
-        self.results.show_rows(self._rows(Verdict.GOOD))
-        self._render_checks()
-        self._render_footer(len(problems), len(warnings))
-
-    def _render_checks(self) -> None:
-        inputs = self._inputs()
-        is_checked = inputs is not None and inputs == self._checked
-        status = tr("AWS, host and root files not checked yet")
-        if is_checked:
-            status = tr("Checked without changing anything")
-        elif inputs is not None and inputs == self._pending:
-            status = tr("Checking...")
-        self._check_status.show_text(status)
-        self.check_button.setText(tr("Check again") if is_checked else tr("Check now"))
-        self.check_button.setEnabled(inputs is not None)
-        self._check_row.setHidden(self.draft.is_rehearsal and inputs is None)
-
-    def _render_footer(self, problems: int, warnings: int) -> None:
-        draft, running = self.draft, self.running
-        title, text = tr("Nothing has been created yet."), tr("A rehearsal costs nothing.")
-        if not draft.is_rehearsal:
-            text = tr("Charges begin when the set-up creates the first HSM.")
-        if draft.where in (Where.EXISTING, Where.WITHOUT_AWS) or draft.known:
-            title, text = (
-                tr("Nothing has been changed yet."),
-                tr("Completed steps are skipped."),
-            )
-        label = {0: tr("Start..."), 1: tr("Start with 1 warning...")}.get(
-            warnings, tr("Start with {count} warnings...").format(count=warnings)
-        )
-        if running:
-            title, label = tr("The set-up has started."), tr("Apply changes...")
-            text = tr("Settings for completed steps can no longer be changed.")
-        if problems:
-            text = tr("Correct the problems first.")
-        if self.context.office is None:
-            problems, text = 1, tr("This window cannot set up a cluster.")
-        for state, words in zip(self._state, (title, text), strict=True):
-            state.show_text(words)
-        is_unchanged = running is not None and running == replace(
-            draft, facts=None, inspected=None, authorities=running.authorities
-        )
-        self.start_button.setText(label if running or not problems else tr("Start..."))
-        self.start_button.setEnabled(not (problems or is_unchanged))
-        self.start_button.setAccessibleDescription(text)
-        set_property(
-            self.start_button, "role", "doubt" if warnings and not problems else "primary"
-        )
+    def _render(self, state: PlanState) -> None:
+        self.state, is_running = state, state.running is not None
+        self.form.show_state(state)
+        self.headline.show_text(tr("Set-up plan") if is_running else tr("Plan the set-up"))
+        self.open_button.setHidden(is_running)
+        self.cost.show_estimate(state.draft, self._context.settings)
+        self.remarks.show_items(state.findings(Verdict.STOP, Verdict.DOUBT))
+        self._rule.setHidden(not self.remarks.items)
+        self.needs.show_items(plan_review.needs(state.draft))
+        self.results.show_items(state.findings(Verdict.GOOD))
+        self._check_status.show_text(translate(state.check_status()))
+        self.check_button.setText(tr("Check again") if state.is_checked else tr("Check now"))
+        self.check_button.setEnabled(state.inputs is not None)
+        self._check_row.setHidden(state.draft.is_rehearsal and state.inputs is None)
+        for label, text in zip(self._status, state.status(), strict=True):
+            label.show_text(translate(text))
+        warns = state.can_start and state.findings(Verdict.DOUBT)
+        set_property(self.start_button, "role", "doubt" if warns else "primary")
+        self.start_button.setText(translate(state.start_label()))
+        self.start_button.setEnabled(state.can_start)
+        self.start_button.setAccessibleDescription(self._status[1].text())

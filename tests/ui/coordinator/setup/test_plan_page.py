@@ -114,7 +114,9 @@ class PlanDriver(BaseDriver):
         return self.started[-1]
 
     def titles(self, mark):
-        return [title for kind, title, _text in self.page.remarks.rows if kind == mark]
+        return [
+            str(item.title) for item in self.page.remarks.items if item.verdict.value == mark
+        ]
 
 
 def text_of(widget):
@@ -290,6 +292,16 @@ def test_typing_does_not_query_aws_and_discards_earlier_results(ui):
     assert (len(ui.aws.actions), ui.page.results.isVisible()) == (queries, False)
 
 
+def test_results_of_checks_for_replaced_values_are_ignored(ui):
+    ui.aws.will(denial("CloudHsmAccessDeniedException"))
+    ui.page.show_draft(an_aws_draft(ui.folder, tool=ui.tool))
+    ui.page.start_button.click()
+    ui.find(QAbstractButton, "Rehearsal").click()
+    ui.settle()
+    assert (ui.aws.actions, ui.titles("stop")) == (["DescribeClusters"], [])
+    assert not ui.dialogs(StartDialog)
+
+
 def test_wrong_root_file_is_a_problem(ui):
     ui.plan_aws()
     (file := ui.folder / "root.crt").write_text("not a certificate")
@@ -302,7 +314,9 @@ def test_existing_cluster_lists_the_regions_clusters_without_choosing_one(ui):
     ui.press("Existing cluster")
     ui.enter("Region", "eu-central-1")
     field = ui.find(QComboBox, "Cluster ID")
-    assert (texts(field), field.currentText()) == ([CLUSTER], "")
+    assert (texts(field), field.currentText(), ui.page.draft.cluster_id) == ([CLUSTER], "", "")
+    QTest.keyClick(field, Qt.Key.Key_Down)
+    assert ui.page.draft.cluster_id == CLUSTER
 
 
 def test_connected_cluster_fills_in_its_users(unopened):

@@ -1,0 +1,157 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The values that each list of the Plan page offers for a draft, and summaries of settings.
+
+Every list includes the draft's current value, even if that value is a problem, so that showing
+a draft never changes it.
+"""
+
+import shlex
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from operator import attrgetter
+from typing import Any
+
+from approver_gui.flows.setup.plan import DEFAULT_HSMS, MOST_HSMS, MOST_YEARS, HostConfig
+from approver_gui.flows.setup.plan_draft import (
+    PROPOSALS,
+    AuthoritySource,
+    PlanDraft,
+    Where,
+    quorum_choices,
+)
+from approver_gui.keys.algorithms import ClusterMode, KeyKind
+from approver_gui.text import Sentence, say
+
+DraftGetter = Callable[[PlanDraft], Any]
+DraftSetter = Callable[[PlanDraft, Any], PlanDraft]
+Options = Mapping[Any, Sentence | str]
+REGIONS = (
+    *("ap-northeast-1", "ap-south-1", "ap-southeast-1", "ap-southeast-2", "ca-central-1"),
+    *("eu-central-1", "eu-north-1", "eu-west-1", "eu-west-2"),
+    *("us-east-1", "us-east-2", "us-west-2"),
+)
+"""Suggestions for the region. Any other region can be typed."""
+
+
+@dataclass(frozen=True, slots=True)
+class DraftChoice:
+    """One setting of a draft: how to read it, how to change it, and its possible values."""
+
+    get: DraftGetter
+    put: DraftSetter
+    options: Callable[[PlanDraft], Options]
+
+
+def setter(name: str) -> DraftSetter:
+    """Return a function that replaces one field of a draft."""
+    return lambda draft, value: replace(draft, **{name: value})
+
+
+def _choice(
+    name: str, options: Callable[[PlanDraft], Options], put: DraftSetter | None = None
+) -> DraftChoice:
+    return DraftChoice(attrgetter(name), put or setter(name), options)
+
+
+def _quorum(name: str, people: str, put: DraftSetter | None = None) -> DraftChoice:
+    def options(draft: PlanDraft) -> Options:
+        able = len(getattr(draft, people))
+        labels: dict[int, Sentence | str] = {}
+        for needed in sorted({*quorum_choices(able), getattr(draft, name)}):
+            label = say("{needed} of {able}").put(needed=needed, able=able)
+            labels[needed] = label if able else str(needed)
+        return labels | {0: say("None")}
+
+    return _choice(name, options, put)
+
+
+def _hsm_options(draft: PlanDraft) -> Options:
+    counts = sorted({*range(DEFAULT_HSMS, MOST_HSMS + 1), draft.hsms})
+    least = say("{count} (minimum)").put(count=DEFAULT_HSMS)
+    return {count: least if count == DEFAULT_HSMS else str(count) for count in counts}
+
+
+def _authority(draft: PlanDraft) -> AuthoritySource | str:
+    is_existing = draft.authority is AuthoritySource.EXISTING
+    return draft.existing_authority if is_existing else draft.authority
+
+
+def _with_authority(draft: PlanDraft, choice: AuthoritySource | str) -> PlanDraft:
+    if isinstance(choice, str):
+        return draft.with_existing_authority(choice)
+    return replace(draft, authority=choice)
+
+
+def _authority_options(draft: PlanDraft) -> Options:
+    named = say("Create one for {organisation}").put(organisation=draft.organisation)
+    names = (*(ca_info.name for ca_info in draft.authorities), draft.existing_authority)
+    return {
+        AuthoritySource.CREATE: named if draft.organisation else say("Create one"),
+        **{name: say("Use {name}").put(name=name) for name in names if name},
+        AuthoritySource.ELSEWHERE: say("Its key is on another computer"),
+    }
+
+
+def _host_options(draft: PlanDraft) -> Options:
+    """Return the command prefixes for the host. None leaves the host as it is."""
+    prefixes = filter(None, (("sudo", "-n"), draft.host.prefix))
+    return {
+        (): say("As the current user"),
+        **{words: say("With {command}").put(command=shlex.join(words)) for words in prefixes},
+        None: say("No, I will do it myself"),
+    }
+
+
+def _with_host_prefix(draft: PlanDraft, prefix: tuple[str, ...] | None) -> PlanDraft:
+    return replace(draft, host=HostConfig(prefix is None, prefix or (), draft.host.address))
+
+
+def with_hsm_address(draft: PlanDraft, address: str) -> PlanDraft:
+    return replace(draft, host=replace(draft.host, address=address))
+
+
+def _kind_name(kind: KeyKind) -> str:
+    return f"{kind.key_type.upper()} {kind.told}"
+
+
+WHERE_TITLES = {
+    Where.REHEARSAL: say("Rehearsal"),
+    Where.NEW_AWS: say("New AWS cluster"),
+    Where.EXISTING: say("Existing cluster"),
+    Where.WITHOUT_AWS: say("Without AWS access"),
+}
+_LOCATIONS = {False: say("On this computer"), True: say("On another host, over SSH")}
+_PURPOSES = {purpose: proposal.title for purpose, proposal in PROPOSALS.items()}
+HSMS = _choice("hsms", _hsm_options)
+MODE = _choice("mode", lambda _draft: {mode: mode.value for mode in ClusterMode})
+LOCATION = _choice("uses_ssh", lambda _draft: _LOCATIONS)
+HOST_PREFIX = DraftChoice(
+    lambda draft: None if draft.host.skip else draft.host.prefix,
+    _with_host_prefix,
+    _host_options,
+)
+AUTHORITY = DraftChoice(_authority, _with_authority, _authority_options)
+YEARS = _choice("years", lambda _draft: {n: str(n) for n in range(1, MOST_YEARS + 1)})
+ADMIN_QUORUM = _quorum("admin_quorum", "admins", PlanDraft.with_admin_quorum)
+USE_QUORUM = _quorum("use", "approvers", PlanDraft.with_approvals)
+MANAGE_QUORUM = _quorum("manage", "approvers")
+PURPOSE = _choice("purpose", lambda _draft: _PURPOSES, PlanDraft.with_purpose)
+OWNER = _choice("owner", lambda draft: {name: name for name in draft.crypto_users})
+KIND = _choice("kind", lambda draft: {k: _kind_name(k) for k in (*draft.kinds(), draft.kind)})
+
+
+def host_summary(draft: PlanDraft) -> tuple[Sentence | str, ...]:
+    if draft.is_rehearsal:
+        return (say("Embedded cluster, not a real HSM"),)
+    location = say("cloudhsm-cli over SSH") if draft.uses_ssh else say("local cloudhsm-cli")
+    if draft.where is not Where.NEW_AWS:
+        return (location,)
+    count = len(draft.subnet_ids)
+    subnets = say("1 subnet") if count == 1 else say("{count} subnets").put(count=count)
+    return say("{mode} mode").put(mode=draft.mode.value), subnets, location
+
+
+def key_summary(draft: PlanDraft) -> tuple[Sentence | str, ...]:
+    deletion = say("can be deleted") if draft.destroyable else say("protected from deletion")
+    sheets = (say("signed sheets required"),) if draft.use and draft.requires_sheet else ()
+    return _kind_name(draft.kind), deletion, *sheets
