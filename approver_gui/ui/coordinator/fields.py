@@ -9,14 +9,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QComboBox, QLayout, QLineEdit, QPushButton, QWidget
 
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
-from approver_gui.flows.setup.login import Login
-from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Finding
 from approver_gui.signing.messages import Secret
 from approver_gui.text import SHOWN_WORDS
 from approver_gui.tokens.findings import count_by_kind
-from approver_gui.ui.dialogs import SecretField
-from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import FlowLayout, hbox, vbox
 from approver_gui.ui.page_stack import scaled
 from approver_gui.ui.panels import DropArea, Panel
@@ -56,36 +52,6 @@ class Fields(QWidget):
             field.setMinimumWidth(scaled(LEAST_FIELD_PX))  # lets it shrink if space is short
             field.currentIndexChanged.connect(lambda _at: self._changed())
         return field
-
-
-class LoginFields(Fields):
-    """User and password fields for one role. Changing the user clears the password."""
-
-    def __init__(
-        self,
-        role: Role,
-        caption: str,
-        changed: Callable[[], None],
-        entered: Callable[[], None] | None = None,
-    ) -> None:
-        super().__init__(changed, entered)
-        self._role = role
-        self.user = self.add(caption, ComboBox())
-        self.password = self.add(tr("Password"), SecretField())
-        self.user.currentTextChanged.connect(lambda _name: self.password.clear())
-
-    def name(self) -> str:
-        return self.user.currentText()
-
-    def lacks(self) -> str:
-        if not self.name():
-            return tr("No user is available to log in.")
-        if not self.password.text():
-            return tr("Enter the password for {user}.").format(user=self.name())
-        return ""
-
-    def login(self) -> Login:
-        return Login(self.name(), self._role, self.password.secret())
 
 
 class NewHsmPasswordField(NewPasswordField):

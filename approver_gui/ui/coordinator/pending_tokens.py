@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.flows.files import read_file
 from approver_gui.flows.setup.registration import (
     Registration,
-    UserQuorumChange,
     VerifiedReply,
     pick_registration_files,
     verified_pair,
@@ -60,7 +59,7 @@ class PendingToken(QWidget):
     ) -> None:
         super().__init__()
         self._context, self._run = context, run
-        self._token: Registration | UserQuorumChange | None = None
+        self._token: Registration | None = None
         self.is_late = False
         self.folder = FolderWatch(context.worker, lambda: (), self, FileKinds.REPLIES)
         self.folder.fresh.connect(self.seen)
@@ -88,7 +87,7 @@ class PendingToken(QWidget):
         self._timer = Timer(self, TICK_MS, self.tick)
         self.hide()
 
-    def show_token(self, token: Registration | UserQuorumChange | None) -> None:
+    def show_token(self, token: Registration | None) -> None:
         """Show a token, or hide the widget if the token is None."""
         is_new, self._token = token is not self._token, token
         self.setVisible(token is not None)
@@ -98,11 +97,7 @@ class PendingToken(QWidget):
             self.note.show_text(translate(expiry_message(token.deadline)))
             clear(self._digests)
             phrase = ComparisonPhrase()
-            if isinstance(token, Registration):
-                phrase.show_digest(comparison_digest(token.token))
-            else:  # the set-up sends the sheet only if the policy requires it
-                sheet = token.ceremony.sheet if token.attached() else None
-                phrase.show_digest(comparison_digest(token.ceremony.token, sheet))
+            phrase.show_digest(comparison_digest(token.token))
             self._digests.addWidget(phrase)
             self.handed.tell("")
             self.drop.show_names(())
