@@ -16,7 +16,7 @@ from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
 from approver_gui.flows.setup.flow import FILE_NAMES, LEAST_WORDS, HostPlan, Root
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.signing.approval import is_reason
-from approver_gui.text import safe_text, utc
+from approver_gui.text import safe_text, say, utc
 from approver_gui.ui.coordinator.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.fields import (
     FIELD_PX,
@@ -111,17 +111,17 @@ class EarlierClusterView(StopView[stops.EarlierClusterStop]):
     """The choice between a cluster that was requested earlier and a new one."""
 
     def __init__(self, controller: SetupController, stop: stops.EarlierClusterStop) -> None:
-        about = tr(
+        about = say(
             "This computer requested a cluster in the plan's subnets on {time}. AWS does not"
             " list it yet, but may still create it."
         )
         if stop.candidates:
-            about = tr(
+            about = say(
                 "This computer requested a cluster in the plan's subnets on {time}. Continue"
                 " with it only if you are sure that it is yours."
             )
         title = tr("A cluster may already exist")
-        super().__init__(controller, stop, title, about.format(time=utc(stop.requested_at)))
+        super().__init__(controller, stop, title, translate(about.put(time=stop.requested_at)))
         self.clusters = ComboBox()
         for cluster in stop.candidates:
             created = utc(cluster.created_at) if cluster.created_at else "-"
@@ -191,7 +191,7 @@ class FilesView(StopView[stops.FilesStop]):
         self.fill(self.commands, self.drop)
         self.commands.show_instruction(stop.instruction)
         if stop.instruction:
-            self.first = self.commands.copy
+            self.first = None  # the commands come first
         if stop.missing_roots:
             text = tr(
                 'The AWS CloudHSM User Guide links to both root certificates under "Verify the'
@@ -578,7 +578,7 @@ class SignElsewhereView(StopView[stops.SignElsewhereStop]):
         line = FlowLayout(self.drive, self.drive.browse)
         self.fill(captioned(tr("Drive for the CSR"), self.drive, line), self.status, key)
         key.show_fingerprint(stop.request.key_fingerprint)
-        self.footer_buttons = (button(tr("Import the signed certificate..."), self._import),)
+        self.fill(FlowLayout(_link(tr("Import the signed certificate..."), self._import)))
         self.show_stop(stop)
 
     def show_stop(self, stop: stops.SignElsewhereStop) -> None:
@@ -664,7 +664,8 @@ class HostView(StopView[stops.HostStop]):
         self.address.textChanged.connect(self._preview)
         self.commands = CommandLines(tr("Commands to be run"))
         self.manual = CommandLines(tr("Manual commands"))
-        self.advice = MessagePanel("doubt", tr("Recommendation"))
+        advice = "\n".join(translate(step.words) for step in stop.commands.advice)
+        self.advice = MessagePanel("doubt", tr("Recommendation"), advice)
         status = Label(role="muted", wrap=True)
         address = captioned(tr("HSM address"), self.address)
         self._sudo = _link(tr("Show the commands for sudo"), self._show_manual)
@@ -707,7 +708,6 @@ class HostView(StopView[stops.HostStop]):
         self.manual.show_lines(plan.by_hand, caption)
         self.manual.setVisible(bool(plan.by_hand) and self._wants_manual)
         self._sudo.setVisible(bool(plan.by_hand) and not self._wants_manual)
-        self.advice.tell("\n".join(translate(step.words) for step in plan.advice))
         self.refresh()
 
     def act_words(self) -> str:
