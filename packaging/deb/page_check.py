@@ -11,6 +11,7 @@ import os
 import sys
 import traceback
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -26,7 +27,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QMessageBox
 
 from approver_gui import dependencies, launcher
 from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.flows.setup.plan_draft import Where
 from approver_gui.settings import AppFolders
 from approver_gui.ui.approver.window import ApproverController
 from approver_gui.ui.coordinator.controller import SETUP, CoordinatorController
@@ -132,9 +133,12 @@ def _pages(window: BaseWindow, login: tuple[str, str] | None, token: Path | None
             for inner in range(tabs.count()):
                 yield f"{title} / {tabs.tabText(inner)}", partial(tabs.asked.emit, inner)
         if index == SETUP and isinstance(controller, CoordinatorController):
-            for step in SetupStep:
-                yield f"{title} / {step.value}", partial(controller.setup.show_step, step)
-            yield f"{title} / report", controller.setup.show_report
+            setup = controller.setup
+            yield f"{title} / Progress", partial(setup.stack.setCurrentWidget, setup.progress)
+            yield f"{title} / Plan", partial(setup.stack.setCurrentWidget, setup.plan)
+            for where in Where:
+                draft = replace(setup.plan.draft, where=where)
+                yield f"{title} / Plan / {where.name}", partial(setup.plan.show_draft, draft)
     yield "Guide", partial(controller.open_help, controller.guide)
     yield "Settings", controller.open_settings
     yield "About", controller.open_about

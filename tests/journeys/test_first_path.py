@@ -1,91 +1,88 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for a new user's first steps in the coordinator's window.
+"""Tests for a new user who connects to a new cluster before setting it up."""
 
-The steps are New, Connect, Set up and the first ceremony.
-"""
+from datetime import UTC, datetime
+from pathlib import Path
 
-from collections.abc import Iterator
-
-import pytest
-
+from approver_gui.flows.cluster_connection import Embedded, tool
 from approver_gui.flows.cluster_identity import KnownClusters
-from approver_gui.flows.setup.steps import SetupStep
-from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.keys.signatures import verifies
-from approver_gui.ui.coordinator.controller import CEREMONY, SETUP, CoordinatorController
-from tests.journeys.test_setup import sign_for_the_first_time
-from tests.ui.coordinator.setup.stage import SetupStage
+from tests.hsm.approvers import approved, approved_sheet
+from tests.journeys.setup_driver import USERS, SetupJourney, journey
+
+__all__ = ["journey"]
+PAYMENT = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 
 
-@pytest.fixture
-def coordinator(qtbot, tmp_path) -> Iterator[SetupStage]:
-    coordinator = SetupStage(qtbot, tmp_path, hsms=None, real_driver=True)
-    yield coordinator
-    coordinator.close()
+def connect_to_new_cluster(journey: SetupJourney, file: Path) -> None:
+    journey.user.click_and_choose(r"New\.\.\.", file)
+    journey.user.click("Connect$")
+    journey.user.click("Set up|Continue the set-up")
 
 
-def connect_to_new_cluster(coordinator: SetupStage, controller: CoordinatorController) -> None:
-    coordinator.choose(coordinator.backstage.state_file)
-    coordinator.click(controller.welcome.connect_button)
-    coordinator.click(controller.connecting.way.new)
-    coordinator.click(controller.connecting.connect_button)
+def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qtbot, tmp_path):
+    """The embedded cluster's CLI runs in a subprocess, which uses the system clock."""
+    journey = SetupJourney(qtbot, tmp_path, clock=lambda: datetime.now(UTC))
+    coordinator, user, file = journey.coordinator, journey.user, tmp_path / "new.cluster"
+    coordinator.open_hsm = lambda connection: CloudhsmCli(tool(connection))
+    try:
+        coordinator.open_window()
+        user.click("Connect to a cluster")
+        connect_to_new_cluster(journey, file)
+        journey.plan()
+        journey.start()
+        journey.finish()
+
+        assert journey.stored_plan().target.connection == Embedded(file)
+        (cluster,) = KnownClusters(coordinator.places.clusters_file).faces()
+        assert cluster.cluster_id == journey.check_result().cluster_id
+        user.select("User", "casey")
+        user.type("Password", journey.password("casey"))
+        user.click("Log in")
+        (path := tmp_path / "payment.json").write_bytes(PAYMENT)
+        controller = coordinator.window.controller
+        controller.operation.sign.key.setCurrentIndex(0)
+        controller.operation.sign.take(path)
+        user.settle()
+        controller.operation.ask.click()
+        user.settle()
+        (ceremony,) = coordinator.context.state.ceremonies
+        files = [(f"{name}.json", approved(ceremony.original, name)) for name in USERS[1:]]
+        files.append(("signed.sheet.json", approved_sheet(ceremony.sheet, *USERS[1:])))
+        coordinator.context.do(lambda flow: flow.add(ceremony.id, files))
+        user.settle()
+        controller.ceremony.view.act.click()
+        user.settle()
+
+        (ceremony,) = coordinator.context.state.ceremonies
+        payload = ceremony.operation.payload
+        assert verifies(
+            ceremony.public_pem,
+            payload.mechanism.value,
+            payload.hash_function.value,
+            PAYMENT,
+            ceremony.stage.receipt.forms.raw,
+            is_digest=False,
+            salt_bytes=None,
+        )
+    finally:
+        journey.close()
 
 
-def test_setup_reaches_a_valid_first_signature_if_the_user_connects_to_the_cluster_first(
-    coordinator,
-):
-    controller = coordinator.open_window(tab=CEREMONY)
-    connect_to_new_cluster(coordinator, controller)
-    coordinator.click(controller.connecting.set_up)
-    assert coordinator.page.shown is SetupStep.PAPERS  # The file is not requested again.
-    while coordinator.page.shown is not SetupStep.REHEARSE:
-        step = coordinator.page.shown
-        coordinator.do(step)
-        assert coordinator.page.shown is not step
+def test_newly_connected_cluster_gets_its_own_plan_if_another_setup_is_paused(journey):
+    user, file = journey.user, journey.folder / "new.cluster"
+    journey.open()
+    journey.plan()
+    journey.start()
+    user.click("Pause")
+    first = journey.stored_plan().target
 
-    sign_for_the_first_time(coordinator, controller)
+    user.choose_from_menu(r"Connect\.\.\.")
+    connect_to_new_cluster(journey, file)
+    journey.plan()
+    journey.start()
 
-    (cluster,) = KnownClusters(coordinator.places.clusters_file).faces()
-    (ceremony,) = coordinator.context.state.ceremonies
-    assert cluster.cluster_id == ceremony.face.cluster_id == coordinator.backstage.cluster_id
-    payload = ceremony.operation.payload
-    (entry,) = coordinator.context.journal.find("rehearsal_written")
-    assert verifies(
-        ceremony.public_pem,
-        payload.mechanism.value,
-        payload.hash_function.value,
-        (coordinator.page.acts.flow.folder / entry.text("file")).read_bytes(),
-        ceremony.stage.receipt.forms.raw,
-        is_digest=False,
-        salt_bytes=None,
-    )
-
-
-def test_setup_tab_uses_the_newly_connected_cluster_until_the_user_chooses_another(coordinator):
-    other = coordinator.folder / "other.cluster"
-    Cluster.create(other)
-    controller = coordinator.open_window()
-
-    def choose_other() -> None:
-        coordinator.page.show_step(SetupStep.CLUSTER)
-        coordinator.click(coordinator.page.first.another)
-        coordinator.page.first.target.state_file.setText(str(other))
-        coordinator.press(SetupStep.CLUSTER)
-
-    def file_after_switching_tabs():
-        controller.turn_to(CEREMONY)
-        controller.turn_to(SETUP)
-        coordinator.settle()
-        return coordinator.page.acts.target.connection.state_file
-
-    choose_other()
-    controller.turn_to(CEREMONY)
-    connect_to_new_cluster(coordinator, controller)
-    assert file_after_switching_tabs() == coordinator.backstage.state_file
-    choose_other()
-    assert file_after_switching_tabs() == other
-    controller.turn_to(CEREMONY)
-    coordinator.click(controller.connecting.set_up)
-    assert (
-        coordinator.page.acts.target.connection.state_file == coordinator.backstage.state_file
-    )
+    assert journey.stored_plan().target.connection == Embedded(file)
+    assert PlanStore(journey.coordinator.places).load_for(first).target == first

@@ -1,105 +1,176 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A set-up in the real window, which is closed and reopened after each action.
+"""Set-ups in the real windows, from an empty home folder to a verified test signature.
 
-Each time, the disk is restored to its state before closing, as if the process had been killed.
-The set-up resumes at the right step. Neither the journal nor the audit log shows a repeat.
+The journeys count clicks and typed passwords on all computers; see ``window_user``.
 """
 
 import shutil
-from collections import Counter
-from contextlib import closing
+from collections.abc import Iterator
+from pathlib import Path
 
-from approver_gui.flows.ceremony.ceremony import Executed
-from approver_gui.flows.setup.steps import SetupStep
-from approver_gui.hsm.embedded.cluster import Cluster
-from approver_gui.ui.coordinator.controller import CEREMONY
-from tests.keys.stand_ins import MemoryBox
-from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
-from tests.ui.findings import told
+import pytest
 
-TWICE = (SetupStep.USERS, SetupStep.REGISTER)
-"""Steps that are interrupted halfway: after one user, and after the first token."""
-DONE = {
-    "setup_begun": 1,
-    "papers_taken": 1,
-    "root_confirmed": 2,
-    "authority_chosen": 1,
-    "csr_signed": 1,
-    "initialised": 1,
-    "certificate_placed": 1,
-    "activation_done": 1,
-    "user_creation_done": 4,
-    "registration_done": 4,
-    "key_making_done": 1,
-    "rehearsal_written": 1,
-    "execution_done": 1,
-}
-LOGGED = {"CN_CREATE_USER": 4, "CN_GENERATE_KEY_PAIR": 1}
+from approver_gui.cluster.authority import Subject
+from approver_gui.flows.setup.flow import authority_manager
+from approver_gui.keys.store import Protection
+from approver_gui.signing.messages import Secret
+from approver_gui.tokens.voters import Policy
+from tests.cluster.aws_stand_in import CLUSTER
+from tests.cluster.conftest import isolate_aws_environment
+from tests.flows.cluster_harness import word
+from tests.flows.setup.harness import SetupHarness
+from tests.journeys.setup_computers import CoordinatorComputer
+from tests.journeys.setup_driver import CA, SetupJourney, journey, simulated_aws
+from tests.journeys.simulated_aws import SUBNETS
+
+__all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
+HALF_FINISHED = Path(__file__).parents[1] / "data/released-setup-0.2.0"
 
 
-def sign_for_the_first_time(stage: SetupStage, controller) -> None:
-    stage.press(SetupStep.REHEARSE)
-    stage.settle()
-    assert controller.window.tabs.currentIndex() == CEREMONY
-    login = controller.connecting.login
-    assert login.user.currentText() == "user1, crypto-user"
-    login.password.setText(PASSWORD)
-    controller.connecting.log_in.click()
-    stage.settle()
-    (key,) = (
-        key_info
-        for key_info in stage.context.state.survey.keys
-        if key_info.key_class == "private-key"
+def test_default_plan_reaches_a_test_signature_with_one_admin_and_three_users(journey):
+    journey.open()
+    journey.plan()
+    journey.start()
+    journey.finish()
+
+    assert journey.effort.counts == (39, 15), journey.effort
+    status = journey.check_result()
+    assert len(status.units) == 2
+    assert {value for _service, value in status.quorum_values} == {1}
+    assert journey.policy() == Policy(requires_sheet=True, rejection_blocks=True)
+
+
+def test_backup_from_the_setup_restores_the_ca_on_another_computer(journey, other_computer):
+    journey.open()
+    journey.plan()
+    journey.start()
+    journey.run_until("admin, choose your password")
+    (backup,) = journey.backup.glob("*.json")
+
+    user = journey.user_of(other_computer)
+    user.choose_from_menu("Issuing CAs")
+    user.click_and_choose("Restore a backup", backup)
+    user.type("Recovery code", journey.recovery_code)
+    user.type("(CA p|P)assphrase", journey.password(CA))
+    user.click("Restore CA")
+
+    original, restored = (
+        authority_manager(computer.context.office).inventory().cards
+        for computer in (journey.coordinator, other_computer)
     )
-    assert key.is_extractable is False
-    assert "with key release-key" in told(controller.operation.panel)
-    controller.operation.ask.click()
-    stage.settle()
-    (ceremony,) = stage.context.state.ceremonies
-    stage.approve(ceremony, "user2", "user3")
-    controller.ceremony.view.act.click()
-    stage.settle()
-    (ceremony,) = stage.context.state.ceremonies
-    assert isinstance(ceremony.stage, Executed)
+    assert [ca.fingerprint for ca in restored] == [ca.fingerprint for ca in original] != []
 
 
-def kill(stage: SetupStage) -> None:
-    """Close the window and restore the files to their state before closing."""
-    left = stage.folder.with_name("left")
-    shutil.copytree(stage.folder, left)
-    stage.close()
-    shutil.rmtree(stage.folder)
-    left.rename(stage.folder)
+def test_two_admins_get_a_quorum_of_two(journey):
+    journey.open()
+    journey.plan(admins=["sam"])
+    journey.start()
+    journey.finish()
+
+    assert journey.effort.counts == (64, 21), journey.effort
+    values = dict(journey.check_result().quorum_values)
+    assert (values["user"], values["quorum"]) == (2, 2)
 
 
-def test_setup_resumes_at_correct_step_after_each_kill_without_repeating(qtbot, tmp_path):
-    (place := tmp_path / "desk").mkdir()
-    keyring, opened = MemoryBox(), []
-    while True:
-        stage = SetupStage(qtbot, place)
-        stage.backstage.box = keyring
-        controller = stage.open_window()
-        opened.append(step := stage.page.shown)
-        match step:
-            case None:
-                break
-            case SetupStep.USERS if opened.count(step) == 1:
-                stage.press(step)
-                stage.create_next_user()
-            case SetupStep.REGISTER if opened.count(step) == 1:
-                stage.ask_for_registration()
-            case SetupStep.REHEARSE:
-                sign_for_the_first_time(stage, controller)
-            case _:
-                stage.do(step)
-        kill(stage)
-        assert opened.count(step) <= 1 + (step in TWICE)
+def test_new_aws_cluster_is_created_with_one_request_for_each_change(journey, simulated_aws):
+    journey.open()
+    journey.plan_new_aws_cluster(simulated_aws)
+    journey.plan()
+    assert simulated_aws.changes == []
+    journey.start()
+    journey.finish()
 
-    assert list(dict.fromkeys(opened)) == [*SetupStep, None]
-    assert stage.page.done.headline.text() == "Set-up is complete"
-    counts = Counter(stage.acts())
-    assert {event: counts[event] for event in DONE} == DONE
-    with closing(Cluster.open(stage.backstage.state_file)) as cluster:
-        log = "".join(cluster.log_text(cluster.status().units[0].serial))
-    assert {opcode: log.count(f"{opcode} ") for opcode in LOGGED} == LOGGED
-    stage.close()
+    assert journey.effort.counts == (50, 15), journey.effort
+    assert simulated_aws.changes == [
+        *("CreateCluster", "CreateHsm", "InitializeCluster", "CreateHsm")
+    ]
+    assert simulated_aws.zones == sorted(SUBNETS)
+    assert journey.stored_plan().target.cluster_id == CLUSTER
+    journey.check_result()
+
+
+@pytest.fixture
+def other_computer(qtbot, journey) -> Iterator[CoordinatorComputer]:
+    computer = CoordinatorComputer(qtbot, journey.folder / "other", journey.clock)
+    computer.open_window()
+    yield computer
+    computer.close()
+
+
+def test_csr_is_signed_on_another_computer(journey, other_computer):
+    manager = authority_manager(other_computer.context.office)
+    passphrase = Secret(journey.password(CA))
+    manager.make("offline", passphrase, Protection.KEYRING, Subject("Offline CA"))
+    journey.open()
+    journey.user.select("Issuing CA", "Its key is on another computer")
+    journey.plan()
+    journey.start()
+    journey.run_until("Sign the CSR on another computer")
+    journey.user.click(f"Save the CSR to {journey.tokens.name}")
+    (csr,) = journey.tokens.rglob("*.csr")
+
+    user = journey.user_of(other_computer)
+    user.choose_from_menu("Sign a cluster CSR")
+    user.click_and_choose("Choose: Cluster CSR", csr)
+    user.type("CSR key fingerprint", journey.csr_key_words())
+    user.type("CA passphrase", journey.password(CA))
+    user.click_and_accept("Sign and save the certificate")
+    journey.finish()
+
+    assert journey.effort.counts == (45, 14), journey.effort
+    assert authority_manager(journey.coordinator.context.office).inventory().cards == ()
+    journey.check_result()
+
+
+def test_existing_cluster_keeps_its_users_and_gets_a_key(journey):
+    (folder := journey.folder / "elsewhere").mkdir()
+    existing = SetupHarness(folder)
+    existing.with_users()
+    existing.close()
+    journey.users = ["user1", "user2", "user3"]
+    journey.known_passwords = {name: word(name).reveal().decode() for name in journey.users}
+
+    journey.open()
+    journey.user.click("Existing cluster")
+    journey.user.click_and_choose("Choose: Embedded cluster file", existing.state_file)
+    journey.user.read("^user3$")
+    journey.user.select("Purpose", "Payment files")
+    journey.start()
+    journey.finish()
+
+    assert journey.effort.counts == (35, 8), journey.effort
+    assert not {"activation_begun", "user_creation_begun", "csr_signed"} & {*journey.events()}
+    journey.check_result()
+
+
+def test_setup_that_version_0_2_0_left_half_finished_continues(journey):
+    """That version created four crypto users and registered the key of user1."""
+    folder = journey.coordinator.folder
+    shutil.copytree(HALF_FINISHED, folder, dirs_exist_ok=True)
+    for path in folder.glob("home/*/*.json"):
+        path.write_text(path.read_text().replace("/tmp/half-finished", str(folder)))
+    journey.users = ["user1", "user2", "user3", "user4"]
+    journey.known_passwords = dict.fromkeys(journey.users, "lamp-Orbit-9")
+    before = journey.events()
+
+    journey.open()
+    journey.start()
+    journey.finish()
+
+    assert journey.effort.counts == (31, 9), journey.effort
+    added = journey.events() - before
+    assert not {"activation_begun", "user_creation_begun", "csr_signed"} & {*added}
+    assert added["registration_done"] == 3
+    journey.check_result(label="release-key", registered=journey.users[1:])
+
+
+def test_setup_works_by_keyboard_only(qtbot, tmp_path):
+    journey = SetupJourney(qtbot, tmp_path, by_keyboard=True)
+    try:
+        journey.open()
+        journey.plan()
+        journey.start()
+        journey.finish()
+        journey.check_result()
+    finally:
+        journey.close()

@@ -6,7 +6,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.settings import AppFolders
 
 ROOT = Path(__file__).parents[2]
@@ -42,12 +41,12 @@ def test_page_check_opens_the_technical_details_of_a_given_token(tmp_path):
     assert "Review / technical details" in result.stdout.splitlines()
 
 
-def test_coordinator_check_includes_nested_tabs_and_setup_steps(tmp_path):
+def test_coordinator_check_includes_nested_tabs_and_setup_pages(tmp_path):
     result = check_pages(tmp_path, "coordinator")
     assert result.returncode == 0, result.stderr
     tabs = {"Requests", "Cluster", "People", "Evidence / Journal", "Evidence / Audit log"}
-    steps = {f"Set-up / {step.value}" for step in SetupStep}
-    assert tabs | steps <= set(result.stdout.splitlines())
+    setup = {"Set-up / Progress", "Set-up / Plan", "Set-up / Plan / NEW_AWS"}
+    assert tabs | setup <= set(result.stdout.splitlines())
 
 
 def test_unexpected_error_banner_fails_the_check(tmp_path):

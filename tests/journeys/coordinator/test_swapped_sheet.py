@@ -12,11 +12,12 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.sheets import attached_files, write_token_files
-from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.flows.setup.stops import FinishedStop
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.voters import Policy
+from tests.flows.cluster_harness import word
 from tests.journeys.coordinator.table import approve
-from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
+from tests.ui.coordinator.setup.stage import SetupStage
 
 REVIEWED = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 REQUESTED = b'{"pay": "900000.00 EUR", "to": "Stationery Ltd"}\n'
@@ -24,27 +25,33 @@ REQUESTED = b'{"pay": "900000.00 EUR", "to": "Stationery Ltd"}\n'
 
 @pytest.fixture
 def coordinator(qtbot, tmp_path) -> Iterator[SetupStage]:
-    """Return a coordinator whose set-up has reached the key step."""
+    """Return a coordinator whose cluster has registered users, but no key yet."""
     (folder := tmp_path / "coordinator").mkdir()
     coordinator = SetupStage(qtbot, folder)
-    coordinator.controller = coordinator.open_window()
-    while coordinator.page.shown is not SetupStep.KEY:
-        coordinator.do(coordinator.page.shown)
+    coordinator.backstage.registered()
     yield coordinator
     coordinator.close()
 
 
+def generate_key(coordinator: SetupStage, **rules: bool) -> None:
+    coordinator.resume(rehearse=False, **rules)
+    coordinator.enter_password()
+    assert isinstance(coordinator.stop, FinishedStop)
+
+
 @pytest.mark.parametrize(("sheets_return", "check_id"), [(True, "M25"), (False, "M24")])
 def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_return, check_id):
-    controller, context = coordinator.controller, coordinator.context
-    coordinator.do(SetupStep.KEY)
+    generate_key(coordinator, requires_sheet=True, rejection_blocks=True)
+    controller, context = coordinator.page.window().controller, coordinator.context
     roster = coordinator.facts.roster
     assert (roster.policy, roster.policy_number) == (
         Policy(requires_sheet=True, rejection_blocks=True),
         1,
     )
-    coordinator.press(SetupStep.REHEARSE)
-    controller.connecting.login.password.setText(PASSWORD)
+    coordinator.press("Finish")
+    login = controller.connecting.login
+    login.user.setCurrentText("user1, crypto-user")
+    login.password.setText(word("user1").reveal().decode())
     coordinator.click(controller.connecting.log_in)
     (payment := coordinator.folder / "payment.json").write_bytes(REQUESTED)
     controller.operation.sign.key.setCurrentIndex(0)
@@ -85,19 +92,14 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     assert not [event for event in coordinator.acts() if event.startswith("execution")]
 
 
-def test_setup_enables_rejection_blocks_if_only_sheets_checkbox_is_cleared(coordinator):
-    coordinator.panel(SetupStep.KEY).sheets.click()
-    coordinator.do(SetupStep.KEY)
+def test_setup_enables_rejection_blocks_without_requiring_sheets(coordinator):
+    generate_key(coordinator, rejection_blocks=True)
     assert coordinator.facts.roster.policy == Policy(rejection_blocks=True)
-    assert "A rejection blocks execution" in str(coordinator.page.acts.flow.report())
+    assert "A rejection blocks execution" in str(coordinator.page.controller.flow.report())
 
 
-def test_setup_creates_no_policy_if_both_checkboxes_are_cleared(coordinator):
-    panel = coordinator.panel(SetupStep.KEY)
-    assert panel.sheets.isChecked()
-    panel.sheets.click()
-    panel.rejections.click()
-    coordinator.do(SetupStep.KEY)
+def test_setup_creates_no_policy_if_the_plan_has_neither_rule(coordinator):
+    generate_key(coordinator)
     roster = coordinator.facts.roster
     assert (roster.policy, roster.policy_number) == (Policy(), 0)
-    assert "does not require signed sheets" in str(coordinator.page.acts.flow.report())
+    assert "does not require signed sheets" in str(coordinator.page.controller.flow.report())

@@ -53,12 +53,9 @@ def test_transaction_pages_fit_small_screen(coordinator_ui, window_size):
     assert layout_problems(scenes, window_size) == ""
 
 
-@pytest.mark.parametrize(
-    ("screen", "setups"),
-    [(DOUBLED, ("taken", "registered", "finished")), (SMALLEST, ("signed", "guarded"))],
-)
-def test_every_setup_step_fits_small_screen(stage, window_size, setups):
-    assert layout_problems(every_setup(stage, window_size, setups), window_size) == ""
+@pytest.mark.parametrize("screen", [DOUBLED, SMALLEST])
+def test_every_setup_stop_fits_small_screen(stage, window_size):
+    assert layout_problems(every_setup(stage, window_size), window_size) == ""
 
 
 def test_two_windows_fit_side_by_side_on_laptop(opened):

@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Set-ups in the real windows that are killed or paused at each stop."""
+
+import gc
+import re
+from pathlib import Path
+
+from PySide6.QtWidgets import QApplication, QLineEdit
+
+from approver_gui.hsm.embedded.cluster import Cluster
+from tests.cluster.conftest import isolate_aws_environment
+from tests.journeys.setup_driver import FINISHED, PAUSED, journey, simulated_aws
+
+__all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
+CHANGES = {
+    "cluster_created": 1,
+    "hsm_created": 2,
+    "authority_made": 1,
+    "csr_signed": 1,
+    "authority_backed_up": 1,
+    "initialised": 1,
+    "certificate_placed": 1,
+    "activation_begun": 1,
+    "user_creation_begun": 4,
+    "registration_done": 5,
+    "key_making_begun": 1,
+    "rehearsal_written": 1,
+    "execution_begun": 2,  # the admin quorum and the test signature
+}
+LOGGED = {"CN_CREATE_USER": 4, "CN_GENERATE_KEY_PAIR": 1}
+
+
+def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(journey, simulated_aws):
+    journey.open()
+    journey.plan_new_aws_cluster(simulated_aws)
+    journey.plan(admins=["sam"])
+    journey.start()
+    killed_at = {PAUSED}
+    for title in journey.stops():
+        if title not in killed_at:
+            killed_at.add(title)
+            journey.restart()
+            journey.user.read(f"{PAUSED}|{FINISHED}")
+
+    assert len(killed_at) > 30
+    events = journey.events()
+    assert {event: events[event] for event in CHANGES} == CHANGES
+    assert simulated_aws.changes == [
+        *("CreateCluster", "CreateHsm", "InitializeCluster", "CreateHsm")
+    ]
+    status = journey.check_result()
+    with Cluster.open(status.path) as cluster:
+        log = "".join(cluster.log_text(status.units[0].serial))
+    assert {opcode: log.count(f"{opcode} ") for opcode in LOGGED} == LOGGED
+    assert files_with(journey.password_pattern, journey.folder) == []
+
+
+def copies_in_memory(pattern: str) -> int:
+    """Count the reachable strings, byte strings and text fields that contain a pattern."""
+    gc.collect()
+    text, binary = re.compile(pattern), re.compile(pattern.encode())
+    count, seen, pending = 0, set(), gc.get_objects()
+    while pending:
+        for value in gc.get_referents(pending.pop()):
+            if gc.is_tracked(value) or id(value) in seen:
+                continue
+            seen.add(id(value))
+            if isinstance(value, str):
+                count += bool(text.search(value))
+            elif isinstance(value, bytes | bytearray):
+                count += bool(binary.search(value))
+            else:
+                pending.append(value)  # the collector does not track a tuple of strings
+    for field in QApplication.allWidgets():
+        if isinstance(field, QLineEdit) and field.echoMode() is QLineEdit.EchoMode.Password:
+            count += bool(text.search(field.text()))
+    return count
+
+
+def files_with(pattern: str, folder: Path) -> list[Path]:
+    files = filter(Path.is_file, folder.rglob("*"))
+    return [path for path in files if re.search(pattern.encode(), path.read_bytes())]
+
+
+def test_pause_leaves_no_password_in_memory_or_in_any_file(journey):
+    pattern = journey.password_pattern
+    journey.open()
+    journey.plan()
+    journey.start()
+    for title in (
+        "Write down the recovery code",  # the CA's passphrase is in memory
+        "alex, choose your password",  # the admin's password is, and alex has begun to type
+        "robin, compare the words",  # robin is logged in
+        "Approvals: 1 of 2",  # the owner is logged in
+    ):
+        journey.run_until(title)
+        if title.endswith("password"):
+            journey.user.type("New password for", journey.password("alex"))
+        assert copies_in_memory(pattern) > 0, title
+
+        journey.user.click("Pause")
+        journey.user.read(PAUSED)
+
+        assert copies_in_memory(pattern) == 0, title
+        assert files_with(pattern, journey.folder) == []
+    journey.finish()
+    assert (copies_in_memory(pattern), files_with(pattern, journey.folder)) == (0, [])
+    journey.check_result()
