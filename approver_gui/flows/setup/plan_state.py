@@ -5,7 +5,7 @@ Check results count only while the values that they were run with are unchanged.
 """
 
 import shlex
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -24,12 +24,13 @@ from approver_gui.flows.setup.plan_checks import (
 from approver_gui.flows.setup.plan_draft import PlanDraft, Where
 from approver_gui.flows.setup.plan_review import PlanRemark, Topic
 from approver_gui.hsm.answers import Key
+from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 
 
 @dataclass(frozen=True, slots=True)
-class CheckOutcome:
+class PlanCheckResults:
     """The results of the read-only checks, and the inputs that they were run with."""
 
     inputs: object
@@ -45,7 +46,7 @@ class PlanState:
     running: PlanDraft | None = None  # the unchanged plan of the set-up in progress
     done: Facts | None = None  # the facts of that set-up
     is_from_file: bool = False  # opened from a file, and not yet checked or started by the user
-    outcome: CheckOutcome | None = None
+    outcome: PlanCheckResults | None = None
     pending: object = None  # the inputs of the latest unfinished checks
 
     def with_draft(self, draft: PlanDraft) -> "PlanState":
@@ -96,17 +97,17 @@ class PlanState:
     def needs_checks(self) -> bool:
         return self.inputs is not None and not self.is_checked
 
-    def run_checks(self, ports: SetupPorts, keys: Sequence[Key] = ()) -> CheckOutcome:
+    def run_checks(self, ports: SetupPorts, keys: Sequence[Key] = ()) -> PlanCheckResults:
         """Run the checks, which can wait for the network. An error becomes a failed check."""
         try:
             inspected = inspect_cluster(self.draft, ports, keys) if self._inspects else None
             checks = check_plan(inspected or self.draft, ports)
         except ApproverError as error:
             failure = PlanCheck(error.title, Verdict.STOP, error.detail)
-            return CheckOutcome(self.inputs, (failure,))
-        return CheckOutcome(self.inputs, checks, inspected)
+            return PlanCheckResults(self.inputs, (failure,))
+        return PlanCheckResults(self.inputs, checks, inspected)
 
-    def with_outcome(self, outcome: CheckOutcome) -> "PlanState":
+    def with_outcome(self, outcome: PlanCheckResults) -> "PlanState":
         """Take the results of the checks, unless their inputs have changed in the meantime.
 
         The cluster's users and key are filled in only if no crypto user was entered yet.
@@ -132,7 +133,17 @@ class PlanState:
     @cached_property
     def _remarks(self) -> dict[Verdict, tuple[PlanRemark, ...]]:
         advice, problems = plan_review.advice(self.draft), plan_review.problems(self.draft)
+        advice = (*self._removed_users(), *advice)
         return {Verdict.STOP: problems, Verdict.DOUBT: advice, Verdict.GOOD: ()}
+
+    def _removed_users(self) -> Iterator[PlanRemark]:
+        """Yield a warning for each user who was created and then removed from the plan."""
+        for user in self.running.people if self.running else ():
+            if user not in self.draft.people and self.done and self.done.user(user):
+                topic = Topic.ADMINS if user.role is Role.ADMIN else Topic.USERS
+                title = say("{name} stays on the cluster").put(name=user.username)
+                text = say("This user already exists. You can delete it on the Cluster page.")
+                yield PlanRemark(topic, title, text)
 
     def findings(self, *verdicts: Verdict) -> tuple[PlanCheck, ...]:
         """Return the draft's remarks and current check results that have these verdicts."""

@@ -292,9 +292,8 @@ class PlanForm(QWidget):
         chips.removed.connect(partial(self._edit, lambda d, name: d.without_person(name, role)))
 
         def render(draft: PlanDraft) -> None:
-            names, done = draft.admins if is_admin else draft.crypto_users, self._state.done
-            fixed = {user.username for user in draft.people if done and done.user(user)}
-            fixed |= {FIRST_ADMIN} if is_admin else set()
+            names = draft.admins if is_admin else draft.crypto_users
+            fixed = (FIRST_ADMIN,) if is_admin else ()
             chips.show_names(names, names if topic in self._state.locked else fixed)
             icon.draw(self._state.verdict(topic).value)
 

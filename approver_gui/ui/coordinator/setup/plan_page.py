@@ -20,7 +20,7 @@ from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.plan_checks import PlanCheck, list_clusters
 from approver_gui.flows.setup.plan_draft import PLAN_FILE, PlanDraft, Where, draft_of, new_draft
 from approver_gui.flows.setup.plan_review import Need, NeedKind
-from approver_gui.flows.setup.plan_state import CheckOutcome, PlanState
+from approver_gui.flows.setup.plan_state import PlanCheckResults, PlanState
 from approver_gui.flows.setup.plan_writer import open_plan, save_plan
 from approver_gui.settings import Settings
 from approver_gui.signing.checks import Verdict
@@ -219,7 +219,7 @@ class PlanPage(Page):
         self.back.setVisible(can_leave)
         self.show_draft(blank)
         if plan is None:
-            self._read_authorities()
+            self.read_authorities()
             return
 
         first = draft_of(plan, blank)
@@ -280,7 +280,7 @@ class PlanPage(Page):
         ports = self._context.office
         return lambda: authority_manager(ports).inventory().cards if ports else ()
 
-    def _read_authorities(self, *, chooses_new: bool = False) -> None:
+    def read_authorities(self, *, chooses_new: bool = False) -> None:
         def show(authorities: Sequence[CaInfo]) -> None:
             self._render(self.state.with_authorities(authorities, chooses_new=chooses_new))
 
@@ -288,7 +288,7 @@ class PlanPage(Page):
 
     def _open_authorities(self, imports: bool) -> None:
         if ports := self._context.office:
-            reload = partial(self._read_authorities, chooses_new=imports)
+            reload = partial(self.read_authorities, chooses_new=imports)
             dialog = AuthoritiesDialog(self._context, ports, reload, self)
             dialog.open()
             if imports:
@@ -321,7 +321,7 @@ class PlanPage(Page):
         if state is not self.state:
             self._render(state)
 
-    def _take(self, outcome: CheckOutcome) -> None:
+    def _take(self, outcome: PlanCheckResults) -> None:
         resumes = self._to_start is self.draft and outcome.inputs == self.state.inputs
         self._render(self.state.with_outcome(outcome))
         if resumes and self.isVisible():

@@ -430,11 +430,12 @@ def test_running_plan_locks_completed_parts_and_applies_the_rest(unopened):
     assert not ui.find(QComboBox, "Issuing CA (permanent)").isEnabled()
     assert not ui.page.start_button.isEnabled()
     ui.add("user4")
-    assert set(ui.page.form.chips[Role.CRYPTO_USER].remove_buttons) == {"user4"}
+    ui.press("Remove user3")
+    assert "user3 stays on the cluster" in ui.titles("doubt")
     ui.enter("Label", "other-key")
     plan = ui.start()
     assert (plan.wishes.key.label, plan.target) == ("other-key", ui.harness.target)
-    assert plan.wishes.key.share_with == ("user2", "user3", "user4")
+    assert plan.wishes.key.share_with == ("user2", "user4")
 
 
 def test_running_plan_locks_the_generated_key(unopened, qtbot):
@@ -442,6 +443,7 @@ def test_running_plan_locks_the_generated_key(unopened, qtbot):
     assert not ui.find(QLineEdit, "Label").isEnabled()
     assert not ui.find(QComboBox, "Approvals to sign").isEnabled()
     assert not ui.find(QAbstractButton, "Add a crypto user").isEnabled()
+    assert ui.page.form.chips[Role.CRYPTO_USER].remove_buttons == {}
     with qtbot.waitSignal(ui.page.left):
         ui.press("Back to progress")
     ui.page.show_plan(None)
