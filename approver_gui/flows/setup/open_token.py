@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A set-up token from its request to its end: its files, its replies and its expiry."""
 
+import os
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from datetime import datetime
@@ -75,13 +76,19 @@ class TokenExchange:
         """Write the token to a folder. If that fails, :meth:`scan` tries again."""
         if self.is_expired or (folder == self._folder and self._saved):
             return
-        self._folder, self._saved = folder, None
+        self._folder = folder
+        if token := self._write():
+            remove_stale_files(self._cluster, with_replies=self._removes_replies, keep=token)
+
+    def _write(self) -> bytes:
+        """Write the token's files. Return its digests, joined, or b"" if that failed."""
+        folder, self._saved = self._folder, None
         try:
             saved = self.pending.hand_out(folder)
         except FileAccessError as error:
             if self._problem is None or str(self._problem) != str(error):
                 self._problem = error
-            return
+            return b""
         self._saved, self._problem = saved, None
         self._watched.setdefault(folder, WatchedFolder(folder))
         files = {path: sha256(data).digest() for path, data in saved.beside}
@@ -93,11 +100,17 @@ class TokenExchange:
             files=tuple(map(str, files)),
             digests=tuple(digest.hex() for digest in files.values()),
         )
-        remove_stale_files(self._cluster, with_replies=self._removes_replies, keep=own)
+        return own
 
     def scan(self) -> None:
-        """Accept the new files in every folder to which the token was saved."""
+        """Accept the new files in every folder to which the token was saved.
+
+        The token is written again if a person or another window has removed its file.
+        """
         self.save(self._folder)
+        is_needed = not (self.is_expired or self.reply) and os.path.isdir(self._folder)  # noqa: PTH112 -- never raises
+        if is_needed and self._saved and not os.path.lexists(self._saved.path):
+            self._write()
         for watched in self._watched.values():
             if files := watched.look():
                 self.add(files)

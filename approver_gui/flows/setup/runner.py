@@ -81,7 +81,7 @@ from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import say
 
 POLLS_PER_QUERY = 5
-"""The number of calls to ``poll`` after which AWS is queried again during a wait."""
+"""The number of calls to ``poll`` between two checks of AWS or of other windows' changes."""
 _MOST_ATTEMPTS = 3
 """The number of actions in a row that may leave a step unchanged."""
 _BEFORE_BACKUP = (SetupStep.CLUSTER, SetupStep.PAPERS, SetupStep.VERIFY, SetupStep.AUTHORITY)
@@ -214,14 +214,17 @@ class SetupRunner(ClusterStage):
         if stop is None:
             return self.progress or self.look()
         is_due = self._is_answered or (self._secrets.is_idle and self._wipe())
+        self._polls += 1
         if isinstance(stop, WaitingStop):
-            self._polls += 1
             is_due = is_due or self._polls % POLLS_PER_QUERY == 0
         elif isinstance(stop, SignElsewhereStop):
             is_due = self._look_for_signed(stop, self.folder) or is_due
         elif token:
             try:
-                token.scan()
+                if self._polls % POLLS_PER_QUERY == 0 and token.is_superseded:
+                    self._discard_token()
+                else:
+                    token.scan()
             except ApproverError as error:
                 self.cancel_token()
                 self._failed(error)

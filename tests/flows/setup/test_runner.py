@@ -21,6 +21,8 @@ from approver_gui.flows.setup.plan import AuthorityConfig, HostConfig
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.flows.setup.stops import Milestone, PartState, PasswordUse, Stage
 from approver_gui.flows.setup.target import ByHandChoice
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import CreateUser, GenerateKeyPair
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
@@ -393,6 +395,29 @@ def test_approvals_can_be_exchanged_as_qr_codes(run):
         run.runner.add_scanned(CodeContent({"token.json": token}))
     run.runner.add_scanned(CodeContent({"signed.json": approved(token, "user1", "user3")}))
     assert run.runner.run().facts.rehearsed.approvers
+
+
+def test_token_removed_by_another_runner_is_saved_again_until_that_runner_has_used_its_own(run):
+    first, stop = run.runner, run.until(stops.RegistrationStop).stop
+    run.runner = run.new_runner()
+    other = run.until(stops.RegistrationStop).stop
+    assert not stop.token.saved.path.exists()
+    assert first.poll().stop.token.saved.path.exists()
+    assert other.token.saved.path.exists()
+    run.answer(other)
+    assert [first.poll() for _ in range(5)][-1].stop.user == USER3
+    assert tokens(run) == []
+
+
+def test_user_that_is_missing_from_one_hsm_is_created_again(run):
+    stop = run.until(stops.VisitStop).stop
+    with Cluster.open(run.site.state) as cluster:
+        cluster.set_fault(Fault(FaultKind.HSM_MISSING, 1))
+        run.answer(stop)
+        cluster.clear_faults()
+    run.restart()
+    assert run.until(stops.VisitStop).stop.is_new
+    assert run.until(stops.RegistrationStop).facts.user(USER2).is_consistent
 
 
 def test_token_is_saved_when_its_drive_is_connected(run):
