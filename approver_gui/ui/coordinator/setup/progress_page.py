@@ -354,5 +354,5 @@ class ProgressPage(QWidget):
         self.primary.setEnabled(not (lacking or is_working))
         self.primary.setAccessibleDescription(lacking)
         set_property(self.primary, "role", view.act_role)
-        show_button_icon(self.primary, view.act_icon)
+        show_button_icon(self.primary, view.act_icon if self.primary.isEnabled() else "")
         self.note.tell(tr("Working...") if is_working else lacking or view.note())
