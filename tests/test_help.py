@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 
+from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.headless.command_table import FAULTS
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.keys.algorithms import KeyKind, Mechanism
@@ -139,6 +140,13 @@ def test_guide_lists_mechanisms_and_hashes_of_every_key_type(page):
             hashes = hashes[hashes.index(kind.fitting) :]
         assert documented.pop(kind.value) == (list(kind.mechanisms), list(hashes))
     assert documented == {}
+
+
+@pytest.mark.parametrize("page", ["setup.md", "setup.de.md"])
+def test_example_plan_in_setup_guide_is_valid(page, tmp_path):
+    example = re.search(r"    version = 1\n(?:    .*\n|\n)*", (PAGES / page).read_text("utf-8"))
+    plan = parse_plan(example[0].encode(), tmp_path / "setup.toml")
+    assert (len(plan.wishes.users), plan.wishes.admin_quorum, plan.hsms) == (8, 2, 2)
 
 
 # --- Labels quoted in *italics* must match the program exactly ---
