@@ -2,7 +2,6 @@
 """The computers that take part in a set-up journey, each with its real window."""
 
 import shutil
-from collections.abc import Callable
 from pathlib import Path
 
 from pytestqt.qtbot import QtBot
@@ -27,7 +26,6 @@ from tests.cluster.aws_stand_in import plane_at
 from tests.flows.harness import pem_of
 from tests.flows.setup.harness import ToolSession
 from tests.hsm.approvers import key_of
-from tests.journeys.simulated_aws import SimulatedAws
 from tests.keys.stand_ins import QUICK, Clock, MemoryBox, secret
 from tests.ui.onlooker import BaseDriver
 from tests.ui.stage import Stage
@@ -44,10 +42,9 @@ class CoordinatorComputer(BaseDriver):
         self.places = AppFolders.under(folder / "home")
         self.keyring = MemoryBox()
         self.drives: list[Path] = []  # the connected USB drives
-        self.aws: SimulatedAws | None = None
-        self.size = (1024, 700)
+        self.aws = None  # a SimulatedAws, if the plan uses AWS
         self.is_open = False
-        self.open_hsm: Callable[[Connection], HsmSession] = self._open_in_process
+        self.open_hsm = self._open_in_process
         self._clusters: list[Cluster] = []
 
     def open_window(self) -> None:
@@ -70,7 +67,7 @@ class CoordinatorComputer(BaseDriver):
         )
         self.record_crashes()
         self.window = CoordinatorWindow()
-        self.window.resize(*self.size)
+        self.window.resize(1024, 700)
         CoordinatorController(self.window, self.context)
         self.window.show()
         self.is_open = True

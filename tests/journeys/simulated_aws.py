@@ -95,6 +95,7 @@ class SimulatedAws:
         answer(body)(handler)
 
     def _cluster(self, cluster: Description) -> dict[str, object]:
+        certificates = cluster.certificates if self._active else {}  # an HSM creates the CSR
         return {
             "ClusterId": CLUSTER,
             "State": cluster.state,
@@ -102,7 +103,7 @@ class SimulatedAws:
             "CreateTimestamp": cluster.created_at.timestamp(),
             "SubnetMapping": SUBNETS,
             "Hsms": [self._hsm(hsm, number) for number, hsm in enumerate(cluster.hsms, 1)],
-            "Certificates": {role: pem.decode() for role, pem in cluster.certificates.items()},
+            "Certificates": {role: pem.decode() for role, pem in certificates.items()},
         }
 
     def _hsm(self, hsm: HsmOfCluster, number: int) -> dict[str, object]:

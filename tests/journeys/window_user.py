@@ -102,7 +102,7 @@ class WindowUser:
     def wait(self, look: Callable[[], T], what: str) -> T:
         """Wait until ``look`` returns a true value while the window is idle, and return it.
 
-        The window's polling timers are triggered early, so that the test does not wait for them.
+        Polling timers are triggered early, so that the test does not wait for them.
         """
         results: list[T] = []
 
