@@ -142,7 +142,7 @@ class PlanState:
             if user not in self.draft.people and self.done and self.done.user(user):
                 topic = Topic.ADMINS if user.role is Role.ADMIN else Topic.USERS
                 title = say("{name} stays on the cluster").put(name=user.username)
-                text = say("This user already exists. You can delete it on the Cluster page.")
+                text = say("Removing a user from the plan does not delete them.")
                 yield PlanRemark(topic, title, text)
 
     def findings(self, *verdicts: Verdict) -> tuple[PlanCheck, ...]:
