@@ -18,6 +18,7 @@ from decimal import ROUND_HALF_UP, Decimal, InvalidOperation
 from enum import Enum
 
 from approver_gui.cluster.port import Description
+from approver_gui.flows.setup.cluster import LISTED_BY
 from approver_gui.journal import Act, Entry
 from approver_gui.settings import HIGHEST_HSM_PRICE, Settings
 from approver_gui.text import Sentence, say, utc
@@ -179,10 +180,14 @@ def read_meter(
     *,
     is_real: bool = True,
 ) -> CostMeter:
+    entries = tuple(entries)
     spans, is_complete = spans_of(cluster_id, described, entries)
     is_known = described is not None or bool(spans) or not is_complete
     if described and any(hsm.state != GONE for hsm in described.hsms):
         is_known = any(span.until is None for span in spans)
+    elif described:  # AWS may not list a new HSM yet
+        created, gone = _acts(cluster_id, entries)
+        is_known = all(hsm in gone or now >= at + LISTED_BY for hsm, at in created.items())
     return CostMeter(cluster_id, spans, now, price, is_real, is_complete, is_known)
 
 

@@ -285,14 +285,14 @@ def _existing_admin_problems(draft: PlanDraft) -> _Remarks:
     raises_quorum = draft.admin_quorum > min(user, quorum)
     if missing and user > 1:
         text = say(
-            "This cluster requires approvals to create users. Create {names} on the Cluster"
-            " page first, or remove them from the plan."
+            "This cluster requires approvals to create users. Create {names} on the Requests"
+            " tab first, or remove them from the plan."
         )
         yield say("Cannot create users"), text.put(names=missing)
     elif (missing or raises_quorum) and not facts.user(UserConfig(FIRST_ADMIN, Role.ADMIN)):
         text = say(
             "The set-up logs in as {name}, but this cluster has no such admin. Create that"
-            " user on the Cluster page first."
+            " user on the Requests tab first."
         )
         yield say("The first admin is missing"), text.put(name=FIRST_ADMIN)
     if (
@@ -302,7 +302,7 @@ def _existing_admin_problems(draft: PlanDraft) -> _Remarks:
     ):
         text = say(
             "The cluster's admin quorum is already {value}. Choose that value here. You can"
-            " change it with approvals on the Cluster page."
+            " change it with approvals on the Requests tab."
         )
         yield say("The admin quorum is already set"), text.put(value=quorum)
 
@@ -383,7 +383,7 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
     if actual != planned or (known.destroyable and not config.destroyable):
         text = say(
             "The set-up has already recorded {label}, owned by {owner}, with other settings."
-            " Keep its settings here. Use the Cluster page to change it or to add keys."
+            " Keep its settings here. Use the Requests tab to change it or to add keys."
         )
         yield say("The key already exists"), text.put(label=known.label, owner=known.owner)
 

@@ -200,3 +200,9 @@ def test_reminder_is_due_after_interval_and_repeats(now, seen, next_at, is_due):
     next_reminder = reminder(meter, 8, None if seen is None else at(seen))
     assert next_reminder is not None
     assert (next_reminder.at, next_reminder.is_due) == (at(next_at), is_due)
+
+
+def test_cost_is_unknown_while_aws_does_not_list_a_new_hsm(journal_builder):
+    entries = journal_builder.record(1, "hsm_created", hsm="hsm-new").entries
+    assert not read_meter(CLUSTER, described(), entries, PRICE, at(1, minutes=1)).is_known
+    assert read_meter(CLUSTER, described(), entries, PRICE, at(2)).is_known

@@ -413,6 +413,7 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         _introduce(self, stop)
         self.about.tell(about)
         warnings = _cautions([stop.warning] if stop.warning else [])
+        self.act_role = "stop" if stop.warning else "primary"
         self.fill(self.token_row, *warnings, self.problem, self.drop)
         if stop.key_fingerprint:
             self.drop.hide()

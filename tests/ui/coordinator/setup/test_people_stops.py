@@ -167,6 +167,7 @@ def test_another_persons_key_causes_warning_and_can_be_refused(visiting):
     visiting.write_reply(signer="user2")
     visiting.poll()
     assert "This key already belongs to crypto-user/user2" in told(visiting.view)
+    assert visiting.view.act_role == "stop"  # Enter does not register it
     visiting.click(button_of(visiting, "The words differ"))
     assert visiting.stop.key_fingerprint is None
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
