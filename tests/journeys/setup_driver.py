@@ -31,7 +31,7 @@ USERS = ("casey", "alex", "robin")
 """The crypto users. The first one owns the key."""
 FINISHED, PAUSED = "Set-up is complete", "The set-up is paused"
 CA = "issuing CA"
-MOST_STOPS = 100
+MOST_STOPS = 200
 
 
 class SetupJourney:

@@ -16,6 +16,10 @@ __all__ = ["journey"]
 PAYMENT = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 
 
+def start_cli(connection: Embedded) -> CloudhsmCli:
+    return CloudhsmCli(tool(connection))
+
+
 def connect_to_new_cluster(journey: SetupJourney, file: Path) -> None:
     journey.user.click_and_choose(r"New\.\.\.", file)
     journey.user.click("Connect$")
@@ -26,7 +30,7 @@ def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qt
     """The embedded cluster's CLI runs in a subprocess, which uses the system clock."""
     journey = SetupJourney(qtbot, tmp_path, clock=lambda: datetime.now(UTC))
     coordinator, user, file = journey.coordinator, journey.user, tmp_path / "new.cluster"
-    coordinator.open_hsm = lambda connection: CloudhsmCli(tool(connection))
+    coordinator.open_hsm = start_cli
     try:
         coordinator.open_window()
         user.click("Connect to a cluster")
@@ -73,6 +77,7 @@ def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qt
 
 def test_newly_connected_cluster_gets_its_own_plan_if_another_setup_is_paused(journey):
     user, file = journey.user, journey.folder / "new.cluster"
+    journey.coordinator.open_hsm = start_cli
     journey.open()
     journey.plan()
     journey.start()

@@ -171,6 +171,7 @@ def test_setup_works_by_keyboard_only(qtbot, tmp_path):
         journey.plan()
         journey.start()
         journey.finish()
+        assert journey.effort.counts == (39, 15), journey.effort
         journey.check_result()
     finally:
         journey.close()

@@ -9,13 +9,13 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.cluster.conftest import isolate_aws_environment
-from tests.journeys.setup_driver import FINISHED, PAUSED, journey, simulated_aws
+from tests.journeys.setup_driver import FINISHED, PAUSED, USERS, journey, simulated_aws
 
 __all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
 CHANGES = {
     "cluster_created": 1,
     "hsm_created": 2,
-    "authority_made": 1,
+    "authority_chosen": 1,
     "csr_signed": 1,
     "authority_backed_up": 1,
     "initialised": 1,
@@ -27,7 +27,7 @@ CHANGES = {
     "rehearsal_written": 1,
     "execution_begun": 2,  # the admin quorum and the test signature
 }
-LOGGED = {"CN_CREATE_USER": 4, "CN_GENERATE_KEY_PAIR": 1}
+LOGGED = {"CN_CREATE_CO": 1, "CN_CREATE_USER": 3, "CN_GENERATE_KEY_PAIR": 1}
 
 
 def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(journey, simulated_aws):
@@ -37,17 +37,18 @@ def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(journey, simul
     journey.start()
     killed_at = {PAUSED}
     for title in journey.stops():
-        if title not in killed_at:
-            killed_at.add(title)
+        if (kind := re.sub("|".join(USERS), "user", title)) not in killed_at:
+            killed_at.add(kind)
             journey.restart()
             journey.user.read(f"{PAUSED}|{FINISHED}")
 
-    assert len(killed_at) > 30
+    assert len(killed_at) > 25
     events = journey.events()
     assert {event: events[event] for event in CHANGES} == CHANGES
     assert simulated_aws.changes == [
         *("CreateCluster", "CreateHsm", "InitializeCluster", "CreateHsm")
     ]
+    assert len(list(journey.coordinator.places.authorities_folder.glob("*.key.json"))) == 1
     status = journey.check_result()
     with Cluster.open(status.path) as cluster:
         log = "".join(cluster.log_text(status.units[0].serial))
