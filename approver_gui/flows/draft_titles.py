@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Titles for the operations of a CA, such as "Certificate for example.com" and "CRL 3".
+
+A title is read from the decoded draft if that is available. The Certificates page also names
+each draft's file after its title, so that sheets, journals and receipts, which store only the
+file name, identify the operation. A title that is read from a file name is only a claim.
+"""
+
+import re
+from functools import lru_cache
+
+from approver_gui.flows.files import portable_file_name
+from approver_gui.payloads.preview import PayloadPreview
+from approver_gui.text import Sentence, say
+
+_CERTIFICATE, _CRL = say("Certificate for {name}"), say("CRL {number}")
+_FILE_NAME = re.compile(r"(?:Certificate for (?P<name>.+)|CRL (?P<number>[0-9]{1,49}))\.der")
+_MAX_STEM_BYTES = 120
+
+
+def draft_title(preview: PayloadPreview | None) -> Sentence | None:
+    """Return the title of a decoded payload, or None if it is not a draft."""
+    if preview is None or preview.draft is None:
+        return None
+    draft = preview.draft
+    if draft.crl and draft.crl.number is not None:
+        return _CRL.put(number=str(draft.crl.number))
+    if draft.crl:
+        return say("CRL of {issuer}").put(issuer=draft.owner)
+    name = next((facts.name for facts in preview.traits.certificates), "") or draft.owner
+    return (say("CSR for {name}") if preview.traits.kind == "csr" else _CERTIFICATE).put(
+        name=name
+    )
+
+
+def title_of_data(untrusted: bytes | None) -> Sentence | None:
+    """Return the title of a payload, or None if it is not a draft. Only DER is decoded."""
+    return _decoded_title(untrusted) if untrusted and _is_der_sequence(untrusted) else None
+
+
+def _is_der_sequence(untrusted: bytes) -> bool:
+    if len(untrusted) < 2 or untrusted[0] != 0x30:  # noqa: PLR2004  # X.690 8.1
+        return False
+    count = max(untrusted[1] - 0x80, 0)
+    length = int.from_bytes(untrusted[2 : 2 + count]) if count else untrusted[1]
+    return len(untrusted) == 2 + count + length
+
+
+@lru_cache(maxsize=16)
+def _decoded_title(untrusted: bytes) -> Sentence | None:
+    from approver_gui.payloads.readers import build_preview
+
+    return draft_title(build_preview(untrusted))
+
+
+def draft_file_name(draft: bytes, fallback: str) -> str:
+    """Return the file name for a draft: its English title, or else ``fallback``."""
+    stem = str(title_of_data(draft) or fallback).replace("*.", "wildcard.")
+    return portable_file_name(f"{stem.encode()[:_MAX_STEM_BYTES].decode(errors='ignore')}.der")
+
+
+def title_in_name(file_name: str) -> Sentence | None:
+    """Return the unverified title in a draft's file name, or None for any other name."""
+    match = _FILE_NAME.fullmatch(file_name)
+    if match is None:
+        return None
+    if match["name"]:
+        return _CERTIFICATE.put(name=match["name"])
+    return _CRL.put(number=match["number"])
+
+
+def payload_title(file_name: str, untrusted: bytes | None = None) -> Sentence | str:
+    """Return an approver's title for a payload, which is its file name unless it is a draft.
+
+    ``untrusted`` is the content that matches the sheet's digest. If it is None, a title that
+    the file name suggests is marked as a claim.
+    """
+    if untrusted is not None:
+        return title_of_data(untrusted) or file_name
+    claimed = title_in_name(file_name)
+    return say("{title} (unverified)").put(title=claimed) if claimed else file_name
