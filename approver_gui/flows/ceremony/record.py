@@ -11,8 +11,10 @@ time, and an approver's offline computer may have the wrong time.
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from pathlib import Path
 from typing import ClassVar
 
+from approver_gui.flows.operation_names import folder_id, operation_id
 from approver_gui.journal import Act, Entry, Journal
 
 ID_DIGITS = 12
@@ -48,6 +50,8 @@ class RecordedToken:
     overridden: tuple[str, ...] = ()  # IDs of the rejections that its execution overrides
     ended: Entry | None = None  # the entry that voided it or has the execution's outcome
     has_saved_receipt: bool = False
+    operation_id: str = ""
+    number: int = 1  # among the operation's tokens; the parts of a transaction share it
 
     @property
     def digest(self) -> str:
@@ -96,6 +100,16 @@ class CoordinatorRecord:
     def token(self, ceremony_id: str) -> RecordedToken | None:
         return next((token for token in self.tokens if token.ceremony == ceremony_id), None)
 
+    def label_for(self, request: str, digest: str, part: int) -> tuple[str, int]:
+        """Return the operation ID and the number for the next token.
+
+        Without a request, the same content gets a new ID once it may have been executed.
+        """
+        last = next((t for t in reversed(self.tokens) if t.request == request), None)
+        if last and (request or last.ended is None or last.ended.act == Act.TOKEN_VOID):
+            return last.operation_id, last.number + (part <= 1)
+        return operation_id(request or digest), 1
+
     def standing(self, ceremony_id: str = "") -> tuple[RecordedRejection, ...]:
         """Return the rejections that apply to a ceremony or, by default, to the next token.
 
@@ -122,12 +136,15 @@ class CoordinatorIndex:
         *(Act.OPERATION_FIXED, Act.TOKEN_ISSUED, Act.TOKEN_VOID, Act.FILES_ADDED),
         *(Act.EXECUTION_BEGUN, Act.EXECUTION_DONE, Act.EXECUTION_UNKNOWN),
         *(Act.EXECUTION_UNPROVEN, Act.RECEIPT_SAVED, Act.REJECTION_ADDED),
+        *(Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT),
     )
 
     def __init__(self) -> None:
         self._records: dict[str, CoordinatorRecord] = {}
         self._keys: dict[str, str] = {}  # by ceremony ID, request digest and token digest
         self._requests: dict[str, str] = {}  # request digests by ceremony ID
+        self._parts: dict[str, int] = {}  # positions in a transaction, by ceremony ID
+        self._folders: dict[str, Path] = {}  # by operation ID
 
     @property
     def records(self) -> tuple[CoordinatorRecord, ...]:
@@ -141,6 +158,17 @@ class CoordinatorIndex:
         """Return the record for a ceremony ID or for the digest of a request or token."""
         return self.record(self._keys.get(name, ""))
 
+    def operation_id_of(self, ceremony_id: str) -> str:
+        """Return the ID of a ceremony's operation, or "" if no token was issued."""
+        token = self.record_of(ceremony_id).token(ceremony_id)
+        if token is None:
+            return operation_id(self._requests.get(ceremony_id, ""))
+        return token.operation_id
+
+    def folder_of(self, op_id: str) -> Path | None:
+        """Return the folder that an operation was last copied to, or None if it has none."""
+        return self._folders.get(op_id)
+
     def add(self, entry: Entry) -> None:
         request = entry.text("review_request")
         if entry.act == Act.REVIEW_REQUESTED:
@@ -152,6 +180,13 @@ class CoordinatorIndex:
         elif entry.act == Act.OPERATION_FIXED:
             if request:
                 self._requests[entry.seal[:ID_DIGITS]] = request
+            if part := entry.amount("part"):
+                self._parts[entry.seal[:ID_DIGITS]] = part
+        elif entry.act in (Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT):
+            op_id = operation_id(request) or self.operation_id_of(entry.text("ceremony"))
+            folder = Path(entry.text("file")).parent
+            if op_id and folder_id(folder.name):
+                self._folders[op_id] = folder
         elif entry.act == Act.TOKEN_ISSUED:
             self._add_token(entry)
         elif entry.act == Act.REJECTION_ADDED:
@@ -169,7 +204,9 @@ class CoordinatorIndex:
         token = RecordedToken(ceremony_id, self._requests.pop(ceremony_id, ""), entry)
         key = entry.text("content") or token.request or ceremony_id
         self._keys[ceremony_id] = self._keys[token.digest] = key
-        record = self.record(key)
+        record, part = self.record(key), self._parts.pop(ceremony_id, 0)
+        op_id, number = record.label_for(token.request, token.digest, part)
+        token = replace(token, operation_id=op_id, number=number)
         self._put(replace(record, tokens=(*record.tokens, token)))
 
     def _add_rejection(self, entry: Entry) -> None:

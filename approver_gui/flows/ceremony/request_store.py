@@ -30,6 +30,7 @@ from approver_gui.flows.ceremony.payload import PIECE_BYTES, FileSource, changed
 from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.flows.cluster_identity import KnownCluster
 from approver_gui.flows.files import changing, read_file, read_in_pieces, writing
+from approver_gui.flows.operation_names import operation_id
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
 from approver_gui.tokens import request_file
@@ -70,6 +71,10 @@ class StoredRequest:
     @property
     def id(self) -> str:
         return self.request.digest.hex()[:ID_DIGITS]
+
+    @property
+    def operation_id(self) -> str:
+        return operation_id(self.request.digest)
 
     @property
     def sheet(self) -> OperationRequest:

@@ -351,31 +351,39 @@ class FinalReader:
     """Reads a watched folder before each execution, without affecting its watcher.
 
     ``watch`` is the watcher's latest snapshot, or None if no folder is watched.
-    ``is_importing`` is whether other files are still waiting to be added.
+    ``is_importing`` is whether other files are still waiting to be added. ``others`` are the
+    snapshots of further watched folders, such as an operation's own.
     """
 
-    def __init__(self, watch: FolderContent | None, *, is_importing: bool = False) -> None:
-        self._watch, self._is_importing, self._has_read = watch, is_importing, False
+    def __init__(
+        self,
+        watch: FolderContent | None,
+        *,
+        is_importing: bool = False,
+        others: Iterable[FolderContent] = (),
+    ) -> None:
+        self._watches = [watch, *others] if watch else []
+        self._is_importing, self._has_read = is_importing, False
 
     def read(self, flow: CoordinateFlow) -> None:
         """Record the folder's rejections. Raises RefusedError if a file is still unread."""
         if self._is_importing:
             raise _unread_error(say("Files are still being added."))
-        if self._watch is None:
+        if not self._watches:
             return
-        store, roster, folders = (
-            flow.rejections,
-            flow.require_login().roster,
-            [self._watch.folder],
-        )
+        store, roster = flow.rejections, flow.require_login().roster
+        folders = [watch.folder for watch in self._watches]
         if not self._has_read:  # The import of a file may have been cancelled.
             record_rejections_in(store, folders, roster)
         unreadable = record_named_rejections(store, folders, (), roster)
-        self._watch, fresh, _is_there = scan_folder(self._watch, read_all=True)
-        files, self._has_read = [(path.name, data) for path, data in fresh], True
-        record_rejections(store, files, roster)
-        damaged = (name for name, data in files if is_damaged_reply(name, data))
-        if error := unread_error(self._watch, damaged):
+        self._has_read, errors = True, []
+        for at, watch in enumerate(self._watches):
+            self._watches[at], fresh, _is_there = scan_folder(watch, read_all=True)
+            files = [(path.name, data) for path, data in fresh]
+            record_rejections(store, files, roster)
+            damaged = (name for name, data in files if is_damaged_reply(name, data))
+            errors.append(unread_error(self._watches[at], damaged))
+        if error := next(filter(None, errors), None):
             raise error
         if unreadable and roster.policy.rejection_blocks:
             raise damaged_rejection_error(unreadable)

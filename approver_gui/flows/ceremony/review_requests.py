@@ -64,6 +64,7 @@ from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
 from approver_gui.flows.code_exchange import CodeHandOut, OptionalPayload, pack_with_payloads
 from approver_gui.flows.files import names_in, portable_file_name, write_file
+from approver_gui.flows.operation_names import request_name
 from approver_gui.flows.receipt import RejectedFile
 from approver_gui.hsm.types import Hash, Mechanism, MtlsLevel, Role, Service
 from approver_gui.journal import Act, Fact, Journal
@@ -227,10 +228,13 @@ class ReviewRequests:
 
     # --- Sending requests to approvers ---
 
-    def write(self, requests: Iterable[StoredRequest], folder: Path) -> tuple[Path, ...]:
+    def write(
+        self, requests: Iterable[StoredRequest], folder: Path, *, by_id: bool = False
+    ) -> tuple[Path, ...]:
         """Write requests and their payloads to a folder, and return the requests' paths.
 
-        An identical file is reused, and no file is overwritten.
+        An identical file is reused, and no file is overwritten. With ``by_id``, a request is
+        named after its ID only.
         """
         paths = []
         for stored in requests:
@@ -243,7 +247,8 @@ class ReviewRequests:
                     if is_payload_of(stored, path):
                         break
             data = unsigned_file(stored)
-            path, exists = sheets.place_for(folder, file_name(stored), data, REQUEST_ENDING)
+            proposed = request_name(stored.operation_id) if by_id else file_name(stored)
+            path, exists = sheets.place_for(folder, proposed, data, REQUEST_ENDING)
             if not exists:
                 write_file(path, data)
             self._record(Act.REVIEW_HANDED_OUT, stored, file=str(path))

@@ -12,26 +12,22 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.flows.ceremony.batch import (
-    Batch,
-    BatchStatus,
-    save_together,
-    send_batch,
-)
+from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_together
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.objections import Acknowledgement, acknowledge
+from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import PayloadSource
 from approver_gui.flows.ceremony.sheets import (
     HandedOutToken,
     attached_files,
     pack_tokens,
-    write_token_files,
 )
 from approver_gui.flows.ceremony.signatures import propose_name
 from approver_gui.flows.ceremony.transactions import comparison_digest as whole_digest
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.code_exchange import left_out_words
+from approver_gui.flows.operation_names import drive_folder
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
@@ -304,10 +300,17 @@ class CopyDialog(TaskDialog):
         self._context, self._words = context, words
         watched = (watch.watch.folder,) if watch.watch else ()
         self.where = MediumField(watch, tuple(own) or watched, where)
-        self.choose, self.folder = self.where.choose, self.where.folder
+        self.choose, self._is_for_approvers = self.where.choose, not own
+        if watch.watch and watch.watch.folder_is_there and not own:
+            self.where.list.choose(watch.watch.folder)
         self.add_folder = self.where.add_folder
         self.where.changed.connect(self.refresh)
         self.captioned(tr("Drive or folder"), self.where, self.where)
+
+    def folder(self) -> Path | None:
+        """Return the destination. Operations' folders are never created inside each other."""
+        folder = self.where.folder()
+        return drive_folder(folder) if folder and self._is_for_approvers else folder
 
     def lacks(self) -> str:
         return "" if self.folder() else tr("Choose a folder.")
@@ -318,11 +321,15 @@ class CopyDialog(TaskDialog):
         self.primary.setText(self._words[bool(folder)].format(folder=name))
         super().refresh()
 
-    def show_copied(self, message: str) -> None:
+    def show_copied(self, message: str, folder: Path | None = None) -> None:
         """Show the result and make Close the primary button.
 
-        The dialog stays open so that the user can copy to another drive.
+        The dialog stays open so that the user can copy to another drive. ``folder`` is the
+        operation's folder.
         """
+        if folder:
+            drive = folder.parent.name or str(folder.parent)
+            message += " " + tr("Take {drive} to the approvers.").format(drive=drive)
         self.go_on()
         self.result_panel.tell(message)
         self.cancel.setText(tr("Close"))
@@ -466,10 +473,11 @@ class HandOutDialog(CopyDialog):
             " Nothing else on the drive is changed."
         )
         self.note(note)
-        inside = attached_files(ceremony)
+        inside = attached_files(ceremony, with_payload=True)
         self.payload = QCheckBox()
         if inside and inside.payload is not None:
-            self.payload = self.check_box(tr("Include the file to be signed"))
+            label = tr("Include the file to be signed")
+            self.payload = self.check_box(label, on=ceremony.needs_payload)
         elif inside and inside.name:
             note = tr(
                 "The file to be signed is too large to include with the token. Approvers see"
@@ -493,18 +501,16 @@ class HandOutDialog(CopyDialog):
 
     def act(self) -> None:
         folder, ceremony = self.folder() or Path(), self._ceremony
-        together = attached_files(ceremony, with_payload=self.payload.isChecked())
 
-        def copied(handed_out: HandedOutToken) -> None:
-            message = handed_out.words()
-            self.show_copied(translate(message))
+        def copied(handed_out: Sequence[HandedOutToken]) -> None:
+            message = handed_out[0].words()
+            self.show_copied(translate(message), handed_out[0].path.parent)
             self.result_panel.setFocus()
-            self._on_success(ceremony.id, (handed_out,), message, self.watched.isChecked())
+            self._on_success(ceremony.id, handed_out, message, self.watched.isChecked())
 
-        args = ceremony.original, folder, self._context.journal, ceremony.id
-        self._context.worker.run(
-            partial(write_token_files, *args, together=together), copied, self.fail
-        )
+        args = [ceremony], folder, self._context.journal
+        job = partial(send_tokens, *args, with_payloads=self.payload.isChecked())
+        self._context.worker.run(job, copied, self.fail)
 
 
 class HandOutBatchDialog(CopyDialog):
@@ -560,19 +566,19 @@ class HandOutBatchDialog(CopyDialog):
         self._compared |= {
             c.token.digest: comparison_digest(c.token, c.sheet) for c in status.live
         }
-        executions = [entry.deed for entry in status.places if entry.deed]
-        args = status.batch, executions, self.folder() or Path(), self._context.journal
+        ceremonies = [e.deed for e in status.places if isinstance(e.deed, Ceremony)]
+        args = ceremonies, self.folder() or Path(), self._context.journal
 
         def copied(handed_out: Sequence[HandedOutToken]) -> None:
             message = say("Tokens copied to {folder}, read back and compared: {count}.")
             message = message.put(folder=str(handed_out[0].path.parent), count=len(handed_out))
-            self.show_copied(translate(message))
+            self.show_copied(translate(message), handed_out[0].path.parent)
             self.table.show_rows(handed_out)
             self.widen(self.table)
             self.table.show()
             self._on_success(status.batch.id, handed_out, message, self.watched.isChecked())
 
-        job = partial(send_batch, *args, with_payloads=self.payloads.isChecked())
+        job = partial(send_tokens, *args, with_payloads=self.payloads.isChecked())
         self._context.worker.run(job, copied, self.fail)
 
 
@@ -599,9 +605,13 @@ class SaveBatchDialog(CopyDialog):
             tr("Destination for the signatures"),
         )
         labels = tr("Save the signatures"), tr("Save the signatures in {folder}")
-        own = dict.fromkeys(entry.item.path.parent for entry in self._signed)
+        # A reviewed file is known only by its name.
+        default = watch.watch.folder if watch.watch else Path.home()
+        own = dict.fromkeys(
+            default if e.item.review else e.item.path.parent for e in self._signed
+        )
         super().__init__(question, where, labels, context, watch, parent=parent, own=own)
-        self.add_folder(self._signed[0].item.path.parent)
+        self.add_folder(next(iter(own)))
         self.output = self.field(tr("Signature format"), OutputChoice())
         self.output.offer_finished(self._signed[0].item.wish.output)
         self.output.choose(self._signed[0].item.wish.output)

@@ -43,6 +43,7 @@ class RequestRow:
     title: Sentence
     status: Sentence
     verdict: Verdict | None
+    operation_id: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,6 +143,14 @@ class CeremonyPageState:
         if batch is None:
             return headline(ceremony)
         return headline_of(overview(batch, self.deeds), is_acting=batch.id in self.stepping)
+
+    def operation_id(self, row_id: str) -> str:
+        """Return the ID that people see for a row, or "" if it needs no approvals."""
+        if request := next((row for row in self.requests if row.id == row_id), None):
+            return request.operation_id
+        batch = next((batch for batch in self.batches if batch.id == row_id), None)
+        members = batch.among(self.deeds).values() if batch else [self.find(row_id)]
+        return next((c.operation_id for c in members if isinstance(c, Ceremony)), "")
 
     def newest_live(self) -> str:
         """Return the ID of the newest live ceremony or its batch, or "" if there is none."""
@@ -259,10 +268,11 @@ class CeremonyList(QWidget):
             else:
                 what, status, verdict = row_of(row, board.deeds, now)
             name, how = translate(what), translate(status)
-            item, text = self.list.item(at), f"{safe_text(name)}\n{how}"
+            op_id = board.operation_id(row.id)
+            item, text = self.list.item(at), f"{safe_text(name)}\n{how}\n{op_id}".rstrip()
             if item.text() != text:
                 item.setText(text)
-                item.setToolTip(plain_tip(safe_text(f"{name}: {how} ({row.id})")))
+                item.setToolTip(plain_tip(safe_text(f"{name}: {how} ({op_id or row.id})")))
             item.setIcon(mark(verdict))
         if chosen in row_ids and self.list.currentRow() != row_ids.index(chosen):
             self.list.setCurrentRow(row_ids.index(chosen))

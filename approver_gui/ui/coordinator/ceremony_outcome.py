@@ -26,7 +26,13 @@ from approver_gui.ui.blocks import StatusLine, Surface
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEventLog,
 )
-from approver_gui.ui.coordinator.ceremony_parts import CeremonyStep, Footer, ScrolledView
+from approver_gui.ui.coordinator.ceremony_parts import (
+    DRIVE_CHARACTERS,
+    CeremonyStep,
+    Footer,
+    HandOverState,
+    ScrolledView,
+)
 from approver_gui.ui.coordinator.ceremony_words import (
     time_and_zone,
 )
@@ -38,6 +44,7 @@ from approver_gui.ui.widgets import (
     Icon,
     Label,
     button,
+    button_words,
     copy_text,
     set_property,
     text_view,
@@ -60,7 +67,7 @@ class OutcomeView(ScrolledView):
         self._checks_title = Label(tr("What to check, in this order"), role="question")
         self._checks, footer = vbox(), Footer()
         self.report = button(tr("Report..."))
-        self.receipt = button(tr("Save receipt..."))
+        self.receipt = button(tr("Save receipt as..."))
         self.receipt_code = button(tr("Receipt as QR code..."))
         self.away = button(tr("Remove from list"))
         self.login = button(tr("Log in again..."), role="primary")
@@ -88,11 +95,21 @@ class OutcomeView(ScrolledView):
             tr("Copy"), lambda: copy_text(self.signature.toPlainText(), self.copy)
         )
         self.save = button(tr("Save the signature..."), role="primary")
-        vbox(self.signature_panel, FlowLayout(self.save, self.form, self.copy, apart=0))
+        self.save_here = button("", role="primary")
+        self.save_here.hide()
+        controls = self.save_here, self.save, self.form, self.copy
+        vbox(self.signature_panel, FlowLayout(*controls, apart=0))
         self.technical.addWidget(self.signature)
         return self.signature_panel
 
     # --- Rendering ---
+
+    def show_hand_over(self, op_id: str, state: HandOverState) -> None:
+        super().show_hand_over(op_id, state)
+        name = button_words(state.receipt_drive, DRIVE_CHARACTERS)
+        self.save_here.setText(tr("Save to {drive}").format(drive=name))
+        self.save_here.setVisible(bool(name))
+        set_property(self.save, "role", "" if name else "primary")
 
     def show_outcome(
         self,

@@ -32,7 +32,7 @@ from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.flows.ceremony.review_requests import ceremony_preview
-from approver_gui.flows.ceremony.sheets import HandedOutToken, answer_files, answered
+from approver_gui.flows.ceremony.sheets import answer_files, answered
 from approver_gui.flows.cluster_state import Drill
 from approver_gui.flows.code_exchange import CodeContent, is_image_file
 from approver_gui.flows.files import media
@@ -52,8 +52,6 @@ from approver_gui.ui.coordinator.batch_steps import BatchRunner
 from approver_gui.ui.coordinator.ceremony_dialogs import (
     ConfirmExecutionDialog,
     ContentDialog,
-    HandOutBatchDialog,
-    HandOutDialog,
     ReadAloudDialog,
     SaveBatchDialog,
     ShowCodeDialog,
@@ -71,11 +69,12 @@ from approver_gui.ui.coordinator.ceremony_parts import (
 from approver_gui.ui.coordinator.ceremony_saving import ResultSaver
 from approver_gui.ui.coordinator.ceremony_view import BatchView, CeremonyView
 from approver_gui.ui.coordinator.ceremony_words import deciding_part, headline
-from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch, alert_user
+from approver_gui.ui.coordinator.context import CoordinatorContext, alert_user
+from approver_gui.ui.coordinator.drive_watch import DriveWatch
+from approver_gui.ui.coordinator.hand_over import HandOver
 from approver_gui.ui.coordinator.request_actions import OpenRequests, RequestGroup
 from approver_gui.ui.coordinator.request_view import RequestView
 from approver_gui.ui.coordinator.transaction_view import (
-    HandOutTransactionDialog,
     TransactionOutcomeView,
     TransactionView,
 )
@@ -87,7 +86,6 @@ from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.window import FileDropPage
 from approver_gui.ui.worker import Timer
 
-SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 TICK_MS, REDRAW_MS, KEPT_CONTENTS = 1000, 250, 8
 MAX_IMAGES = 64
 """The number of dropped files that are checked for being an image of a QR code."""
@@ -115,7 +113,6 @@ class CeremonyPage(FileDropPage):
         self._context = context
         self.board = CeremonyPageState().after(context.state, context.clock())
         self._is_ticking = False
-        self._send_dialog: SendDialog | None = None
         self._saved: set[str] = set()
         self._contents: dict[str, AttachedSheet | None] = {}  # by ID; None while decoding
         self._content: AttachedSheet | None = None  # of the selection
@@ -138,10 +135,11 @@ class CeremonyPage(FileDropPage):
         vbox(self, both)
         self._saver = ResultSaver(self, context, self._start, self._add_event, self._fail)
         self.adder = FileImporter(context, self)
-        self.watch = FolderWatch(context.worker, list_media, self)
+        self.watch = DriveWatch(context, list_media, self)
         self._clock = Timer(self, TICK_MS, self.tick)
         self._redraw = Timer(self, REDRAW_MS, self._render)
         self.requests = OpenRequests(context, self.watch, self)
+        self.hand_over = HandOver(context, self.watch, self.requests, lambda: self.board, self)
         self._connect()
         self._connect_requests()
         self._render()
@@ -157,6 +155,8 @@ class CeremonyPage(FileDropPage):
         self.watch.fresh.connect(self._on_fresh)
         self.watch.unreadable.connect(self._on_unreadable)
         self.watch.looked.connect(self._render_watched)
+        self.hand_over.logged.connect(self._on_copied)
+        self.hand_over.failed.connect(self._fail)
         paste = QShortcut(QKeySequence(QKeySequence.StandardKey.Paste), self, self.paste)
         paste.setContext(Qt.ShortcutContext.WindowShortcut)
 
@@ -167,6 +167,7 @@ class CeremonyPage(FileDropPage):
         requests.told.connect(self._on_request_news)
         requests.batch_prepared.connect(self.sign_together)
         requests.scan_asked.connect(self._on_read_code)
+        requests.copy_asked.connect(lambda _group: self.hand_over.ask_and_copy())
 
     # --- The views, which are created when they are first needed ---
 
@@ -189,7 +190,6 @@ class CeremonyPage(FileDropPage):
         self._add_live_view(
             view,
             (view.act, lambda: self._with_request(requests.request_token)),
-            (view.hand_out, lambda: self._with_request(requests.copy)),
             (
                 view.show_code,
                 lambda: self._with_request(requests.show_code) if self._has_codes() else None,
@@ -204,7 +204,6 @@ class CeremonyPage(FileDropPage):
         self._add_live_view(
             view,
             (view.act, self._on_act),
-            (view.hand_out, self._on_hand_out),
             (view.show_code, self._on_show_code),
             (view.read_aloud, self._on_read),
             (view.view_content, self._on_view_content),
@@ -221,7 +220,8 @@ class CeremonyPage(FileDropPage):
             (view.again, self._on_again),
             (view.like, self._on_sign_more),
             (view.away, self._on_close),
-            (view.save, self._on_save),
+            (view.save, lambda: self._on_save(None)),
+            (view.save_here, lambda: self._on_save(self.hand_over.receipt_folder())),
             (view.receipt, self._on_receipt),
             (view.receipt_code, self._on_receipt_code),
             (view.report, lambda: self.report_asked.emit(self.board.chosen)),
@@ -235,7 +235,6 @@ class CeremonyPage(FileDropPage):
         view.place_asked.connect(self.show_ceremony)
         self._add_live_view(
             view,
-            (view.hand_out, self._on_send_batch),
             (view.show_code, self._on_show_code),
             (view.bar.away, self._on_close),
             (view.bar.like, self._on_sign_more),
@@ -252,7 +251,6 @@ class CeremonyPage(FileDropPage):
         self._add_live_view(
             view,
             (view.act, self._on_execute_batch),
-            (view.hand_out, self._on_send_batch),
             (view.show_code, self._on_show_code),
             (view.read_aloud, self._on_read),
             (view.view_content, self._on_view_content),
@@ -284,13 +282,16 @@ class CeremonyPage(FileDropPage):
             view,
             *actions,
             (view.new, self.operation_asked),
+            (view.hand_out, lambda: self._afresh(self.hand_over.copy)),
+            (view.copy_options, self.hand_over.ask_and_copy),
             (view.give_up, self._on_cancel),
             (view.box.add, self._on_add),
             (view.box.read_code, self._on_read_code),
             (view.box.cancel, self.adder.cancel),
         )
 
-    def _add_view(self, view: QWidget, *actions: tuple[QPushButton, object]) -> None:
+    def _add_view(self, view: ScrolledView, *actions: tuple[QPushButton, object]) -> None:
+        view.save_receipt.clicked.connect(lambda: self._afresh(self.hand_over.save_receipts))
         for control, handler in actions:
             control.clicked.connect(handler)
         self._views.addWidget(view)
@@ -364,8 +365,8 @@ class CeremonyPage(FileDropPage):
         self.requests.follow(state)
         live = {ceremony.id for ceremony in self.board.live}
         for ceremony in before.live:
-            if self._send_dialog and ceremony.id not in live:
-                self._send_dialog.end(ceremony.id)
+            if ceremony.id not in live:
+                self.hand_over.end(ceremony.id)
         changed = (*self.board.newly_rejected(before), *self.board.grown_ready(before))
         for message in dict.fromkeys(translate(self.board.headline(c)) for c in changed):
             alert_user(self, message)
@@ -378,6 +379,15 @@ class CeremonyPage(FileDropPage):
     def _add_event(self, execution_id: str, verdict: Verdict, message: Sentence) -> None:
         log = self.board.chronicle(execution_id).tell(self._context.clock(), verdict, message)
         self._set_state(self.board.with_chronicle(execution_id, log))
+
+    def _on_copied(self, target_id: str, message: Sentence) -> None:
+        self._add_event(target_id, Verdict.GOOD, message)
+        self.said.emit(translate(message))
+
+    def _afresh(self, act: Callable[[], None]) -> None:
+        """Clear the previous step's error, then run an action."""
+        self._set_state(replace(self.board, trouble=None))
+        act()
 
     def _batch_status(self) -> BatchStatus | None:
         """Return the status of the selected batch.
@@ -530,7 +540,8 @@ class CeremonyPage(FileDropPage):
             execute(Acknowledgement())
 
     def _new_reader(self) -> FinalReader:
-        return FinalReader(self.watch.watch, is_importing=self.adder.has_queued)
+        watch, is_importing = self.watch, self.adder.has_queued
+        return FinalReader(watch.watch, is_importing=is_importing, others=watch.others)
 
     def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
         ceremony_id, is_drill = ceremony.id, isinstance(ceremony.operation, Drill)
@@ -636,18 +647,11 @@ class CeremonyPage(FileDropPage):
 
     # --- Sending to approvers ---
 
-    def _on_hand_out(self) -> None:
-        if ceremony := self.board.ceremony:
-            done = self._on_handed_out
-            self._open_send_dialog(
-                HandOutDialog(self._context, ceremony, self.watch, done, self)
-            )
-
     def _on_show_code(self) -> None:
         status, ceremony = self._batch_status(), self.board.ceremony
         live = [*status.live] if status else [ceremony] if ceremony else []
         if live and self._has_codes():
-            self._open_send_dialog(
+            self.hand_over.open_dialog(
                 ShowCodeDialog(
                     self._context,
                     live,
@@ -656,17 +660,6 @@ class CeremonyPage(FileDropPage):
                     is_reviewed=all(c.review for c in live),
                 )
             )
-
-    def _open_send_dialog(self, dialog: SendDialog | None) -> None:
-        """Open a dialog for sending tokens.
-
-        A reference to the dialog is kept, so that it can be notified when a token can no longer
-        be used.
-        """
-        self._send_dialog = dialog
-        if dialog:
-            dialog.finished.connect(lambda _result: self._open_send_dialog(None))
-            dialog.open()
 
     def _has_codes(self) -> bool:
         try:
@@ -712,32 +705,6 @@ class CeremonyPage(FileDropPage):
         dialog.succeed()
         self.adder.add(target_id, files)
 
-    def _on_send_batch(self) -> None:
-        status, done = self._batch_status(), self._on_handed_out
-        if status and status.batch.transaction:
-            self._open_send_dialog(
-                HandOutTransactionDialog(self._context, status, self.watch, done, self)
-            )
-        elif status:
-            now = partial(self._runner.status, status.batch.id)
-            HandOutBatchDialog(self._context, now, self.watch, done, self).open()
-
-    def _on_handed_out(
-        self,
-        target_id: str,
-        files: Sequence[HandedOutToken],
-        message: Sentence,
-        is_watched: bool,
-    ) -> None:
-        originals = {ceremony.token.digest: ceremony.original for ceremony in self.board.live}
-        for token in files:
-            self.watch.leave_out(token.path, originals.get(token.digest, b""))
-            for path, data in token.beside:
-                self.watch.leave_out(path, data)
-        if is_watched:
-            self.watch.choose(files[0].path.parent)
-        self._add_event(target_id, Verdict.GOOD, message)
-
     def _on_view_content(self) -> None:
         if self._content:
             ContentDialog(self._content, self).open()
@@ -750,11 +717,11 @@ class CeremonyPage(FileDropPage):
 
     # --- Saving ---
 
-    def _on_save(self) -> None:
+    def _on_save(self, folder: Path | None) -> None:
         if execution := self.board.deed:
             form, title = self.outcome.form.form(), self.outcome.save.text().removesuffix("...")
             saved = partial(self.mark_saved, execution.id)
-            self._saver.save_result(execution, form, title, saved)
+            self._saver.save_result(execution, form, title, saved, folder)
 
     def _on_receipt(self) -> None:
         if execution := self.board.deed:
@@ -804,7 +771,7 @@ class CeremonyPage(FileDropPage):
         self._above.setVisible(board.trouble is not None)
         self.trouble.show_trouble(board.trouble)
         self.deeds.show_deeds(board, now)
-        self.watch.turn(on=bool(board.live or board.requests))
+        self.hand_over.follow()
         self._clock.turn(on=bool(board.live))
         execution, batch = board.deed, board.batch
         view: QWidget = self._empty
@@ -826,17 +793,21 @@ class CeremonyPage(FileDropPage):
                 caution=None,
                 content=self._content,
             )
+            self._render_hand_over(self.request_view)
             self.request_view.show_request(self.requests.scene(group, at), state, at)
         elif batch:
             status = overview(batch, board.deeds)
             view = batch_view = self._view_of(status)
+            self._render_hand_over(batch_view)
             batch_view.show_scene(status, self._view_state(batch.items[0].wish), now)
         elif isinstance(execution, Ceremony) and execution.is_live:
             view = self.view
+            self._render_hand_over(self.view)
             self.view.show_scene(execution, self._view_state(execution.operation), now)
         elif execution:
             view, is_logged_in = self.outcome, isinstance(self._context.state, LoggedIn)
             chronicle = board.chronicle(execution.id)
+            self._render_hand_over(self.outcome)
             self.outcome.show_outcome(
                 execution,
                 chronicle,
@@ -891,3 +862,8 @@ class CeremonyPage(FileDropPage):
         watched = WatchedFolderState(self.watch.watch, self.watch.media)
         for view in self._live_views:
             view.box.show_watched(watched)
+        if isinstance(shown := self._views.currentWidget(), ScrolledView):
+            self._render_hand_over(shown)
+
+    def _render_hand_over(self, view: ScrolledView) -> None:
+        view.show_hand_over(self.board.operation_id(self.board.chosen), self.hand_over.state())

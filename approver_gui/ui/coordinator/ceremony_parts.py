@@ -225,11 +225,23 @@ class StepBar(QWidget):
             label.setVisible(at == self._current or needed <= self.width())
 
 
+@dataclass(frozen=True, slots=True)
+class HandOverState:
+    """Where an operation's files are, and where they can be copied with one click."""
+
+    destination: str = ""  # the name of the drive or folder, or "" if it must be chosen
+    message: Sentence | None = None
+    needs_receipt: bool = False  # whether a receipt is not in the operation's folder yet
+    receipt_drive: str = ""  # the name of the drive or folder that has the receipts
+
+
 class CeremonyStepBar(StepBar):
     """The steps of a ceremony."""
 
     def __init__(self) -> None:
         super().__init__(len(CeremonyStep))
+        self.marks: Sequence[str] = ()
+        self.needs_receipt = False  # keeps the last step from turning green
 
     def show_step(
         self, current: CeremonyStep, *, is_reviewed: bool, signs: bool, mark: str = "clock"
@@ -244,9 +256,11 @@ class CeremonyStepBar(StepBar):
             tr("Receipt"),
         )
         marks = ["good" if step < current else "waiting" for step in CeremonyStep]
-        marks[current] = mark
+        is_pending = current is CeremonyStep.RECEIPT and self.needs_receipt
+        marks[current] = "clock" if is_pending else mark
         if is_skipped:
             marks[CeremonyStep.REVIEW] = "next"
+        self.marks = marks
         self.show_steps(names, marks, current)
 
 
@@ -467,6 +481,7 @@ class Footer(EdgeFrame):
 
 # --- Screens ---
 
+DRIVE_CHARACTERS = 14
 LOG_PX, MAIN_PX = 180, 340
 """The height of the open activity log and the minimum width of the main card, in pixels."""
 
@@ -498,11 +513,17 @@ class ScrolledView(QWidget):
         self.log = Disclosure(tr("Activity log"), self.happenings)
         self.technical = vbox(None, self.facts)
         self.details = Disclosure(tr("Technical details"), self.technical)
+        self.operation_id = Label(role="muted", focus=True)
+        self.whereabouts, self.save_receipt = StatusLine(wrap=True), button("", role="primary")
+        self._hand_over = widget_of(
+            hbox(self.whereabouts, self.save_receipt, spacing=GAP, grows=0)
+        )
+        self._hand_over.hide()
 
     def lay_out(self, body: QWidget | QLayout, footer: QWidget) -> None:
         names = vbox(None, self.title, self.summary, spacing=0)
-        top = hbox(names, self.view_content, spacing=GAP, grows=0)
-        self._inside = vbox(None, top, self.steps, body, grows=2)
+        top = hbox(names, self.operation_id, self.view_content, spacing=GAP, grows=0)
+        self._inside = vbox(None, top, self.steps, self._hand_over, body, grows=3)
         self._area = ScrollArea(self._inside)
         vbox(self, self._area, footer, spacing=0, grows=0)
         for disclosure in (self.log, self.details):
@@ -524,6 +545,18 @@ class ScrolledView(QWidget):
         """Scroll to content that was just opened, once it has been laid out."""
         if is_open:
             QTimer.singleShot(0, self, lambda: self._area.ensureWidgetVisible(disclosure))
+
+    def show_hand_over(self, op_id: str, state: HandOverState) -> None:
+        """Show the operation's ID and where its files are. Call it before showing the steps."""
+        self.operation_id.tell(tr("ID {id}").format(id=op_id) if op_id else "")
+        self.steps.needs_receipt = state.needs_receipt
+        mark = "clock" if state.needs_receipt else "good"
+        self.whereabouts.show_status(mark, translate(state.message))
+        name = button_words(state.destination, DRIVE_CHARACTERS)
+        text = tr("Save receipt to {drive}") if name else tr("Save receipt...")
+        self.save_receipt.setText(text.format(drive=name))
+        self.save_receipt.setVisible(state.needs_receipt)
+        self._hand_over.setVisible(state.message is not None)
 
     def show_title(self, title: str, summary: str, content: AttachedSheet | None) -> None:
         """Show the title and ``summary``, or the payload's main facts if there is a payload."""
@@ -565,10 +598,19 @@ class LiveView(ScrolledView):
         self.period, self.phrase = Label(role="small", wrap=True), ComparisonPhrase()
         self.show_code = icon_button("qr", tr("Show QR code..."), role="primary")
         self.hand_out = icon_button("usb", tr("Copy to USB drive..."))
+        self.copy_options = button("\u2026")
+        self.copy_options.setToolTip(tr("Copy to another drive, or with other options"))
+        self.copy_options.setAccessibleName(self.copy_options.toolTip())
+        self.copy_options.setStyleSheet("min-width: 0")
+        self.copy_options.hide()
         self.side, self._cards = Surface(), QBoxLayout(direction(beside=True))
         caption = Label(tr("Send to approvers"), role="strong")
         self._sending = widget_of(vbox(None, Rule(), caption))
-        sending = (self._sending, self.show_code, self.hand_out)
+        sending = (
+            self._sending,
+            self.show_code,
+            hbox(self.hand_out, self.copy_options, grows=0),
+        )
         # The comparison words come first, as they do in the approver's window.
         parts = (self.phrase, self.clock, self.period, *sending, None)
         self.side_layout = vbox(self.side, *parts, margin=(12, 12, 12, 6))
@@ -589,6 +631,13 @@ class LiveView(ScrolledView):
         self._body = vbox(None, cards, self.log, self.details, None, spacing=0)
         self._body.setStretch(0, 2)
         self.lay_out(self._body, footer)
+
+    def show_hand_over(self, op_id: str, state: HandOverState) -> None:
+        super().show_hand_over(op_id, state)
+        name = button_words(state.destination, DRIVE_CHARACTERS)
+        text = tr("Copy to {drive}") if name else tr("Copy to USB drive...")
+        self.hand_out.setText(text.format(drive=name))
+        self.copy_options.setVisible(bool(name))
 
     def move_links_to_side(self) -> None:
         """Put the links to the log and the details in the side card, to save height."""
@@ -618,7 +667,7 @@ class LiveView(ScrolledView):
         self.caution.tell(translate(state.caution))
         self.show_log(state.chronicle)
         self.problems.show_chronicle(state.chronicle)
-        for control in (self.give_up, self.show_code, self.hand_out):
+        for control in (self.give_up, self.show_code, self.hand_out, self.copy_options):
             control.setEnabled(not state.is_acting)
         kept = tr(
             "If the token expires, the reviews are kept. Approvers only need to confirm again."

@@ -13,7 +13,7 @@ from approver_gui.flows.ceremony import receipts
 from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_transaction
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
 from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.ceremony.signatures import OutputForm, propose_name, save
+from approver_gui.flows.ceremony.signatures import OutputForm, free_path, propose_name, save
 from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.signing.checks import Verdict
@@ -44,26 +44,34 @@ class ResultSaver:
         form: OutputForm,
         artefact_title: str,
         saved: Callable[[Path], None],
+        folder: Path | None = None,
     ) -> None:
-        """Save a signature or a finished artefact, and the receipt next to it."""
+        """Save a signature or a finished artefact, and the receipt next to it.
+
+        If ``folder`` is given, it already has the receipt, and no file name is asked for.
+        """
         forms = execution.stage.receipt.forms if isinstance(execution.stage, Executed) else None
         if forms is None or not isinstance(execution.operation, SignPayload):
             return
-        name = propose_name(execution.operation.payload.name, form, artefact=forms.artefact)
-        path = self._ask_path(
-            artefact_title if form.is_finished else tr("Save signature"), name
-        )
-        if path is None:
+        payload_name = execution.operation.payload.name
+        name = propose_name(payload_name, form, artefact=forms.artefact)
+        title = artefact_title if form.is_finished else tr("Save signature")
+        target = folder or self._ask_path(title, name)
+        if target is None:
             return
         journal, signatures = self.context.journal, self.context.made
 
-        def step() -> Path | None:
+        def step() -> tuple[Path, Path | None]:
+            path = target
+            if folder:
+                path = free_path(folder, payload_name, form, artefact=forms.artefact)
             save(forms, form, path, journal, execution.id)
             if signatures is not None:
                 signatures.saved(execution.id)
-            return receipts.save_next_to(execution, path, journal)
+            return path, None if folder else receipts.save_next_to(execution, path, journal)
 
-        def done(receipt_path: Path | None) -> None:
+        def done(paths: tuple[Path, Path | None]) -> None:
+            path, receipt_path = paths
             if receipt_path:
                 message = say("The receipt was saved next to the signature: {name}")
                 self.add_event(execution.id, Verdict.GOOD, message.put(name=receipt_path.name))

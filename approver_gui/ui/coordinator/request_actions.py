@@ -6,10 +6,9 @@ requests of a batch are listed and handled together.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
-from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
@@ -44,11 +43,9 @@ from approver_gui.ui.coordinator.ceremony_list import RequestRow
 from approver_gui.ui.coordinator.ceremony_parts import ApproverLine
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.request_view import (
-    CopyRequestDialog,
     RequestCodeDialog,
     RequestScene,
     RequestTokenDialog,
-    WrittenFiles,
 )
 from approver_gui.ui.dialogs import ask_to_discard
 from approver_gui.ui.theme import tr, translate
@@ -66,6 +63,10 @@ class RequestGroup:
     @property
     def id(self) -> str:
         return self.requests[0].batch or self.requests[0].id
+
+    @property
+    def operation_id(self) -> str:
+        return self.requests[0].operation_id
 
     @property
     def ready(self) -> int:
@@ -92,6 +93,9 @@ class RequestGroup:
         return any(review and s.request.body == review.request.body for s in self.requests)
 
     def row(self, now: datetime) -> RequestRow:
+        return replace(self._row(now), operation_id=self.operation_id)
+
+    def _row(self, now: datetime) -> RequestRow:
         if any(stored.rejections for stored in self.requests):
             return RequestRow(self.id, self.title, say("rejected in review"), Verdict.STOP)
         if now >= self.until:
@@ -115,10 +119,11 @@ class OpenRequests(QObject):
     told = Signal(str, object)  # ID of a request or batch, and its NewEvents
     batch_prepared = Signal(object)  # the Batch whose tokens are to be requested
     scan_asked = Signal()
+    copy_asked = Signal(object)  # the RequestGroup to copy to a drive
 
     def __init__(self, context: CoordinatorContext, watch: FolderWatch, page: QWidget) -> None:
         super().__init__(page)
-        self._context, self._watch, self._page = context, watch, page
+        self._context, self._page, self.watch = context, page, watch
         self.reviews = context.reviews
         self.groups: dict[str, RequestGroup] = {}
         self.acting = ""  # ID of the group whose token is being requested
@@ -281,23 +286,7 @@ class OpenRequests(QObject):
     # --- Sending ---
 
     def copy(self, group: RequestGroup) -> None:
-        def write(folder: Path) -> WrittenFiles:
-            paths = self.reviews.write(group.requests, folder)
-            return [*zip(paths, map(unsigned_file, group.requests), strict=True)]
-
-        def copied(files: WrittenFiles, message: Sentence, is_watched: bool) -> None:
-            for path, data in files:
-                self._watch.leave_out(path, data)
-            if is_watched:
-                self._watch.choose(files[0][0].parent)
-            now = self._context.clock()
-            self.told.emit(
-                group.id, NewEvents(now, (CeremonyEvent(now, Verdict.GOOD, message),))
-            )
-
-        dialog = CopyRequestDialog(self._context, self._watch, write, self._page)
-        dialog.copied.connect(copied)
-        dialog.open()
+        self.copy_asked.emit(group)
 
     def show_code(self, group: RequestGroup) -> None:
         dialog = RequestCodeDialog(

@@ -10,6 +10,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.operation_folders import WrittenFiles
 from approver_gui.flows.cluster_state import PASSWORD_REPLACES_KEY
 from approver_gui.flows.code_exchange import CodeHandOut, left_out_words
 from approver_gui.text import Sentence, local_time, say
@@ -33,8 +34,6 @@ from approver_gui.ui.layouts import FlowLayout, TurningRow, vbox, widget_of
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import Label, button, set_property
-
-WrittenFiles = Sequence[tuple[Path, bytes]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,9 +108,7 @@ class RequestView(LiveView):
         self.which.setCurrentIndex(at)
         self.which.setVisible(is_batch)
         self.phrase.show_digest(request.digest)
-        self.facts.show_text(
-            tr("Request {id}").format(id=request.id) + f"\nSHA-256 {request.digest.hex(' ', 2)}"
-        )
+        self.facts.show_text(f"SHA-256 {request.digest.hex(' ', 2)}")
         self.show_around(scene)
         period = (
             tr("The review ended at {time}.")
@@ -121,7 +118,7 @@ class RequestView(LiveView):
             )
         )
         self.period.tell(period.format(time=local_time(request.until)))
-        for control in (self.show_code, self.hand_out):
+        for control in (self.show_code, self.hand_out, self.copy_options):
             control.setEnabled(not (scene.is_acting or request.is_expired))
         self.act.setText(tr("Request tokens") if request.tokens > 1 else tr("Request token"))
         self.act.setEnabled(not (scene.is_acting or request.obstacle))
@@ -210,7 +207,7 @@ class CopyRequestDialog(CopyDialog):
                 "The request was saved in {folder} and checked by reading it back."
             )
             message = message.put(folder=str(files[0][0].parent))
-            self.show_copied(translate(message))
+            self.show_copied(translate(message), files[0][0].parent)
             self.result_panel.setFocus()
             self.copied.emit(files, message, self.watched.isChecked())
 

@@ -12,8 +12,9 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.flows.ceremony.batch import BatchStatus, send_batch, sentence_of
+from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
 from approver_gui.flows.ceremony.ceremony import Ceremony, OutcomeUnknown, status_of
+from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.flows.ceremony.transactions import UnsignedTransaction, comparison_digest
 from approver_gui.signing.checks import Verdict
@@ -282,9 +283,9 @@ class HandOutTransactionDialog(CopyDialog):
         def copied(handed_out: Sequence[HandedOutToken]) -> None:
             message = say("The transaction was copied to {folder}, read back and compared.")
             message = message.put(folder=str(handed_out[0].path.parent))
-            self.show_copied(translate(message))
+            self.show_copied(translate(message), handed_out[0].path.parent)
             self.result_panel.setFocus()
             self._on_success(batch.id, handed_out, message, self.watched.isChecked())
 
-        job = partial(send_batch, batch, self._status.live, folder, self._context.journal)
+        job = partial(send_tokens, self._status.live, folder, self._context.journal)
         self._context.worker.run(job, copied, self.fail)

@@ -260,16 +260,16 @@ class CoordinatorDriver:
 
     def hand_out(self, folder: Path) -> Path:
         """Copy the token to a folder that simulates a USB drive, and return its path."""
-        self.controller.ceremony.view.hand_out.click()
+        self.controller.ceremony.hand_over.ask_and_copy()
         dialog = self._driver.dialog(self.window, HandOutDialog)
         dialog.add_folder(folder)
-        before = set(folder.iterdir())
+        before = set(folder.glob("*/*"))
         dialog.primary.click()
         self._driver.wait(dialog.result_panel.isVisible, "the copy of the token")
         dialog.close()
         execution = self.controller.ceremony.board.deed
         token = execution.original if isinstance(execution, Ceremony) else b""
-        copies = {path for path in folder.iterdir() if path.read_bytes() == token} - before
+        copies = {path for path in folder.glob("*/*") if path.read_bytes() == token} - before
         if len(copies) != 1:
             raise StepFailedError("expected exactly one token file to be sent")
         return copies.pop()

@@ -39,14 +39,15 @@ class Table(CoordinatorEnv):
 
     def hand_out(self) -> Path:
         """Save the token to the USB drive, which is then watched; return its path."""
-        self.page.view.hand_out.click()
+        self.page.hand_over.ask_and_copy()
         dialog = self.stage.dialog(HandOutDialog)
         dialog.add_folder(self.stage.stick)
         dialog.primary.click()
         self.stage.settle()
         assert "checked by reading it back" in told(dialog.result_panel)
         dialog.cancel.click()
-        (path,) = self.stage.stick.glob(f"*{self.ceremony.token.digest.hex()[:8]}.json")
+        name = f"{self.ceremony.operation_id}-token-{self.ceremony.token_number}.json"
+        (path,) = self.stage.stick.glob(f"*/{name}")
         return path
 
     def look(self) -> None:

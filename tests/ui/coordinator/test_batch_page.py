@@ -138,7 +138,10 @@ def test_batch_page_logs_unrelated_files_without_changing_any_tally(batch_ui, co
     assert batch_ui.page.board.deed is ceremonies[1]
     listed = batch_ui.page.deeds.list
     assert listed.isVisible()
-    assert listed.item(0).text() == "3 files\n0 of 3 ready, 10:00 left"
+    assert (
+        listed.item(0).text()
+        == f"3 files\n0 of 3 ready, 10:00 left\n{batch_ui.page.board.live[0].operation_id}"
+    )
     listed.itemClicked.emit(listed.item(0))
     assert batch_ui.view.isVisible()
 

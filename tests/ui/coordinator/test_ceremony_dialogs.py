@@ -48,7 +48,7 @@ class SendDialogDriver:
         dialog.add_folder(folder)
         dialog.primary.click()
         self.stage.settle()
-        return {path.read_bytes() for path in folder.iterdir()} if folder.is_dir() else set()
+        return {path.read_bytes() for path in folder.glob("key-usage-*/*")}
 
     def see(self, *media: Path) -> None:
         self.media = media
@@ -81,7 +81,7 @@ def test_token_is_copied_unchanged_to_several_drives_and_read_back(send_ui, coor
     assert dialog.cancel.text() == "Close"
     assert "token_handed_out" in coordinator_ui.acts()
     send_ui.copy(dialog, coordinator_ui.stick)
-    assert len(list(coordinator_ui.stick.iterdir())) == 3
+    assert len(list(coordinator_ui.stick.glob("*/*"))) == 3
     assert "An identical token file already exists" in told(dialog.result_panel)
     (other := coordinator_ui.folder / "other").mkdir()
     dialog.watched.setChecked(False)

@@ -1,0 +1,146 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The coordinator's remembered drive or folder, and the operations' folders on it."""
+
+from collections.abc import Callable, Collection
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from PySide6.QtCore import QObject
+
+from approver_gui.errors import JournalError
+from approver_gui.flows.ceremony.operation_folders import (
+    FoundFolders,
+    find_folders,
+    is_available,
+)
+from approver_gui.flows.files import drive_name
+from approver_gui.flows.operation_names import drive_folder
+from approver_gui.flows.watched_folder import FolderContent, FolderScan, scan_folder
+from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
+
+
+class _DriveScan(NamedTuple):
+    media: tuple[Path, ...]
+    names: dict[Path, str]
+    found: FoundFolders
+    scans: list[FolderScan]  # the chosen folder's first; empty if no replies are expected
+
+
+class DriveWatch(FolderWatch):
+    """A watcher for the top level of a drive and the folders of the open operations.
+
+    It also reads those folders on other connected drives, so each approver can have their own.
+    """
+
+    def __init__(
+        self,
+        context: CoordinatorContext,
+        media: Callable[[], tuple[Path, ...]],
+        parent: QObject,
+    ) -> None:
+        super().__init__(context.worker, media, parent)
+        self._context = context
+        self.found = FoundFolders(None, {}, {})
+        self.others: tuple[FolderContent, ...] = ()  # the folders other than ``watch``
+        self._names: dict[Path, str] = {}
+        self._collecting: frozenset[str] = frozenset()
+        self._ids: frozenset[str] = frozenset()
+        self._is_outdated = False
+        if remembered := context.settings.hand_over_folder:
+            self.watch = FolderContent(Path(remembered))
+
+    @property
+    def destination(self) -> Path | None:
+        """The chosen folder if it is available, otherwise the only connected drive, or None."""
+        return self.found.root or (self.media[0] if len(self.media) == 1 else None)
+
+    def name_of(self, root: Path) -> str:
+        """Return the name that the file manager shows for a drive or folder."""
+        return self._names.get(root) or root.name or str(root)
+
+    def follow(self, collecting: Collection[str], finished: Collection[str]) -> None:
+        """Set the IDs of the operations that expect replies, and of others to be found."""
+        ids = frozenset((*collecting, *finished))
+        if (frozenset(collecting), ids) != (self._collecting, self._ids):
+            self._collecting, self._ids = frozenset(collecting), ids
+            if ids:
+                self.look_again()
+
+    def choose(self, folder: Path | None) -> None:
+        root = drive_folder(folder) if folder else None
+        if root != (self.watch.folder if self.watch else None):
+            self.found, self.others = FoundFolders(None, {}, self.found.last), ()
+            self._is_outdated = self._is_scanning
+        super().choose(root)
+        settings = self._context.settings.changed(hand_over_folder=str(root or ""))
+        self._context.change_settings(settings)
+
+    def look_again(self) -> None:
+        """Scan now, or as soon as the current scan has ended."""
+        self._is_outdated = self._is_scanning
+        self.look()
+
+    def look(self) -> None:
+        if not self._is_scanning:
+            self._is_scanning = True
+            watch, arguments = self.watch, (self.others, self._collecting, self._ids)
+            self._worker.run(
+                lambda: self._scan(watch, *arguments),
+                lambda result: self._take_scan(watch, result),
+                self._fail,
+            )
+
+    def _scan(
+        self,
+        watch: FolderContent | None,
+        others: Collection[FolderContent],
+        collecting: Collection[str],
+        ids: Collection[str],
+    ) -> _DriveScan:
+        media = self._list_media()
+        names = {drive: drive_name(drive) for drive in media}
+        if watch is None:
+            return _DriveScan(media, names, FoundFolders(None, {}, {}), [])
+        found = FoundFolders(watch.folder if is_available(watch.folder) else None, {}, {})
+        with suppress(JournalError):  # The next action reports it.
+            found = find_folders(watch.folder, media, ids, self._context.journal)
+        if not collecting:
+            return _DriveScan(media, names, found, [])
+        own = [folder for op_id in collecting for folder in found.present.get(op_id, ())]
+        folders = dict.fromkeys((*own, *(folder.parent for folder in own)))
+        folders.pop(watch.folder, None)
+        known = {other.folder: other for other in others}
+        present = {folder.name for folder in own}
+        contents = [known.get(folder) or FolderContent(folder) for folder in folders]
+        # A removed drive's unread files block the execution until its folder is found again.
+        contents += (
+            other
+            for other in others
+            if other.unread and other.folder not in folders and other.folder.name not in present
+        )
+        return _DriveScan(media, names, found, [*map(scan_folder, (watch, *contents))])
+
+    def _take_scan(self, asked: FolderContent | None, result: _DriveScan) -> None:
+        self._is_scanning, self.media = False, result.media
+        self._names |= result.names
+        if asked is self.watch:  # otherwise another folder was chosen during the scan
+            self.found, root = result.found, result.found.root
+            if asked and root and root != asked.folder:
+                self.choose(root)
+                return
+            self.others = tuple(scan.watch for scan in result.scans[1:])
+            if result.scans:
+                self.watch = result.scans[0].watch
+                self._report(result.scans)
+        self.looked.emit()
+        if self._is_outdated:
+            self.look_again()
+
+    def _report(self, scans: Collection[FolderScan]) -> None:
+        if fresh := [(path.name, data) for scan in scans for path, data in scan.fresh]:
+            own = {(path.name, data) for path, data in self._own}
+            if replies := [file for file in fresh if file not in own]:
+                self.fresh.emit(replies)
+        if troubles := [trouble for scan in scans for trouble in scan.watch.troubles]:
+            self.unreadable.emit(troubles)
