@@ -33,6 +33,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster_connection import Connection, Embedded
+from approver_gui.flows.cluster_identity import KnownClusters
 from approver_gui.flows.evidence.history import (
     MAX_REASON_CHARACTERS,
     History,
@@ -43,6 +44,7 @@ from approver_gui.flows.evidence.history import (
     transaction_ceremonies,
 )
 from approver_gui.flows.evidence.hsm_log import save_report
+from approver_gui.flows.evidence.rehearsals import was_rehearsal
 from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.flows.evidence.report import Report, ReportContext, report_of
 from approver_gui.flows.evidence.report import report_html as page_of
@@ -632,11 +634,13 @@ class EvidencePage(Page):
         """Build an operation's report from its journal entries. Runs in the worker."""
         connection = self._connections.get(operation.id)
         entries = entries_about(self._context.journal, operation.id)
+        clusters = KnownClusters(self._context.places.clusters_file)
         return report_of(
             operation.deed,
             ReportContext(
                 cluster=translate(connection.words()) if connection else tr("unknown"),
-                is_embedded=isinstance(connection, Embedded),
+                is_embedded=isinstance(connection, Embedded)
+                or was_rehearsal(operation.deed, entries, self._context.journal, clusters),
                 roster=self._roster,
                 entries=entries,
                 last_seal=self._journal.last_seal,

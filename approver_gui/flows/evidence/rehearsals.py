@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Recognising past operations that ran on an embedded cluster.
+
+A cluster's purpose is ignored, because the user can give any cluster any purpose.
+"""
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.cluster_identity import CLUSTER, KnownClusters, is_embedded_id
+from approver_gui.flows.cluster_state import number_in
+from approver_gui.flows.evidence.history import Deed
+from approver_gui.flows.evidence.rejections import PastRequest
+from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome
+
+
+def was_rehearsal(
+    operation: Deed, entries: Sequence[Entry], journal: Journal, clusters: KnownClusters | None
+) -> bool:
+    """Return whether an operation is known to have run on an embedded cluster.
+
+    ``entries`` are the journal entries of its ceremony. Raises JournalError.
+    """
+    if isinstance(operation, PastRequest):
+        entries = (operation.request.created,)
+    if not entries:
+        return False
+    cluster_id = entries[0].text(CLUSTER)
+    if not cluster_id:
+        return _signed_rehearsal_file(entries[0], journal)
+    if is_embedded_id(cluster_id):
+        return True
+    for first_seen in journal.find(Act.CLUSTER_MET, cluster=cluster_id):
+        if serials := first_seen.texts("hsms"):
+            return all(serial.startswith("EMBEDDED-") for serial in serials)
+    # The oldest embedded clusters have neither an ID nor serial numbers of their own.
+    with suppress(FileAccessError):
+        known = clusters.faces() if clusters else ()
+        return any(cluster.is_embedded for cluster in known if cluster_id in cluster.idents)
+    return False
+
+
+def _signed_rehearsal_file(fixed: Entry, journal: Journal) -> bool:
+    """Return whether a ceremony signed an embedded cluster's set-up file with its key.
+
+    The first version recorded the cluster for the set-up, but not for ceremonies.
+    """
+    written = journal.find(Act.REHEARSAL_WRITTEN, sha256=fixed.text("sha256"))
+    return any(
+        number_in(key.text("key")) == number_in(fixed.text("key"))
+        for cluster_id in filter(is_embedded_id, (entry.text(CLUSTER) for entry in written))
+        for key in journal.find(
+            f"{Task.KEY_MAKING}_{TaskOutcome.DONE}",
+            cluster=cluster_id,
+            label=fixed.text("key_label"),
+        )
+    )
