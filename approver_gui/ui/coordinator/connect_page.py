@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony.ceremony import (
     LoggedIn,
     SignedOut,
 )
+from approver_gui.flows.ceremony.last_login import last_login
 from approver_gui.flows.cluster_connection import (
     TOOL,
     Connection,
@@ -61,7 +62,7 @@ from approver_gui.ui.worker import ignore
 if TYPE_CHECKING:
     from approver_gui.flows.ceremony.coordinator import CoordinateFlow
     from approver_gui.flows.cluster_state import ClusterState
-    from approver_gui.hsm.answers import User
+    from approver_gui.hsm.answers import User, UserRef
 
 # --- Login form ---
 
@@ -69,7 +70,10 @@ ROLES = (Role.CRYPTO_USER, Role.ADMIN)
 
 
 class LoginForm(QWidget):
-    """A form for the user name, the password and whether the user has MFA."""
+    """A form for the user name, the password and whether the user has MFA.
+
+    No user is selected by default, because a wrong password counts towards locking the account.
+    """
 
     changed = Signal()
     entered = Signal()  # Enter was pressed in a field
@@ -79,6 +83,7 @@ class LoginForm(QWidget):
         self._users: Sequence[User] = ()
         self._form = form = FormRows(self, 0, self.changed.emit, self.entered.emit)
         self.user = form.add(tr("User"), ComboBox())
+        self.user.setPlaceholderText(tr("Choose a user"))  # Qt then selects no item.
         self.user.set_width_in_characters(ROOM)  # the list can contain a thousand names
         self.username = form.add(tr("User name"), QLineEdit())
         self.role = form.add(tr("Role"), ComboBox(items=[role.value for role in ROLES]))
@@ -89,6 +94,7 @@ class LoginForm(QWidget):
 
     def show_users(self, users: "Sequence[User]") -> None:
         """List the users, crypto users first, and keep the current selection."""
+        chosen, is_typed = self._chosen(), bool(self._users) and self._is_typed()
         able = [user for user in users if user.role in ROLES]
         self._users = sorted(
             able, key=lambda user: (ROLES.index(Role(user.role)), user.username)
@@ -100,23 +106,37 @@ class LoginForm(QWidget):
             for user in self._users
         ]
         self.user.offer_names([*names, tr("Another user...")])
+        self.user.setCurrentIndex(len(names) if is_typed or not names else -1)
+        if chosen:
+            self.choose(chosen.username, chosen.role)
         self._turn()
 
-    def choose(self, username: str) -> None:
-        names = [user.username.lower() for user in self._users]
-        if username.lower() in names:
-            self.user.setCurrentIndex(names.index(username.lower()))
+    def reset(self) -> None:
+        """Clear the selection and the input, which may not apply to the next cluster."""
+        self.user.setCurrentIndex(-1)
+        self.username.clear()
+        self.password.clear()
+
+    def choose(self, username: str, role: str = "") -> None:
+        """Select a user. Does nothing if the user is not listed."""
+        for index, user in enumerate(self._users):
+            if user.username.lower() == username.lower() and role in ("", user.role):
+                self.user.setCurrentIndex(index)
+                return
 
     def who(self) -> tuple[str, Role] | None:
         if user := self._chosen():
             return user.username, Role(user.role)
-        name = self.username.text().strip()
+        name = self.username.text().strip() if self._is_typed() else ""
         return (name, ROLES[self.role.currentIndex()]) if name else None
 
     def lacks(self) -> str:
         if self.who() is None:
-            return tr("Enter the user name.")
+            return tr("Enter the user name.") if self._is_typed() else tr("Choose the user.")
         return "" if self.password.text() else tr("Enter the password.")
+
+    def _is_typed(self) -> bool:
+        return self.user.currentIndex() == len(self._users)
 
     def _chosen(self) -> "User | None":
         at = self.user.currentIndex()
@@ -125,7 +145,7 @@ class LoginForm(QWidget):
     def _turn(self) -> None:
         user = self._chosen()
         for field in (self.username, self.role):
-            self._form.setRowVisible(field, user is None)
+            self._form.setRowVisible(field, self._is_typed())
         self.second_factor.setChecked(user is not None and user.has_mfa is not False)
         self.changed.emit()
 
@@ -417,6 +437,20 @@ class ConnectPage(Page):
 
         self._context.worker.run(recognition.book.faces, show, ignore)
 
+    def _choose_last_user(self, cluster: KnownCluster | None) -> None:
+        """Select the cluster's last user, unless a user has been selected in the meantime."""
+
+        def choose(user: "UserRef | None") -> None:
+            state = self._context.state
+            is_current = isinstance(state, Connected) and state.face == cluster
+            if user and is_current and self.login.user.currentIndex() < 0:
+                self.login.choose(user.username, user.role)
+                self.focus_next_input()
+
+        self._context.worker.run(
+            partial(last_login, self._context.journal, cluster), choose, ignore
+        )
+
     def _show_known(self) -> None:
         connection = self.way.connection()
         self.known.show_faces(self._faces, to_text(connection) if connection else "")
@@ -517,8 +551,9 @@ class ConnectPage(Page):
         self._context.do(step, done, failed or self._fail)
 
     def focus_next_input(self) -> None:
-        """Focus the Connect button if it is available, otherwise the password field."""
-        for control in (self.login.password, self.connect_button):
+        """Focus the Connect button if it is available, otherwise the next login field."""
+        field = self.login.user if self.login.user.currentIndex() < 0 else self.login.password
+        for control in (field, self.connect_button):
             if control.isVisible() and control.isEnabled():
                 control.setFocus()
 
@@ -543,10 +578,13 @@ class ConnectPage(Page):
                     " session that requested it ends."
                 )
                 shown = (self.way, self.connect_button, self.set_up)
+                self.login.reset()
                 self._read_known()
             case Connected(cluster_state):
                 headline, text = self._logged_out(cluster_state)
                 self.login.show_users(cluster_state.users)
+                if self.login.user.currentIndex() < 0:
+                    self._choose_last_user(state.face)
                 shown = (self.login, self.log_in, self.disconnect_button)
                 if not any(user.role in ROLES for user in cluster_state.users):
                     shown = (*shown, self.set_up)

@@ -189,7 +189,13 @@ class UserChoice(SearchableComboBox):
     """A list of users with their roles.
 
     If the HSMs disagree about a user's role, the user is listed once for each role.
+    Without ``has_default``, a user is selected automatically only if there is no other.
     """
+
+    def __init__(self, *, has_default: bool = True) -> None:
+        super().__init__()
+        if not has_default:  # Qt selects no item in a list that has a placeholder.
+            self.setPlaceholderText(tr("Choose a user"))
 
     def offer_users(self, state: LoggedIn, wanted: Callable[[tuple[str, Role]], bool]) -> None:
         users = (
@@ -199,6 +205,8 @@ class UserChoice(SearchableComboBox):
             if user.role in (role.value, INCONSISTENT)
         )
         self.offer([(user, f"{user[0]} ({user[1].value})") for user in users if wanted(user)])
+        if self.count() == 1:
+            self.setCurrentIndex(0)
 
     def user(self) -> tuple[str, Role]:
         """Return the selected user name and role. The name is "" if none is selected."""
@@ -305,7 +313,7 @@ class PasswordForm(_PasswordForm):
 
     def __init__(self) -> None:
         super().__init__()
-        self.user = self.field(tr("User"), UserChoice())
+        self.user = self.field(tr("User"), UserChoice(has_default=False))
         self.add_passwords()
 
     def show_state(self, state: LoggedIn) -> None:
@@ -327,7 +335,7 @@ class RemoveMfaForm(_PasswordForm):
 
     def __init__(self) -> None:
         super().__init__()
-        self.user = self.field(tr("User"), UserChoice())
+        self.user = self.field(tr("User"), UserChoice(has_default=False))
         self.add_passwords()
 
     def candidates(self, state: LoggedIn) -> set[tuple[str, str]]:

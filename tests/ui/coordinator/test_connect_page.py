@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for connecting and logging in on the connect page."""
 
+from dataclasses import replace
+
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -11,7 +13,7 @@ from approver_gui.flows.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.hsm.answers import Challenge, User, UserRef
 from approver_gui.hsm.requests import AnswerLogIn, ListUsers, LogIn, LogInWithMfa
 from approver_gui.text import say
-from approver_gui.ui.coordinator.connect_page import LOCAL, SSH, ConnectPage
+from approver_gui.ui.coordinator.connect_page import LOCAL, SSH, ConnectPage, LoginForm
 from tests.builders import sample
 from tests.flows.cluster_harness import answering, before
 from tests.ui.coordinator.stage import CoordinatorStage
@@ -31,6 +33,8 @@ def connected(coordinator_ui: CoordinatorStage, page: ConnectPage) -> ConnectPag
 
 
 def log_in(coordinator_ui: CoordinatorStage, page: ConnectPage, password: str) -> None:
+    if page.login.user.currentIndex() < 0:
+        page.login.choose("user1")
     page.login.password.setText(password)
     coordinator_ui.press(page.log_in)
 
@@ -50,6 +54,8 @@ def test_missing_input_is_explained_next_to_button(coordinator_ui, page):
     assert page.missing.text().startswith("Enter the SSH destination, such as ")
     page.way.show_connection(Embedded(coordinator_ui.folder))
     connected(coordinator_ui, page)
+    assert page.missing.text() == "Choose the user."
+    page.login.choose("user1")
     assert page.missing.text() == "Enter the password."
     page.login.user.setCurrentIndex(page.login.user.count() - 1)
     assert page.missing.text() == "Enter the user name."
@@ -171,6 +177,35 @@ def test_password_field_is_cleared_after_each_login_attempt(coordinator_ui, page
     assert "user2" in page.headline.text()
 
 
+def test_last_user_who_logged_in_is_selected_after_restart(coordinator_ui, page):
+    connected(coordinator_ui, page)
+    page.login.password.setText("word of user2")
+    assert (page.login.who(), page.log_in.isEnabled()) == (None, False)
+    assert not page.login.username.isVisible()
+    page.login.choose("officer2")
+    log_in(coordinator_ui, page, "word of officer2")
+    for _ in range(2):  # A failed login by another user does not count.
+        page = coordinator_ui.show(ConnectPage(coordinator_ui.restart().context))
+        connected(coordinator_ui, page)
+        assert page.login.who() == ("officer2", "admin")
+        page.login.choose("user2")
+        log_in(coordinator_ui, page, "no")
+
+
+def test_selection_follows_the_user_and_never_moves_to_another(show):
+    form = show(LoginForm())
+    ann, sam, admin = (
+        User(name, role, False, False, (), "full")
+        for name, role in (("ann", "crypto-user"), ("sam", "crypto-user"), ("sam", "admin"))
+    )
+    form.show_users((ann, sam, admin))
+    form.choose("Sam", "admin")
+    form.show_users((ann, sam, replace(admin, is_locked=True)))
+    assert form.user.currentText() == "sam, admin (locked)"
+    form.show_users((ann, sam))
+    assert form.who() is None
+
+
 def test_unlisted_user_name_can_be_typed(coordinator_ui, page):
     connected(coordinator_ui, page)
     coordinator_ui.press(page.disconnect_button)  # back to the connection form
@@ -191,6 +226,7 @@ def test_locked_and_mfa_users_are_marked(coordinator_ui, page):
     user = User("user1", "crypto-user", True, True, (), "full")
     coordinator_ui.backstage.troubles[ListUsers] = answering(lambda _users: (user,))
     connected(coordinator_ui, page)
+    page.login.choose("user1")
     assert page.login.user.currentText() == "user1, crypto-user (locked)"
     assert page.login.second_factor.isChecked()
 
@@ -221,6 +257,7 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
         b"a challenge"
     )
     connected(coordinator_ui, page)
+    page.login.choose("user1")
     page.login.second_factor.setChecked(True)
     log_in(coordinator_ui, page, "word of user1")
     assert "user1" in page.headline.text()
@@ -238,6 +275,7 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     assert isinstance(coordinator_ui.context.state, SignedOut)
 
     coordinator_ui.press(page.connect_button)
+    page.login.choose("user1")
     page.login.second_factor.setChecked(True)
     log_in(coordinator_ui, page, "word of user1")
     path = coordinator_ui.stick / "login.json"

@@ -99,4 +99,4 @@ def test_returning_coordinator_skips_the_welcome_page(coordinator_ui):
     page = coordinator_ui.open_window().controller.connecting
     assert page.practise.isVisible()
     coordinator_ui.press(page.connect_button)
-    assert page.login.password.hasFocus()
+    assert page.login.user.hasFocus()

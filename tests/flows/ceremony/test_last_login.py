@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for finding the user who last logged in to a cluster."""
+
+from approver_gui.flows.ceremony.last_login import last_login
+from approver_gui.flows.cluster_identity import ClusterPurpose, Colour, KnownCluster
+from approver_gui.hsm.answers import UserRef
+from approver_gui.journal import Act, Journal
+from tests.builders import NOW
+
+
+def test_last_login_ignores_other_clusters_and_brief_logins(tmp_path):
+    journal = Journal(tmp_path / "journal.jsonl", lambda: NOW)
+
+    def register_key(cluster, username):
+        journal.record(Act.LOGGED_IN, cluster=cluster, username=username, role="crypto-user")
+        journal.record(Act.LOGGED_OUT, cluster=cluster, username=username)
+
+    def last(cluster):
+        known = KnownCluster(cluster, cluster, Colour.RED, ClusterPurpose.TEST, NOW)
+        return last_login(journal, known)
+
+    for cluster, username in (("one", "ann"), ("two", "sam")):
+        journal.record(Act.SESSION_OPENED, cluster=cluster)
+        register_key(cluster, "bob")
+        assert last(cluster) is None
+        journal.record(Act.LOGGED_IN, cluster=cluster, username=username, role="admin")
+        register_key(cluster, "eve")
+        journal.record(Act.LOGGED_OUT, cluster=cluster)
+    assert (last("one"), last("two")) == (UserRef("ann", "admin"), UserRef("sam", "admin"))
