@@ -8,12 +8,13 @@ operation; only the roster's policy can forbid that.
 
 from collections.abc import Sequence
 from enum import Enum
+from typing import TYPE_CHECKING
 
 from approver_gui.errors import (
     KeyStoreError,
 )
 from approver_gui.keys.store import KeyInfo
-from approver_gui.settings import LastUser
+from approver_gui.settings import LastUser, Settings
 from approver_gui.signing.checks import service_of
 from approver_gui.signing.token_file import (
     RegistrationToken,
@@ -28,6 +29,9 @@ from approver_gui.tokens.statements import records
 from approver_gui.tokens.voters import ADMIN, CRYPTO_USER
 from approver_gui.tokens.voters import role_for as role_of
 
+if TYPE_CHECKING:
+    from approver_gui.flows.approving.judging import TokenOpened
+
 
 def role_for(token: Token) -> str | None:
     """Return the role that approves this token, or None if either role may."""
@@ -37,6 +41,33 @@ def role_for(token: Token) -> str | None:
         return None
     is_about_key = any(record.key_handle for record in records(token))
     return role_of(service_of(token)) or (CRYPTO_USER if is_about_key else None)
+
+
+def expected_user(
+    token: Token, cluster: str, fingerprint: bytes, settings: Settings
+) -> tuple[LastUser | None, bool]:
+    """Return the user most likely to sign a token with a key, and whether that is certain.
+
+    It is uncertain if the key was used only in another role or on other clusters, or if several
+    users fit. A registration is always uncertain, because it links the key to a new user.
+    ``cluster`` is empty if the token does not name its cluster.
+    """
+    users = [user for user in settings.remembered if user.fingerprint == fingerprint.hex()]
+    wanted = role_for(token)
+    in_role = [user for user in users if wanted in (None, user.role)]
+    on_cluster = [user for user in in_role if cluster and user.cluster == cluster]
+    candidates = on_cluster or in_role
+    is_certain = (
+        len({(user.username.lower(), user.role) for user in candidates}) == 1
+        and any(not cluster or user.cluster in ("", cluster) for user in candidates)
+        and not isinstance(token, RegistrationToken)
+    )
+    return next(iter(candidates or users), None), is_certain
+
+
+def named_cluster(opened: "TokenOpened") -> str:
+    """Return the ID or name of the cluster in a token's sheet, or "" if there is no sheet."""
+    return opened.enclosed.file.sheet.cluster.known_as if opened.enclosed else ""
 
 
 def self_approval_note(token: Token, username: str) -> Sentence | None:

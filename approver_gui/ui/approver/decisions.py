@@ -26,7 +26,7 @@ from approver_gui.flows.approving.flow import (
 )
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.record import AcceptedRequest
-from approver_gui.flows.approving.signer import role_for
+from approver_gui.flows.approving.signer import named_cluster, role_for
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
@@ -127,14 +127,14 @@ class DecisionSteps:
     def ask_to_sign_accepted(self) -> None:
         """Open the dialog that signs the accepted requests with one passphrase.
 
-        Only the requests that need the same role as the first one are included.
+        Only the requests for the same role and cluster as the first one are included.
         """
         from approver_gui.ui.approver.approve_dialogs import SignAllDialog
 
         items, keys = list(self.accepted.values()), self.own_keys()
         if items and keys.cards and self.may_drop_signatures():
-            role = role_for(items[0].opened.token)
-            items = [item for item in items if role_for(item.opened.token) == role]
+            scopes = [(role_for(it.opened.token), named_cluster(it.opened)) for it in items]
+            items = [it for it, scope in zip(items, scopes, strict=True) if scope == scopes[0]]
             self._asked = SignAllDialog(items, keys, self.sign_batch, self._page)
             self._asked.finished.connect(partial(self._on_answered, self._asked))
             self._asked.open()
@@ -173,7 +173,8 @@ class DecisionSteps:
         first, self.results = results[0], tuple(results)
         self._last_key = first.decision.key_name
         user = (first.card.fingerprint.hex(), first.decision.username, first.decision.role)
-        self._context.change_settings(self._context.settings.with_user(*user))
+        cluster = named_cluster(first.opened)
+        self._context.change_settings(self._context.settings.with_user(*user, cluster))
         for result in results:
             if self.accepted.pop(result.opened.path, None):
                 self._page.set_outcome(

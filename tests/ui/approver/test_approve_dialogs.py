@@ -12,7 +12,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QLineEdit, QPlainTextEdit, QPushButton, QScrollArea
 
 from approver_gui.errors import WrongPassphraseError
-from approver_gui.flows.approving.flow import MAX_REASON_CHARACTERS
+from approver_gui.flows.approving.flow import (
+    MAX_REASON_CHARACTERS,
+    PendingSignature,
+    UnseenConsent,
+)
 from approver_gui.keys.passphrase import REASON, misplaced_secret_error
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
@@ -23,6 +27,7 @@ from approver_gui.ui.approver.approve_dialogs import (
     BytesDialog,
     OwnKeys,
     RejectDialog,
+    SignAllDialog,
 )
 from approver_gui.ui.panels import Panel
 from tests.builders import (
@@ -144,6 +149,26 @@ def test_passphrase_is_always_the_top_field_at_the_same_position(open_dialog, qt
             places.add(tops[lines.index(dialog.passphrase)])
             assert places == {min(tops)}
             assert not isinstance(dialog.focusWidget(), QLineEdit) or locked
+
+
+def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
+    cards = stage.store.cards()
+    known = Settings().with_user(cards[0].fingerprint.hex(), "officer1", "crypto-user")
+    keys, token = OwnKeys(cards, known), opened(a_service_token(service="key-usage"))
+    item = PendingSignature(token, Decision("", "", ""), UnseenConsent.WITHHELD)
+    for dialog in (
+        open_dialog(),
+        show(RejectDialog(token, lambda *_: None, None, keys=keys)),
+        show(SignAllDialog([item], keys, lambda *_: None, None)),
+    ):
+        signer = dialog.signer
+        assert "officer1 (crypto-user)" in told(dialog)
+        assert not signer.username.isVisible()
+        signer.change.click()
+        assert (signer.known.isVisible(), dialog.focusWidget()) == (False, signer.username)
+        QTest.keyClicks(signer.username, "eve")
+        assert signer.decision == Decision("user1", "eve", "crypto-user")
+    assert open_dialog(keys=OwnKeys(cards, Settings())).username.isVisible()
 
 
 def test_user_name_is_required_and_used_in_proposed_file_name(open_dialog, stage):
