@@ -432,6 +432,42 @@ def public_half(survey: ClusterState, private: Key) -> Key | None:
     return labelled[0] if len(labelled) == 1 and not private.is_inconsistent("label") else None
 
 
+def key_pairs(keys: Iterable[Key]) -> dict[str, Key]:
+    """Return the public key of each unambiguous pair, by its private key's reference.
+
+    Halves are matched by modulus or EC point, then by ID, then by label. They never match if
+    both report a modulus or EC point and the values differ.
+    """
+    halves = [key for key in keys if key.key_class in (KeyClass.PRIVATE, KeyClass.PUBLIC)]
+    pairs: dict[str, Key] = {}
+    for name in (*_KEY_MATERIAL, "id", "label"):
+        groups: dict[tuple[str, str], list[Key]] = {}
+        for key in halves:
+            if value := _pairing_value(key, name):
+                groups.setdefault((key.key_type, value), []).append(key)
+        for group in groups.values():
+            if sorted(key.key_class for key in group) != [KeyClass.PRIVATE, KeyClass.PUBLIC]:
+                continue
+            private, public = sorted(group, key=lambda key: key.key_class)
+            values = (
+                (_pairing_value(private, n), _pairing_value(public, n)) for n in _KEY_MATERIAL
+            )
+            if not any(one and other and one != other for one, other in values):
+                pairs[private.reference] = public
+        paired = {*pairs, *(key.reference for key in pairs.values())}
+        halves = [key for key in halves if key.reference not in paired]
+    return pairs
+
+
+_KEY_MATERIAL = ("modulus", "ec-point")
+
+
+def _pairing_value(key: Key, name: str) -> str:
+    """Return an attribute's value, or "" if it is empty or the HSMs disagree about it."""
+    value = key.label if name == "label" else dict(key.attributes).get(name, "")
+    return "" if value in ('""', '"0x"', "null") or key.is_inconsistent(name) else value
+
+
 @dataclass(frozen=True, slots=True)
 class Drill:
     """A drill, which tests that approvers can still sign with their keys.

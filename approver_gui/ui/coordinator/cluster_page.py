@@ -148,12 +148,26 @@ def keys_of(page: "ClusterPage") -> TitledTable[Key]:
         verdict = page.seen.verdicts.get(key.reference)
         return QIcon() if verdict in (None, Verdict.GOOD) else mark(verdict)
 
+    def both_halves(cell: Callable[[Key], str]) -> Callable[[Key], str]:
+        def text(key: Key) -> str:
+            public = page.seen.public_halves.get(key.reference, key)
+            return " / ".join(dict.fromkeys((cell(key), cell(public))))
+
+        return text
+
+    def kind(key: Key) -> str:
+        is_pair = key.reference in page.seen.public_halves
+        key_type = "ec-secp256k1" if is_secp256k1(key) else key.key_type
+        return " ".join((key_type, tr("key pair") if is_pair else key.key_class))
+
     return TitledTable(
         tr("Keys"),
         (
-            Column(tr("Label"), lambda key: key.label),
-            Column(tr("Key"), lambda key: _short(key.reference), font=fixed_font()),
-            Column(tr("Kind"), _kind),
+            Column(tr("Label"), both_halves(lambda key: key.label)),
+            Column(
+                tr("Key"), both_halves(lambda key: _short(key.reference)), font=fixed_font()
+            ),
+            Column(tr("Kind"), kind),
             Column(tr("Approvals"), _unless_inconsistent(quorum, *QUORUM_FIELDS), icon=risk),
             Column(
                 tr("Non-extractable"),
@@ -241,10 +255,6 @@ def hsms_of() -> TitledTable[HsmInfo]:
 
 def _warning_icon(*, is_there: bool) -> QIcon:
     return mark(Verdict.DOUBT) if is_there else QIcon()
-
-
-def _kind(key: Key) -> str:
-    return f"{'ec-secp256k1' if is_secp256k1(key) else key.key_type} {key.key_class}"
 
 
 def _role(user: User) -> str:
@@ -586,7 +596,7 @@ class ClusterPage(Page):
         self.values.show_rows(cluster_state.quorum_values)
         self.hsms.show_rows(cluster_state.hsms)
         users = partial(self.users.show_rows, seen.users)
-        self._in_turns(seen, (users, partial(self.keys.show_rows, seen.keys)))
+        self._in_turns(seen, (users, partial(self.keys.show_rows, seen.key_rows)))
 
     def _in_turns(self, seen: Overview, steps: Sequence[Callable[[], None]]) -> None:
         """Run one step per event loop iteration, and stop if newer data replaces ``seen``."""

@@ -69,7 +69,7 @@ def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
     assert first[1].startswith("0x22")
     assert first[3] == "2 of 3 to use, 2 to manage"
     free = [row[3] for row in rows(page.keys.model) if row[0] == "free-key"]
-    assert free == ["none needed"] * 2
+    assert free == ["none needed"]
     shown = told(page)
     assert "Use of key release-key" in shown
     consequence = "lock you out permanently: 2 approvals are required and 3 can approve."
@@ -151,7 +151,9 @@ def test_missing_details_of_key_usage_tokens_are_taken_from_the_key_list(coordin
     assert "Valid tokens requested since that refresh: 2" in told(page)
     assert not page.drill.isEnabled()
     coordinator_ui.press(page.refresh)
-    key = next(row[1] for row in rows(page.keys.model) if row[0] == "release-key")
+    key = next(
+        row[1].split(" / ")[0] for row in rows(page.keys.model) if row[0] == "release-key"
+    )
     known = ["key-usage", key, "user1", "2", "2", "at most 10:00", "not reported"]
     assert rows(page.tokens.model) == [known]
 
@@ -225,7 +227,7 @@ def test_extractable_keys_are_reported_with_advice(coordinator_ui, page):
     coordinator_ui.press(page.refresh)
     assert "are extractable: seal-key." in told(page)
     assert "Generate new keys" in told(page)
-    stays = {row[0]: row[4] for row in rows(page.keys.model) if "private" in row[2]}
+    stays = {row[0]: row[4] for row in rows(page.keys.model) if "pair" in row[2]}
     assert (stays["seal-key"], stays["release-key"]) == ("no", "yes")
 
 
@@ -255,6 +257,38 @@ def test_deleting_tokens_requires_typed_confirmation(coordinator_ui, page):
         stage = coordinator_ui.state.ceremony(ceremony.id).stage
         assert stage.name == "void"
         assert stage.reason is VoidReason.DELETED
+
+
+def test_key_pair_has_one_row_and_unmatched_halves_keep_theirs(coordinator_ui, page):
+    def listed(answer):
+        def key(number, label, half, modulus="", coverage="full"):
+            return replace(
+                answer.keys[0],
+                reference=f"0x{number:x}",
+                label=label,
+                key_class=f"{half}-key",
+                key_type="rsa",
+                coverage=coverage,
+                attributes=(("modulus", modulus),),
+            )
+
+        keys = (
+            *(key(1, "a", "private", "0x11"), key(2, "a-pub", "public", "0x11")),
+            *(key(3, "b", "private", "0x22"), key(4, "b", "public", "0x33")),
+            *(key(5, "c", "private"), key(6, "c", "public")),
+            *(key(7, "d", "private"), key(8, "d", "private"), key(9, "d", "public")),
+            *(key(10, "e", "private"), key(11, "e", "public", coverage="inconsistent")),
+        )
+        return KeyPage(keys, len(keys))
+
+    coordinator_ui.backstage.troubles[ListKeys] = answering(listed)
+    coordinator_ui.log_in()
+    shown = rows(page.keys.model)
+    assert [row[:3] for row in shown if "pair" in row[2]] == [
+        ["a / a-pub", "0x1 / 0x2", "rsa key pair"],
+        ["c", "0x5 / 0x6", "rsa key pair"],
+    ]
+    assert len(shown) == 9
 
 
 def test_number_of_lockout_panels_is_limited_with_many_keys(coordinator_ui, page):
