@@ -39,7 +39,7 @@ from approver_gui.ui.coordinator.ceremony_words import format_countdown, sentenc
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.signing_form import OutputChoice
 from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
-from approver_gui.ui.fields import ComboBox
+from approver_gui.ui.fields import CheckBox, ComboBox
 from approver_gui.ui.layouts import TurningRow, clear, grid, hbox, vbox
 from approver_gui.ui.page_stack import ScrollArea, maximum_window_size, scaled
 from approver_gui.ui.panels import MessagePanel
@@ -74,8 +74,10 @@ class ReadAloudDialog(PlainDialog):
         self.hex.setFont(_large(fixed_font(), SCALE))
         self.hex.setStyleSheet(f"font-size: {self.hex.font().pointSizeF():.1f}pt")
         self._words = grid(16, 8)
+        self.in_full = CheckBox(tr("Show all words"))
+        self.in_full.toggled.connect(lambda _on: self._show(self.which.currentIndex()))
         what = Label(translate(sentence_of_whole(ceremony)), wrap=True)
-        rows = (what, hbox(self.which, None), self.hex, self._words, None)
+        rows = (what, hbox(self.which, None), self.hex, self._words, self.in_full, None)
         content = vbox(None, *rows, spacing=24, margin=24)
         self.finish = button(tr("Close"), self.reject)
         foot = hbox(None, self.finish, margin=(24, 12, 24, 12))
@@ -86,7 +88,10 @@ class ReadAloudDialog(PlainDialog):
 
     def _show(self, at: int) -> None:
         _, digest = self._digests[at]
-        words = to_pgp_words(digest)
+        is_compared = at == 0  # The other digests are read in full.
+        self.in_full.setVisible(is_compared)
+        is_short = is_compared and not self.in_full.isChecked()
+        words = to_pgp_words(digest)[: SHOWN_WORDS if is_short else None]
         self.hex.show_text(grouped_hex(digest))
         self.hex.setAccessibleName(digest.hex(" "))
         self.setAccessibleDescription(" ".join(words))

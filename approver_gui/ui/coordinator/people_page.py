@@ -25,9 +25,10 @@ from approver_gui.flows.people.roster import (
 from approver_gui.flows.setup.registration import RegisteredKey
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster, RosterUser, present_terms
-from approver_gui.text import Sentence, local_time, to_pgp_words
+from approver_gui.text import Sentence, first_words, local_time
 from approver_gui.tokens.operation_file import MAX_FILE_BYTES
 from approver_gui.tokens.voters import Policy
+from approver_gui.ui.blocks import Disclosure
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people_dialogs import (
     PersonDialog,
@@ -173,9 +174,11 @@ class PersonPanel(ScrollArea):
         self._mark, self._name = Icon("waiting"), Label(role="question")
         self._role, self._person = Label(role="muted", wrap=True), Label(wrap=True)
         self._proof = Label(role="muted", wrap=True)
-        caption = tr("Key fingerprint and comparison words")
-        self._caption = Label(caption, role="small", wrap=True)
+        self._caption = Label(tr("Fingerprint words"), role="small", wrap=True)
+        self._words = Label(role="strong", wrap=True)
         self._digest = DigestLabel(words=FINGERPRINT_WORDS)
+        self.in_full = Disclosure(tr("Full fingerprint"), self._digest)
+        self._advice = Label(role="small", wrap=True)
         self.add, self.person = button(""), button(tr("Assign person..."))
         self.register = button(tr("Register a key..."))
         self.retire = button(tr("Remove person..."))
@@ -183,8 +186,8 @@ class PersonPanel(ScrollArea):
         self.acts = (self.add, self.person, self.register, self.retire, self.remove)
         self.panel = Panel("read")
         title = hbox(self._mark, self._name, self._role, grows=2)
-        facts = (self._person, self._proof, self._caption, self._digest)
-        vbox(self.panel, title, *facts, FlowLayout(*self.acts), margin=16)
+        facts = (self._person, self._proof, self._caption, self._words, self.in_full)
+        vbox(self.panel, title, *facts, self._advice, FlowLayout(*self.acts), margin=16)
         vbox(holder, self.panel, None)
 
     def show_member(self, member: RosterUser | None) -> None:
@@ -203,24 +206,47 @@ class PersonPanel(ScrollArea):
             when = local_time(member.proven_at)
             proof = tr("This key was last used successfully on {when}.").format(when=when)
         self._proof.show_text(proof)
-        for part in (self._caption, self._proof, self._digest, self.remove):
+        for part in (self._caption, self._proof, self._words, self.in_full, self.remove):
             part.setVisible(member.key is not None)
         knows_role = member.role in (Role.ADMIN, Role.CRYPTO_USER)
-        self.register.setVisible(self._can_register and knows_role)
+        can_register = self._can_register and knows_role
+        self.register.setVisible(can_register)
         again, first = tr("Register a new key..."), tr("Register a key...")
         self.register.setText(again if member.is_registered else first)
         self.add.setText(tr("Change key...") if member.key else tr("Add public key..."))
-        set_property(self.add, "role", "" if member.key else "primary")
+        is_next = can_register and not (member.key or member.is_registered)
+        set_property(self.register, "role", "primary" if is_next else "")
+        set_property(self.add, "role", "" if member.key or is_next else "primary")
+        self._advice.tell(_key_advice(member) if can_register else "")
         spoken = ""
         if member.key:
             self._digest.show_digest(member.key.fingerprint())
-            spoken = " ".join(to_pgp_words(member.key.fingerprint()))
+            spoken = first_words(member.key.fingerprint())
+            self._words.show_text(spoken)
         description = (
             f"{self._role.text()}. {self._person.text()} {self._proof.text()} {spoken}"
         )
         set_accessible(self.panel, member.ident, description.strip())
         for control in self.acts:
             control.setAccessibleName(f"{control.text()} {member.username}")
+
+
+def _key_advice(member: RosterUser) -> str:
+    """Explain the difference between changing a key in the roster and on the cluster."""
+    if member.key:
+        return tr(
+            "Changing the key affects only the roster on this computer. Registering a key also"
+            " stores it on the cluster, and the user must log in here."
+        )
+    if member.is_registered:
+        return tr(
+            "This user already has a key on the cluster. Add its public key to the roster, so"
+            " that approvals can be verified here. Register a new key only to replace it."
+        )
+    return tr(
+        "Register a key to store it on the cluster and in the roster. The user must log in"
+        " here. Add a public key only if it is registered on the cluster in another way."
+    )
 
 
 # --- Page ---

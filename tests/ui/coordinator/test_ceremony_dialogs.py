@@ -130,6 +130,8 @@ def test_read_aloud_dialog_shows_comparison_words_first_in_large_type(coordinato
     aloud = coordinator_ui.show(ReadAloudDialog(ceremony, None))
     payload = ceremony.operation.payload
     compared = comparison_digest(ceremony.token, ceremony.sheet)
+    assert aloud.accessibleDescription() == " ".join(to_pgp_words(compared)[:8])
+    aloud.in_full.setChecked(True)
     for at, digest in enumerate((compared, ceremony.token.digest, payload.sha256)):
         aloud.which.setCurrentIndex(at)
         coordinator_ui.settle()

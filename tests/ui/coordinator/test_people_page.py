@@ -18,7 +18,7 @@ from approver_gui.ui.coordinator.people_dialogs import (
     ReviewDialog,
     policy_words,
 )
-from approver_gui.ui.coordinator.people_page import PeoplePage
+from approver_gui.ui.coordinator.people_page import PeoplePage, PersonPanel
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.stage import CoordinatorStage
@@ -73,10 +73,30 @@ def test_all_users_are_listed_and_selected_user_shows_comparison_words(coordinat
     coordinator_ui.bot.keyClick(page.table, Qt.Key.Key_End, Qt.KeyboardModifier.ControlModifier)
     words = to_pgp_words(key_of("user3").public.fingerprint())
     shown = told(page.panel)
-    assert all(word in shown for word in words)
+    assert (" ".join(words[:8]) in shown, words[-1] in shown) == (True, False)
+    page.panel.in_full.set_open(True)
+    assert all(word in told(page.panel) for word in words)
     assert "This key has not been tested yet. Run a drill." in shown
     assert page.panel.panel.accessibleName() == USER3
-    assert " ".join(words) in page.panel.panel.accessibleDescription()
+    assert " ".join(words[:8]) in page.panel.panel.accessibleDescription()
+
+
+@pytest.mark.parametrize(
+    ("is_registered", "advice", "next_step"),
+    [
+        (False, "Register a key to store it on the cluster", "Register a key..."),
+        (True, "already has a key on the cluster", "Add public key..."),
+    ],
+)
+def test_user_without_key_is_advised_whether_to_add_or_register(
+    show, is_registered, advice, next_step
+):
+    panel = show(PersonPanel(can_register=True))
+    panel.show_member(Roster().with_users([("ann", "admin", is_registered)]).members[0])
+    assert advice in told(panel)
+    assert [act.text() for act in panel.acts if act.property("role") == "primary"] == [
+        next_step
+    ]
 
 
 def test_people_page_shows_when_each_key_was_last_used(coordinator_ui):
