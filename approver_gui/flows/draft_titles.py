@@ -48,7 +48,7 @@ def _is_der_sequence(untrusted: bytes) -> bool:
 
 @lru_cache(maxsize=16)
 def _decoded_title(untrusted: bytes) -> Sentence | None:
-    from approver_gui.payloads.readers import build_preview
+    from approver_gui.payloads.readers import build_preview  # noqa: PLC0415  # slow
 
     return draft_title(build_preview(untrusted))
 

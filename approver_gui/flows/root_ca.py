@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from enum import Enum
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -26,6 +26,7 @@ from approver_gui.flows.ceremony.payload import FileSource, of_bytes
 from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.signatures import OutputForm, SignatureStore
 from approver_gui.flows.cluster_state import ClusterState, KeyName
+from approver_gui.flows.draft_titles import draft_file_name, title_in_name
 from approver_gui.flows.files import (
     free_name,
     portable_file_name,
@@ -35,7 +36,14 @@ from approver_gui.flows.files import (
 )
 from approver_gui.journal import Journal
 from approver_gui.keys.pem import public_der
-from approver_gui.pki.ca_folder import CsrSummary, RootFile, find_root, purposes_by_serial
+from approver_gui.pki.alternative_names import DNS, IP, NAME_TYPES, split_names
+from approver_gui.pki.ca_folder import (
+    CertificateDetails,
+    CsrSummary,
+    RootFile,
+    details_of,
+    find_root,
+)
 from approver_gui.pki.drafts import DraftKind
 from approver_gui.pki.order_file import (
     OrderError,
@@ -103,6 +111,19 @@ class IssuedRow:
     verdict: Verdict
     status: Sentence
     reason: str = ""  # of its revocation, as RFC 5280 spells it
+    details: CertificateDetails | None = None
+
+    @property
+    def name(self) -> str:
+        """The common name, or else the first alternative name or the whole subject."""
+        if self.details is None:
+            return self.subject
+        first = next((name.partition(":")[2] for name in self.details.names), "")
+        return self.details.common_name or first or self.subject
+
+    @property
+    def is_permanently_revoked(self) -> bool:
+        return self.is_revoked and self.reason not in ("certificateHold", "removeFromCRL")
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,10 +199,10 @@ def read_folder(folder: Path, drafts: Sequence[FileSource], now: datetime) -> Ca
     if root is None:
         names = tuple(draft.name for draft in drafts if _has_draft(folder, draft.data))
         return CaFolder(folder, under_review=names, key_reference=key)
-    record, purposes = read_record(folder, root.path), purposes_by_serial(folder)
+    record = read_record(folder, root.path)
     kinds = [(draft.name, root.draft_kind(draft.data or b"")) for draft in drafts]
     rows = (
-        _row(certificate, purposes.get(certificate.serial, ()), now)
+        _row(certificate, now)
         for certificate in record.certificates
         if not certificate.is_issuer
     )
@@ -199,7 +220,9 @@ def read_folder(folder: Path, drafts: Sequence[FileSource], now: datetime) -> Ca
     )
 
 
-def _row(certificate: IssuedCertificate, purposes: tuple[str, ...], now: datetime) -> IssuedRow:
+def _row(certificate: IssuedCertificate, now: datetime) -> IssuedRow:
+    details = details_of(certificate.certificate) if certificate.certificate else None
+    purposes = details.purposes if details else ()
     profiles = (profile for profile, name in _PURPOSES.items() if (name,) == purposes)
     profile = CertificateProfile.ISSUING_CA if certificate.is_ca else next(profiles, None)
     verdict, status, expiry = Verdict.GOOD, say("Valid"), certificate.expires_at
@@ -211,7 +234,10 @@ def _row(certificate: IssuedCertificate, purposes: tuple[str, ...], now: datetim
     elif expiry <= now:
         verdict, status = Verdict.STOP, say("Expired")
     elif expiry - now < SOON:
-        verdict, status = Verdict.DOUBT, say("Expires soon")
+        days = (expiry.date() - now.astimezone(UTC).date()).days
+        near = {0: say("Expires today"), 1: say("Expires tomorrow")}
+        status = near.get(days, say("Expires in {count} days").put(count=days))
+        verdict = Verdict.DOUBT
     return IssuedRow(
         certificate.path,
         certificate.subject,
@@ -222,6 +248,7 @@ def _row(certificate: IssuedCertificate, purposes: tuple[str, ...], now: datetim
         verdict,
         status,
         certificate.reason,
+        details,
     )
 
 
@@ -312,39 +339,71 @@ def certificate_order(
     names: str,
     url: str,
 ) -> DraftOrder:
-    """Return the order for a CSR. ``names`` are DNS names, or the domains that a CA may use."""
+    """Return the order for a CSR.
+
+    ``names`` lists the Subject Alternative Names, or the domains that a CA may use.
+    """
     values: dict[str, object] = {"kind": "certificate", "issuer": _issuer(ca), "days": days}
-    listed = names.replace(",", " ").split()
     if profile is CertificateProfile.ISSUING_CA:
         values |= {"ca": True, "path_length": 0}
+        if domains := names.replace(",", " ").split():
+            values["permitted_dns"] = domains
     else:
         values["purposes"] = [_PURPOSES[profile]]
-    if listed and profile is not CertificateProfile.CODE_SIGNING:
-        values["permitted_dns" if "ca" in values else "dns_names"] = listed
+        listed: dict[str, list[str]] = {}
+        for name_type, value in split_names(names):
+            listed.setdefault(name_type.order_key, []).append(value)
+        values |= listed
     if urls := split_urls(url):
         values["crl_url"] = urls if len(urls) > 1 else urls[0]
     captions = {
         **dict.fromkeys(("for", "subject"), say("CSR")),
         **dict.fromkeys(("ca", "path_length"), say("Kind")),
         "days": say("Validity in days"),
-        "dns_names": say("DNS names"),
+        **{name_type.order_key: say("Alternative names") for name_type in NAME_TYPES},
         "permitted_dns": say("Permitted domains"),
         "crl_url": say("CRL URL"),
     }
-    stem = re.sub(r"[\W_]+", "-", csr.common_name.lower())[:_MAX_STEM].strip("-")
-    stem = portable_file_name(stem) if stem not in ("", "root") else "certificate"
-    return DraftOrder(stem, values, csr.pem, captions)
+    return DraftOrder(certificate_stem(csr.common_name), values, csr.pem, captions)
+
+
+def certificate_stem(name: str) -> str:
+    """Return the file name, without an extension, for a certificate other than the root."""
+    stem = re.sub(r"[\W_]+", "-", name.lower())[:_MAX_STEM].strip("-")
+    return portable_file_name(stem) if stem not in ("", "root") else "certificate"
+
+
+def suggested_names(csr: CsrSummary, profile: CertificateProfile | None) -> tuple[str, ...]:
+    """Return the names that a CSR requests. A server without any gets its common name."""
+    is_server = profile is CertificateProfile.TLS_SERVER
+    if is_server and csr.host_name and not has_server_name("\n".join(csr.names)):
+        return (f"{DNS.label}:{csr.host_name}", *csr.names)
+    return csr.names
+
+
+def has_server_name(names: str) -> bool:
+    return any(name_type in (DNS, IP) for name_type, _value in split_names(names))
 
 
 def name_warnings(
-    csr: CsrSummary, profile: CertificateProfile, names: str
+    csr: CsrSummary, profile: CertificateProfile | None, names: str
 ) -> tuple[Sentence, ...]:
     """Return warnings about the names that a CSR requests and the form leaves out."""
-    has_names = profile in (CertificateProfile.TLS_SERVER, CertificateProfile.TLS_CLIENT)
-    return csr_warnings(csr.pem, names.replace(",", " ").split() if has_names else ())
+    return csr_warnings(csr.pem, "" if profile is CertificateProfile.ISSUING_CA else names)
 
 
-def crl_order(ca: CaFolder, days: int, revoked: IssuedRow | None, reason: str) -> DraftOrder:
+def rows_to_revoke(selected: Sequence[IssuedRow]) -> tuple[IssuedRow, ...]:
+    """Return the selected certificates whose CRL entries are added or changed.
+
+    An earlier revocation keeps its reason, unless only revoked certificates are selected.
+    """
+    return tuple(row for row in selected if not row.is_permanently_revoked) or tuple(selected)
+
+
+def crl_order(
+    ca: CaFolder, days: int, revoked: IssuedRow | Sequence[IssuedRow] | None, reason: str
+) -> DraftOrder:
+    """Return the order for the next CRL, which revokes any number of certificates."""
     values: dict[str, object] = {
         "kind": "crl",
         "issuer": _issuer(ca),
@@ -353,8 +412,10 @@ def crl_order(ca: CaFolder, days: int, revoked: IssuedRow | None, reason: str) -
     }
     if ca.crl is None:
         values["first"] = True
-    if revoked:
-        values["revoke"] = [{"certificate": f"../{revoked.path.name}", "reason": reason}]
+    if rows := (revoked,) if isinstance(revoked, IssuedRow) else revoked:
+        values["revoke"] = [
+            {"certificate": f"../{row.path.name}", "reason": reason} for row in rows
+        ]
     name = f"crl-{ca.crl.number + 1 if ca.crl else 1}"
     return DraftOrder(name, values, captions={"days": say("Days until next update")})
 
@@ -388,7 +449,8 @@ def prepare_draft(
     write_file(path, f"# Cluster key: {key.short}\n{dump_order(values)}".encode())
     write_file(path.with_suffix(".der"), draft)
     issuer = (ca.root.pem, ca.root.path.name) if ca.root else (b"", "")
-    return PreparedDraft(path, of_bytes(f"{order.name}.der", draft), key, *issuer, warnings)
+    source = of_bytes(draft_file_name(draft, order.name), draft)
+    return PreparedDraft(path, source, key, *issuer, warnings)
 
 
 def _public_key(flow: CoordinateFlow, ca: CaFolder, key: KeyName) -> bytes:
@@ -454,13 +516,24 @@ def file_artefact(
     folder = _folder_for(forms.artefact, operation.payload.given_bytes, folders)
     if folder is None:
         return None
-    name = operation.payload.name
+    name = _artefact_name(operation.payload.name, folder)
     path = signatures.free_path(folder, name, OutputForm.PEM, artefact=forms.artefact)
     signatures.save(forms, OutputForm.PEM, path, journal, execution.id)
     if store is not None:
         store.saved(execution.id)
     receipts.save_next_to(execution, path, journal)
     return path
+
+
+def _artefact_name(draft_name: str, folder: Path) -> str:
+    """Return a short name to save a draft's result under, such as ``root`` or ``crl-3``."""
+    title = title_in_name(draft_name)
+    if title is None:
+        return draft_name
+    values = dict(title.values)
+    if "number" in values:
+        return f"crl-{values['number']}"
+    return certificate_stem(str(values["name"])) if find_root(folder) else "root"
 
 
 def _folder_for(artefact: bytes, draft: bytes | None, folders: Sequence[Path]) -> Path | None:

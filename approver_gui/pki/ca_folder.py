@@ -5,18 +5,22 @@ import hashlib
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import datetime
 from pathlib import Path
 
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
+from cryptography.hazmat.primitives.asymmetric.types import PublicKeyTypes
 from cryptography.hazmat.primitives.serialization import Encoding
 from cryptography.x509.oid import NameOID
 
 from approver_gui.errors import RefusedError
 from approver_gui.incoming.text import ParseError
 from approver_gui.keys.certifying import NOT_UNDERSTOOD, is_authority
+from approver_gui.pki.alternative_names import requested_names
 from approver_gui.pki.drafts import DraftKind, extension, read_draft, spki_of
 from approver_gui.pki.order_file import is_dns_name
+from approver_gui.pki.order_warnings import labelled_names
 from approver_gui.pki.orders import PURPOSES, read_holder
 from approver_gui.pki.record import about, is_from, signed_files
 from approver_gui.text import say
@@ -79,18 +83,65 @@ def find_root(folder: Path) -> RootFile | None:
 
 
 def purposes_by_serial(folder: Path) -> dict[int, tuple[str, ...]]:
-    """Return the Extended Key Usages of each certificate in a folder, by serial number.
+    """Return the Extended Key Usages of each certificate that a folder's root has issued.
 
-    The usages have the same names as in order files.
+    Serial numbers are unique only for one issuer, so other certificates are left out.
     """
-    names = {oid: name for name, oid in PURPOSES.items()}
+    root = find_root(folder)
     return {
-        certificate.serial_number: tuple(
-            names.get(oid, oid.dotted_string)
-            for oid in extension(certificate, x509.ExtendedKeyUsage) or ()
-        )
+        certificate.serial_number: _purposes(certificate)
         for _path, certificate in _certificates(folder)
+        if root and is_from(certificate, root.certificate)
     }
+
+
+def _purposes(certificate: x509.Certificate) -> tuple[str, ...]:
+    names = {oid: name for name, oid in PURPOSES.items()}
+    usages = extension(certificate, x509.ExtendedKeyUsage) or ()
+    return tuple(names.get(oid, oid.dotted_string) for oid in usages)
+
+
+@dataclass(frozen=True, slots=True)
+class CertificateDetails:
+    """The fields of an issued certificate that the window shows. The names are untrusted."""
+
+    common_name: str
+    names: tuple[str, ...]  # the Subject Alternative Names, each with its type
+    purposes: tuple[str, ...]  # the Extended Key Usages, named as in order files
+    key: str  # such as "RSA 3072"; empty if the type is not supported
+    valid_from: datetime
+    der: bytes = field(repr=False)
+    pem: bytes = field(repr=False)
+    draft_sha256: bytes  # of the part that the CA signed
+
+
+def details_of(certificate: x509.Certificate) -> CertificateDetails:
+    key = ""
+    with suppress(ValueError, *NOT_UNDERSTOOD):
+        key = _key_type(certificate.public_key())
+    return CertificateDetails(
+        _common_name(certificate.subject),
+        tuple(labelled_names(certificate)),
+        _purposes(certificate),
+        key,
+        certificate.not_valid_before_utc,
+        certificate.public_bytes(Encoding.DER),
+        certificate.public_bytes(Encoding.PEM),
+        hashlib.sha256(certificate.tbs_certificate_bytes).digest(),
+    )
+
+
+def _key_type(key: PublicKeyTypes) -> str:
+    if isinstance(key, rsa.RSAPublicKey):
+        return f"RSA {key.key_size}"
+    if isinstance(key, ec.EllipticCurvePublicKey):
+        return f"EC {key.curve.name}"
+    return type(key).__name__.removesuffix("PublicKey").replace("MLDSA", "ML-DSA-")
+
+
+def _common_name(subject: x509.Name) -> str:
+    names = subject.get_attributes_for_oid(NameOID.COMMON_NAME)
+    return str(names[-1].value) if names else ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,6 +153,7 @@ class CsrSummary:
     key: str  # such as "RSA 3072"
     key_sha256: bytes
     pem: bytes = field(repr=False)
+    names: tuple[str, ...] = ()  # the requested names that an order can contain, with types
 
     @property
     def host_name(self) -> str:
@@ -119,16 +171,11 @@ def read_csr(path: Path) -> CsrSummary:
         raise RefusedError(title, about(path.name, error.what), hint) from error
     if not isinstance(csr, x509.CertificateSigningRequest):
         raise RefusedError(title, about(path.name, say("it is a certificate, not a CSR")), hint)
-    kind = type(key).__name__.removesuffix("PublicKey").replace("MLDSA", "ML-DSA-")
-    if isinstance(key, rsa.RSAPublicKey):
-        kind = f"RSA {key.key_size}"
-    elif isinstance(key, ec.EllipticCurvePublicKey):
-        kind = f"EC {key.curve.name}"
-    names = csr.subject.get_attributes_for_oid(NameOID.COMMON_NAME)
     return CsrSummary(
         csr.subject.rfc4514_string(),
-        str(names[-1].value) if names else "",
-        kind,
+        _common_name(csr.subject),
+        _key_type(key),
         hashlib.sha256(spki_of(key)).digest(),
         csr.public_bytes(Encoding.PEM),
+        requested_names(csr),
     )

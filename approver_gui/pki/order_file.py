@@ -10,7 +10,7 @@ import tomllib
 from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
-from ipaddress import IPv4Address, IPv6Address
+from ipaddress import IPv4Address, IPv6Address, ip_address
 from pathlib import Path, PurePath
 from typing import TypeVar
 
@@ -32,6 +32,11 @@ _URL = re.compile(
     r"|ldap://(?=/[^/?]))"  # RFC 4516 allows an empty host, as Active Directory uses
     r"(?:/(?:[A-Za-z0-9._~:/?@!$&'()*+,;=-]|%[0-9A-Fa-f]{2})*)?"
 )
+_URI = re.compile(  # RFC 3986; RFC 5280 4.2.1.6 requires a scheme, and a host in an authority
+    r"[A-Za-z][A-Za-z0-9+.-]*:(?!//(?:[/?#:]|\Z))"
+    r"(?:[A-Za-z0-9._~:/?#\[\]@!$&'()*+,;=-]|%[0-9A-Fa-f]{2})+"
+)
+_LOCAL_PART = re.compile(r"[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]+")
 _BETWEEN_URLS = re.compile(r"(?<![\s,;])[\s,;]+(?=(?:https?|ldap)://)")
 _OID = re.compile(r"[0-2](?:\.(?:0|[1-9][0-9]*))+")
 _SEPARATOR = re.compile(r"(\\.)| *([,+]) *([A-Za-z0-9.]+) *= *")
@@ -413,6 +418,28 @@ def parse_host(text: str) -> str:
     """Parse a DNS name whose first label may be a wildcard."""
     is_wildcard = text.startswith("*.") and is_dns_name(f"x{text[1:]}")
     return text.lower() if is_wildcard else parse_domain(text)
+
+
+def parse_ip_address(text: str) -> IPv4Address | IPv6Address:
+    if "%" not in text:  # a certificate cannot store a zone
+        with suppress(ValueError):
+            return ip_address(text)
+    raise ParseError(say("{value} is not an IP address such as 192.0.2.1").put(value=text))
+
+
+def parse_email_address(text: str) -> str:
+    local_part, _at, domain = text.rpartition("@")
+    if _LOCAL_PART.fullmatch(local_part) and is_dns_name(domain):
+        with suppress(ValueError):
+            return x509.RFC822Name(text).value
+    message = say("{value} is not an email address such as name@example.com")
+    raise ParseError(message.put(value=text))
+
+
+def parse_uri(text: str) -> str:
+    if _URI.fullmatch(text):
+        return text
+    raise ParseError(say("{value} is not a URI such as spiffe://example.com/a").put(value=text))
 
 
 def parse_url(text: str) -> x509.UniformResourceIdentifier:

@@ -3,24 +3,20 @@
 
 import warnings
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path
 
 from cryptography import x509
 
 from approver_gui.incoming.file_types import whole_elements
 from approver_gui.keys.certifying import NOT_UNDERSTOOD
+from approver_gui.pki.alternative_names import type_of, valid_names
 from approver_gui.pki.drafts import check_server_names, read_draft
 from approver_gui.pki.order_file import OrderTable
 from approver_gui.pki.orders import read_holder
 from approver_gui.text import Sentence, say, verbatim
 
 _Holder = x509.Certificate | x509.CertificateSigningRequest
-_LABELS: Mapping[type, str] = {  # as OpenSSL prints them
-    x509.DNSName: "DNS",
-    x509.IPAddress: "IP",
-    x509.RFC822Name: "email",
-    x509.UniformResourceIdentifier: "URI",
-}
 _UPN = x509.ObjectIdentifier("1.3.6.1.4.1.311.20.2.3")
 
 
@@ -34,21 +30,21 @@ def order_warnings(
     messages: list[Sentence] = []
     if "for" in values:
         holder, _key = OrderTable(values, folder).file("for", read_holder)
-        messages += _left_out(holder, _names(parsed.parsed))
+        messages += _left_out(holder, labelled_names(parsed.parsed))
     return (*messages, *(finding.words for finding in check_server_names(parsed)))
 
 
-def csr_warnings(pem: bytes, dns_names: Iterable[str]) -> tuple[Sentence, ...]:
-    """Return the warnings about a certificate for a valid CSR that gets these DNS names."""
+def csr_warnings(pem: bytes, names: str) -> tuple[Sentence, ...]:
+    """Return the warnings about a certificate for a valid CSR that gets the typed names."""
     csr = x509.load_pem_x509_csr(pem)
     addresses = csr.subject.get_attributes_for_oid(x509.NameOID.EMAIL_ADDRESS)
-    included = [f"DNS:{name}" for name in dns_names]
+    included = list(valid_names(names))
     return tuple(_left_out(csr, included + [f"email:{item.value!s}" for item in addresses]))
 
 
 def _left_out(holder: _Holder, included: Iterable[str]) -> Iterator[Sentence]:
     try:
-        requested = _names(holder)
+        requested = labelled_names(holder)
     except (ValueError, *NOT_UNDERSTOOD):
         yield say("The CSR's extensions cannot be read, so it may request other names.")
         return
@@ -63,7 +59,7 @@ def _left_out(holder: _Holder, included: Iterable[str]) -> Iterator[Sentence]:
         yield message.put(names=verbatim(", ".join(names)))
 
 
-def _names(holder: _Holder) -> list[str]:
+def labelled_names(holder: _Holder) -> list[str]:
     """Return the Subject Alternative Names, each with its type."""
     with warnings.catch_warnings(action="ignore"):
         values = [item.value for item in holder.extensions]
@@ -82,9 +78,12 @@ def _describe(name: x509.GeneralName) -> str:
         case x509.RegisteredID():
             return f"RID:{name.value.dotted_string}"
         case x509.OtherName() if name.type_id == _UPN:
-            text = b"".join(content for _tag, content, _whole in whole_elements(name.value))
+            text = name.value
+            with suppress(ValueError):
+                text = b"".join(content for _tag, content, _whole in whole_elements(text))
             return f"UPN:{text.decode(errors='replace')}"
         case x509.OtherName():
             return f"otherName:{name.type_id.dotted_string}"
         case _:
-            return f"{_LABELS[type(name)]}:{name.value}"
+            name_type = type_of(name)
+            return f"{name_type.label if name_type else type(name).__name__}:{name.value}"

@@ -8,6 +8,7 @@ none from a CSR.
 Sources: RFC 5280 (the profile), RFC 3279, 5480, 8410 and 9881 (the uses of each key type).
 """
 
+import re
 import warnings
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -33,6 +34,7 @@ from approver_gui.keys.certifying import (
     key_identifier,
     key_usage,
 )
+from approver_gui.pki.alternative_names import NAME_TYPES
 from approver_gui.pki.drafts import Artefact, extension, read_draft
 from approver_gui.pki.order_file import (
     OrderError,
@@ -71,7 +73,8 @@ __all__ = [
 _SUBJECT = ("subject", "subject_order")
 _VALIDITY = ("days", "not_before", "not_after")
 _CA_PROFILE = ("path_length", "permitted_dns", "policies")
-_PROFILE = ("ca", *_CA_PROFILE, "key_usage", "purposes", "dns_names")
+_NAMES = tuple(name_type.order_key for name_type in NAME_TYPES)
+_PROFILE = ("ca", *_CA_PROFILE, "key_usage", "purposes", *_NAMES)
 _URLS = ("crl_url", "issuer_url", "ocsp_url")
 KEYS = {
     "root": ("public_key", *_SUBJECT, *_VALIDITY, *_CA_PROFILE),
@@ -307,11 +310,19 @@ def _purpose(text: str) -> x509.ObjectIdentifier:
 
 
 def _alternative_names(order: OrderTable, name: x509.Name) -> list[x509.GeneralName]:
-    """Return the DNS names, and the subject's email addresses as RFC 5280 4.1.2.6 requires."""
+    """Return the order's names, and the subject's email addresses (RFC 5280 4.1.2.6)."""
     addresses = (str(item.value) for item in name.get_attributes_for_oid(NameOID.EMAIL_ADDRESS))
+    ordered = (general_name for _key, general_name in _ordered_names(order))
+    mailboxes = (x509.RFC822Name(a) for a in addresses if _is_mailbox(a))
+    return list(dict.fromkeys((*ordered, *mailboxes)))
+
+
+def _ordered_names(order: OrderTable) -> list[tuple[str, x509.GeneralName]]:
+    """Return the Subject Alternative Names in an order, each with its key."""
     return [
-        *map(x509.DNSName, order.texts("dns_names", parse_host)),
-        *(x509.RFC822Name(a) for a in addresses if _is_mailbox(a)),
+        (name_type.order_key, name_type.general_name(value))
+        for name_type in NAME_TYPES
+        for value in order.texts(name_type.order_key, name_type.parse)
     ]
 
 
@@ -359,7 +370,7 @@ def _certificate(order: OrderTable, chain: _Chain, now: datetime) -> bytes:
     name = _subject(order, holder)
     profile = list(_profile(order, name, key, is_ca=is_ca))
     name_key = "subject" if "subject" in order else "for"
-    if not name and (is_ca or not order.texts("dns_names", parse_host)):
+    if not name and (is_ca or not _ordered_names(order)):
         raise order.error(
             "subject", say("this field is required because the CSR's subject is empty")
         )
@@ -429,9 +440,12 @@ def _check_names(
             for trees in (constraints.permitted_subtrees, constraints.excluded_subtrees)
         )
         is_permitted = not permitted or any(_is_within(claimed, tree) for tree in permitted)
+        # RFC 5280 4.2.1.10: a URI without a host name fails any constraint on URIs.
+        if isinstance(claimed, x509.UniformResourceIdentifier) and excluded:
+            is_permitted = is_permitted and bool(_uri_host(claimed.value))
         if not is_permitted or any(_is_within(claimed, tree) for tree in excluded):
             value = claimed.value
-            shown = value.rfc4514_string() if isinstance(value, x509.Name) else value
+            shown = value.rfc4514_string() if isinstance(value, x509.Name) else str(value)
             message = say("{name} is outside the Name Constraints of {issuer}")
             raise order.error(key, message.put(name=shown, issuer=ca.subject.rfc4514_string()))
 
@@ -442,8 +456,9 @@ def _claimed_names(
     """Yield each name that is subject to Name Constraints, with its key in the order file."""
     if name:
         yield name_key, x509.DirectoryName(name)
+    keys = {other: key for key, other in _ordered_names(order)}
     for other in _alternative_names(order, name):
-        yield "dns_names" if isinstance(other, x509.DNSName) else name_key, other
+        yield keys.get(other, name_key), other
     for domain in order.texts("permitted_dns", parse_domain):
         yield "permitted_dns", x509.DNSName(domain)
     if not order.flag("ca") and not order.texts("dns_names", parse_host):
@@ -460,11 +475,23 @@ def _is_within(name: x509.GeneralName, tree: x509.GeneralName) -> bool:
             for n in (name, tree)
         )
         return own[: len(base)] == base
-    value, suffix = name.value.lower(), tree.value.lower()
+    if isinstance(name, x509.IPAddress):
+        return name.value in tree.value
+    is_uri = isinstance(name, x509.UniformResourceIdentifier)
+    value, suffix = (
+        (_uri_host(name.value) if is_uri else name.value).lower(),
+        tree.value.lower(),
+    )
     if not suffix or suffix.startswith("."):
         return bool(value.endswith(suffix))
     separator = "." if isinstance(name, x509.DNSName) else "@"
     return bool(value == suffix or value.endswith(separator + suffix))
+
+
+def _uri_host(uri: str) -> str:
+    """Return the DNS name in a URI's authority, or "" if it has none."""
+    match = re.match(r"[^:]+://(?:[^/?#]*@)?([^:/?#]*)", uri)
+    return match[1] if match and is_dns_name(match[1]) else ""
 
 
 # --- CRLs ---

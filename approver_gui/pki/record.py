@@ -7,7 +7,7 @@ There is no database. A file belongs to the record if the CA's key signed it.
 import warnings
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
 from typing import Any, cast
@@ -61,6 +61,7 @@ class IssuedCertificate:
     revoked_at: datetime | None = None
     reason: str = ""  # as RFC 5280 spells it, such as keyCompromise; empty if not revoked
     is_issuer: bool = False  # the CA's own root certificate, which it cannot revoke
+    certificate: x509.Certificate | None = field(default=None, repr=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -264,6 +265,7 @@ def _row(
         None if entry is None else entry.revocation_date_utc,
         "" if entry is None else revocation_reason(entry),
         certificate.tbs_certificate_bytes == issuer.tbs_certificate_bytes,
+        certificate,
     )
 
 

@@ -5,12 +5,12 @@ Each form builds an order, which describes a certificate or CRL. From the order 
 draft, which is the data that the CA's key will sign.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows import root_ca
@@ -24,15 +24,18 @@ from approver_gui.flows.root_ca import (
     PreparedDraft,
 )
 from approver_gui.pki.ca_folder import CsrSummary, read_csr
+from approver_gui.ui.blocks import Surface
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.operation_forms import KeyChoice, is_secp256k1
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.fields import ComboBox, FileField, NumberField
+from approver_gui.ui.layouts import vbox
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import DigestLabel, Label
 
 ROOT_YEARS, MAX_ROOT_YEARS, CRL_DAYS = 20, 40, 180
+FEWEST_NAME_LINES, MOST_NAME_LINES = 2, 8
 MAX_NAME_CHARACTERS = 64  # RFC 5280, appendix A.1
 
 
@@ -143,59 +146,94 @@ class CsrField(FileField):
 
 
 class IssueCertificateDialog(OrderDialog):
-    """A form for issuing a certificate with the subject and public key from a CSR."""
+    """A form for issuing a certificate with the subject, key and names from a CSR."""
 
     def __init__(self, context: CoordinatorContext, ca: CaFolder, parent: QWidget) -> None:
         super().__init__(tr("Issue a certificate"), context, ca, parent)
-        self.note(tr("Only the subject and the key are taken from the CSR."))
         self._csr: CsrSummary | None = None
+        self._suggested = ""
         self.file = CsrField(tr("CSR"), self)
-        self.subject = self.field(tr("Subject"), Label(wrap=True))
-        self.public_key = self.field(tr("Public key"), Label(wrap=True))
-        self.fingerprint = self.field("SHA-256", DigestLabel(groups_per_line=8))
+        self.subject, self.public_key = Label(wrap=True), Label(wrap=True)
+        self.fingerprint = DigestLabel(groups_per_line=8)
+        self._requested = Surface()
+        facts = (
+            *(Label(tr("Subject"), role="small"), self.subject),
+            *(Label(tr("Public key and its SHA-256"), role="small"), self.public_key),
+        )
+        vbox(self._requested, *facts, self.fingerprint, spacing=2, margin=10)
+        self.form.addRow(self._requested)
         self.kind = self.field(tr("Kind"), ComboBox())
-        self.kind.offer([(profile, translate(profile.value)) for profile in CertificateProfile])
-        self.days = self.days_field(tr("Validity in days"), 1)
-        self.names = self.field(tr("DNS names"), QLineEdit(), optional=True)
+        kinds = sorted(
+            CertificateProfile, key=lambda kind: kind is CertificateProfile.ISSUING_CA
+        )
+        self.kind.offer([(profile, translate(profile.value)) for profile in kinds])
+        self.kind.setPlaceholderText(tr("Choose a kind"))
+        self.kind.setCurrentIndex(-1)
+        self.ca_warning = MessagePanel("doubt")
+        self.form.addRow(self.ca_warning)
+        names = QPlainTextEdit(tabChangesFocus=True)
+        names.setPlaceholderText(tr("DNS names, IP addresses, email addresses or URIs"))
+        self.names = self.field(tr("Alternative names"), names, optional=True)
+        self._names_hint = Label(role="small", wrap=True)
+        self.form.addRow(self._names_hint)
+        domains = QLineEdit(placeholderText=tr("Optional, separated by commas"))
+        self.domains = self.field(tr("Permitted domains"), domains, optional=True)
         self.left_out = MessagePanel("doubt")
         self.form.addRow(self.left_out)
+        self.days = self.days_field(
+            tr("Validity in days"), CertificateProfile.TLS_SERVER.usual_days
+        )
         example = tr("Recommended, such as http://pki.example.com/root.crl")
         url = QLineEdit(ca.crl_url, placeholderText=example)
         self.crl_url = self.field(tr("CRL URL"), url, optional=True)
         url.setToolTip(tr("Separate several URLs with spaces."))
-        self.names.textChanged.connect(lambda _text: self._show_left_out())
+        self._usual_days = self.days.value()
+        self.names.textChanged.connect(self._on_names)
         self.file.chosen.connect(self._read)
         self.kind.currentIndexChanged.connect(lambda _at: self._on_kind())
         self._show_csr(None)
         self._on_kind()
 
-    def _profile(self) -> CertificateProfile:
-        return CertificateProfile(self.kind.thing())
+    def _profile(self) -> CertificateProfile | None:
+        profile = self.kind.thing()
+        return profile if isinstance(profile, CertificateProfile) else None
 
     def _on_kind(self) -> None:
         profile = self._profile()
         is_ca = profile is CertificateProfile.ISSUING_CA
-        self.days.setValue(profile.usual_days)
-        self.rename(self.names, tr("Permitted domains") if is_ca else tr("DNS names"))
-        hint = tr("Optional, separated by commas")
-        if profile is CertificateProfile.TLS_SERVER:
-            hint = tr("For example: example.com, www.example.com")
-        self.names.setPlaceholderText(hint)
-        self.form.setRowVisible(self.names, profile is not CertificateProfile.CODE_SIGNING)
-        self._suggest_names()
+        if profile and self.days.value() == self._usual_days:
+            self.days.setValue(profile.usual_days)
+            self._usual_days = self.days.value()
+        text = tr("The holder of this certificate can issue certificates without approvals.")
+        self.ca_warning.tell(text if is_ca else "")
+        for row in (self.ca_warning, self.domains):
+            self.form.setRowVisible(row, is_ca)
+        for row in (self.names, self._names_hint):
+            self.form.setRowVisible(row, not is_ca)
+        self._suggest_names(replace=self.names.toPlainText() == self._suggested)
 
-    def _suggest_names(self) -> None:
-        if not self.names.isModified():
-            is_server = self._profile() is CertificateProfile.TLS_SERVER
-            self.names.setText(self._csr.host_name if self._csr and is_server else "")
-        self._show_left_out()
-        self.refresh()
+    def _suggest_names(self, *, replace: bool) -> None:
+        if replace:
+            names = root_ca.suggested_names(self._csr, self._profile()) if self._csr else ()
+            self._suggested = "\n".join(names)
+            self.names.setPlainText(self._suggested)
+        self._on_names()
 
-    def _show_left_out(self) -> None:
-        csr, names = self._csr, self.names.text()
+    def _on_names(self) -> None:
+        csr, names = self._csr, self.names.toPlainText()
+        lines = min(max(self.names.blockCount(), FEWEST_NAME_LINES), MOST_NAME_LINES)
+        self.names.setFixedHeight((lines + 1) * self.names.fontMetrics().lineSpacing() + 8)
+        hint = tr("Write one name on each line.")
+        if csr and csr.names:
+            hint = tr(
+                "Names requested by the CSR: {count}. Delete any that the applicant does not"
+                " control."
+            ).format(count=len(csr.names))
+        self._names_hint.show_text(hint)
         warnings = root_ca.name_warnings(csr, self._profile(), names) if csr else ()
         self.left_out.tell(" ".join(map(translate, warnings)))
         self.form.setRowVisible(self.left_out, bool(warnings))
+        self.refresh()
 
     def _read(self, path: Path | None) -> None:
         def done(csr: CsrSummary) -> None:
@@ -212,64 +250,51 @@ class IssueCertificateDialog(OrderDialog):
             self._context.worker.run(partial(read_csr, path), done, failed)
 
     def _show_csr(self, csr: CsrSummary | None) -> None:
+        # The names for one CSR must never end up in the certificate for another.
+        replace = self._csr is not None or not self.names.toPlainText().strip()
         self._csr = csr
-        for row in (self.subject, self.public_key, self.fingerprint):
-            self.form.setRowVisible(row, csr is not None)
+        self.form.setRowVisible(self._requested, csr is not None)
         if csr:
             self.subject.show_text(csr.subject)
             self.public_key.show_text(csr.key)
             self.fingerprint.show_digest(csr.key_sha256)
-        self._suggest_names()
+        self._suggest_names(replace=replace or bool(csr and csr.names))
 
     def lacks(self) -> str:
+        profile = self._profile()
         if self._csr is None:
             return tr("Choose a CSR file.")
-        has_names = self.names.text().replace(",", "").strip()
-        if self._profile() is CertificateProfile.TLS_SERVER and not has_names:
-            return tr("Enter the server's DNS names.")
+        if profile is None:
+            return tr("Choose the kind of certificate.")
+        has_name = root_ca.has_server_name(self.names.toPlainText())
+        if profile is CertificateProfile.TLS_SERVER and not has_name:
+            return tr("Enter the server's DNS names or IP addresses.")
         return super().lacks()
 
     def order(self) -> Callable[[], DraftOrder]:
-        if self._csr is None:
-            raise AssertionError("the button is disabled without a CSR")
-        order = partial(root_ca.certificate_order, self._ca, self._csr, self._profile())
-        names, url = self.names.text(), self.crl_url.text()
-        return partial(order, days=self.days.value(), names=names, url=url)
+        profile = self._profile()
+        if self._csr is None or profile is None:
+            raise AssertionError("the button is disabled without a CSR and a kind")
+        order = partial(root_ca.certificate_order, self._ca, self._csr, profile)
+        is_ca = profile is CertificateProfile.ISSUING_CA
+        names = self.domains.text() if is_ca else self.names.toPlainText()
+        return partial(order, days=self.days.value(), names=names, url=self.crl_url.text())
 
 
 class PublishCrlDialog(OrderDialog):
-    """A form for the next CRL. If ``revoked`` is given, that certificate is added to it."""
+    """A form for the next CRL, which also revokes the ``selected`` certificates."""
 
     def __init__(
-        self,
-        context: CoordinatorContext,
-        ca: CaFolder,
-        parent: QWidget,
-        revoked: IssuedRow | None = None,
+        self, context: CoordinatorContext, ca: CaFolder, parent: QWidget, *selected: IssuedRow
     ) -> None:
+        self._revoked = revoked = root_ca.rows_to_revoke(selected)
         question = tr("Revoke a certificate") if revoked else tr("Publish the next CRL")
+        if len(revoked) > 1:
+            question = tr("Revoke {count} certificates").format(count=len(revoked))
         super().__init__(question, context, ca, parent)
-        self._revoked, self.reason = revoked, ComboBox()
-        reasons = {code: translate(name) for code, name in root_ca.REASONS.items()}
-        before = reasons.pop(revoked.reason, revoked.reason) if revoked else ""
-        if before:  # a change should not lose information by default
-            reasons.pop("unspecified", None)
-        self.reason.offer([*reasons.items()])
+        self.reason = ComboBox()
         if revoked:
-            text = tr(
-                "The next CRL will revoke {subject} (serial number {serial}). A revocation is"
-                " permanent, and takes effect when you distribute that CRL."
-            )
-            if before:
-                text = tr(
-                    "{subject} (serial number {serial}) is already in the CRL, with the reason:"
-                    " {reason}. The next CRL will change the reason and keep the date. A"
-                    " revocation is permanent."
-                )
-            self.note(
-                text.format(subject=revoked.subject, serial=revoked.serial, reason=before)
-            )
-            self.field(tr("Reason"), self.reason)
+            self._add_revocations(selected)
         if ca.crl:
             text = tr("CRL {next} includes all revocations from CRL {last}.")
             self.note(text.format(next=ca.crl.number + 1, last=ca.crl.number))
@@ -287,6 +312,39 @@ class PublishCrlDialog(OrderDialog):
                 " first."
             )
             self.warn(text)
+
+    def _add_revocations(self, selected: Sequence[IssuedRow]) -> None:
+        reasons = {code: translate(name) for code, name in root_ca.REASONS.items()}
+        card = Surface()
+        layout = vbox(card, margin=10)
+        for row in self._revoked:
+            serial = tr("Serial number {serial}").format(serial=row.serial)
+            lines = [
+                Label(row.subject or row.name, wrap=True),
+                Label(serial, role="small", wrap=True),
+            ]
+            if row.is_revoked:
+                text = tr("It is already in the CRL, with the reason: {reason}.")
+                text = text.format(reason=reasons.get(row.reason, row.reason))
+                lines.append(Label(text, role="small", wrap=True))
+            layout.addLayout(vbox(None, *lines, spacing=1))
+        self.put_above(card)
+        self.note(
+            tr("A revocation is permanent, and takes effect when you distribute the CRL.")
+        )
+        if earlier := {row.reason for row in self._revoked if row.is_revoked}:
+            self.note(
+                tr(
+                    "An entry that is already in the CRL gets the new reason and keeps its date."
+                )
+            )
+            del reasons["unspecified"]  # a change should not lose information by default
+            if len(earlier) == 1:
+                reasons.pop(earlier.pop(), None)
+        if kept := ", ".join(row.name for row in selected if row not in self._revoked):
+            self.note(tr("Already revoked, and left unchanged: {names}").format(names=kept))
+        self.reason.offer([*reasons.items()])
+        self.field(tr("Reason"), self.reason)
 
     def order(self) -> Callable[[], DraftOrder]:
         values = (self.days.value(), self._revoked, str(self.reason.thing()))

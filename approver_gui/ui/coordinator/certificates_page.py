@@ -6,28 +6,42 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import Signal
-from PySide6.QtGui import QShowEvent
+from PySide6.QtGui import QResizeEvent, QShowEvent
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows import root_ca
 from approver_gui.flows.ceremony.batch import Deed
 from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.draft_titles import title_in_name
+from approver_gui.flows.issued_certificates import (
+    CertificateReceipt,
+    ExportFormat,
+    export_certificate,
+    find_receipt,
+)
 from approver_gui.flows.root_ca import CaFolder, IssuedRow
+from approver_gui.payloads.preview import PayloadPreview
+from approver_gui.payloads.readers import build_preview
+from approver_gui.pki.ca_folder import CertificateDetails, details_of
 from approver_gui.signing.checks import Verdict
-from approver_gui.ui.blocks import GAP, PAGE_MARGIN, CaptionedValue, StatusLine, Surface
+from approver_gui.ui.blocks import GAP, PAGE_MARGIN, SIDE_SHARE, SIDE_WIDTH, Surface
 from approver_gui.ui.coordinator.certificate_dialogs import (
     CreateRootDialog,
     IssueCertificateDialog,
     OrderDialog,
     PublishCrlDialog,
 )
-from approver_gui.ui.coordinator.cluster_page import TitledTable
+from approver_gui.ui.coordinator.certificate_view import (
+    CertificateCard,
+    CertificateDialog,
+    CertificateList,
+)
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.dialogs import ask_folder
-from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea
+from approver_gui.ui.coordinator.evidence_page import OpenedReceipt, ReceiptDialog
+from approver_gui.ui.dialogs import ask_folder, ask_new_file
+from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.page_stack import ScrollArea, scaled
 from approver_gui.ui.panels import MessageBar, MessagePanel
-from approver_gui.ui.tables import Column, verdict_column
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import ElidedLabel, Label, button, set_property
 from approver_gui.ui.window import Page
@@ -46,23 +60,27 @@ class CertificatesPage(Page):
         self._context = context
         self.ca: CaFolder | None = None
         self.trouble, self.news = MessageBar(), MessageBar()
-        self._path = ElidedLabel(role="muted")
-        self.change = button(tr("Change folder..."), self._on_choose)
+        self._receipt: CertificateReceipt | None = None
+        self._shown: tuple[IssuedRow, ...] = ()
+        self.root = Label(role="muted", wrap=True)
+        self.view_root = button(tr("View root"), self._on_view_root)
         self.refresh = button(tr("Refresh"), self.reload)
+        self.change = button(tr("Change folder..."), self._on_choose)
         self.issue = button(tr("Issue certificate..."), self._on_issue, role="primary")
-        self.revoke = button(tr("Revoke..."), self._on_revoke)
-        self.publish = button(tr("Publish CRL..."), self._on_publish)
         show = button(tr("Show requests"), self.requests_asked.emit)
         self.under_review = MessagePanel("note", acts=(show,))
         log_in = button(tr("Log in..."), self.login_asked.emit)
         self.login = MessagePanel("note", acts=(log_in,))
-        actions = (self.change, self.refresh, self.issue)
-        title = FlowLayout(Label(tr("Certificates"), role="headline"), *actions, apart=3)
+        self.root_warning = MessagePanel("doubt")
+        actions = (self.change, self.refresh, self.view_root, self.issue)
+        title = FlowLayout(Label(tr("Certificates"), role="headline"), *actions, apart=4)
         self._build_start()
         self._build_record()
-        notices = (self.trouble, self.news, self.login, self.under_review)
-        parts = (vbox(None, title, self._path, spacing=4), *notices, self._start, self._record)
-        vbox(self, ScrollArea(vbox(None, *parts, None, spacing=12, margin=PAGE_MARGIN)))
+        notices = (self.trouble, self.news, self.root_warning, self.login, self.under_review)
+        parts = (vbox(None, title, self.root, spacing=0), *notices, self._start, self._record)
+        layout = vbox(None, *parts, None, spacing=12, margin=PAGE_MARGIN)
+        layout.setStretchFactor(self._record, 10_000)
+        vbox(self, ScrollArea(layout))
         context.state_changed.connect(self._on_state)
         self._render()
 
@@ -75,34 +93,29 @@ class CertificatesPage(Page):
         vbox(self._start, self._step, self._advice, buttons, spacing=12, margin=24)
 
     def _build_record(self) -> None:
-        self.root, self.root_status = CaptionedValue(tr("Root")), StatusLine(wrap=True)
-        self.crl, self.crl_status = CaptionedValue(tr("Latest CRL")), StatusLine(wrap=True)
-        root_card, crl_card = Surface(), Surface()
-        vbox(root_card, self.root, self.root_status, None, margin=GAP)
-        crl = hbox(self.crl, self.publish, grows=0)
-        vbox(crl_card, crl, self.crl_status, None, margin=GAP)
-        self.issued = TitledTable[IssuedRow](
-            tr("Issued certificates"),
-            (
-                Column(tr("Subject"), lambda row: row.subject),
-                Column(tr("Kind"), lambda row: translate(row.kind)),
-                Column(tr("Expires"), lambda row: root_ca.day_of(row.expiry)),
-                verdict_column(
-                    tr("Status"), lambda row: translate(row.status), lambda row: row.verdict
-                ),
-                Column(tr("File"), lambda row: row.path.name),
-            ),
-            tr("This root has not issued any certificates yet."),
-            "certificates",
-        )
-        if bar := self.issued.bar:
-            bar.report_to(self.said, self.trouble)
-            bar.arranged.connect(self._render_actions)
-        self.issued.view.on_row_changed(self._render_actions)
-        self._hint = Label(role="muted", wrap=True)
-        below = hbox(self.revoke, self._hint, spacing=12, grows=1)
-        cards = TurningRow(root_card, crl_card)
-        self._record = widget_of(vbox(None, cards, self.issued, below, spacing=GAP))
+        self.publish = button(tr("Publish CRL..."), self._on_publish)
+        self.crl = MessagePanel("note", acts=(self.publish,))
+        self._path = ElidedLabel(role="small")
+        change = button(tr("Change..."), self._on_choose, role="link")
+        change.setAccessibleName(tr("Change folder..."))
+        self.issued = CertificateList(self._path, change)
+        self.issued.bar.report_to(self.said, self.trouble)
+        self.issued.selection_changed.connect(self._on_selection)
+        self.issued.view.activated.connect(lambda _index: self._on_view())
+        self.card = CertificateCard()
+        self.revoke = self.card.revoke
+        self.revoke.clicked.connect(self._on_revoke)
+        self.card.view.clicked.connect(self._on_view)
+        self.card.receipt.clicked.connect(self._on_receipt)
+        self.card.export_asked.connect(self._on_export)
+        self.card.setFixedWidth(scaled(SIDE_WIDTH))
+        left = vbox(None, self.crl, self.issued, spacing=12, grows=1)
+        self._record = widget_of(hbox(left, self.card, spacing=GAP, grows=0))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        share = max(int(self.width() * SIDE_SHARE), self.card.minimumSizeHint().width())
+        self.card.setFixedWidth(min(max(scaled(SIDE_WIDTH), self.width() // 4), share))
 
     # --- The CA's folder ---
 
@@ -195,17 +208,101 @@ class CertificatesPage(Page):
         self._open(lambda ca: PublishCrlDialog(self._context, ca, self))
 
     def _on_revoke(self) -> None:
-        if row := self.issued.view.current():
-            self._open(lambda ca: PublishCrlDialog(self._context, ca, self, row))
+        selected = self.issued.selected
+
+        def create(ca: CaFolder) -> OrderDialog:
+            current = {row.serial: row for row in ca.issued}
+            rows = (current.get(row.serial, row) for row in selected)
+            return PublishCrlDialog(self._context, ca, self, *rows)
+
+        if selected:
+            self._open(create)
+
+    # --- The selected certificate ---
+
+    def _on_selection(self) -> None:
+        rows = self.issued.selected
+        if rows != self._shown or not rows:
+            self._shown, self._receipt = rows, None
+            self.card.show_rows(rows)
+            self.card.show_receipt(None, tr("Checking the receipt..."))
+            self._find_receipt()
+        self._render_actions()
+
+    def _find_receipt(self) -> None:
+        rows, keeper = self._shown, self._context.keeper
+        if len(rows) != 1 or (details := rows[0].details) is None:
+            return
+
+        def find() -> CertificateReceipt | None:
+            is_selected = rows is self._shown  # skips rows that the user only passed over
+            return find_receipt(rows[0].path, details, keeper.load()) if is_selected else None
+
+        def show(receipt: CertificateReceipt | None, absence: str = "") -> None:
+            if rows is self._shown:
+                self._receipt = receipt
+                text = absence or tr("Unknown. The folder has no receipt for this certificate.")
+                self.card.show_receipt(receipt, text)
+
+        def failed(error: ApproverError) -> None:
+            show(None, tr("Not verified: {reason}").format(reason=translate(error.detail)))
+
+        self._context.worker.run(find, show, failed)
+
+    def _on_receipt(self) -> None:
+        if found := self._receipt:
+            opened = OpenedReceipt(found.path.name, found.receipt, found.result)
+            ReceiptDialog(opened, found.roster, self._context.worker, self).open()
+
+    def _on_view(self) -> None:
+        if len(self._shown) == 1 and (row := self._shown[0]).details:
+            self._view(row.name, row.details, row.path.stem)
+
+    def _on_view_root(self) -> None:
+        if self.ca and self.ca.root:
+            details = details_of(self.ca.root.certificate)
+            self._view(details.common_name or self.ca.subject, details, self.ca.root.path.stem)
+
+    def _view(self, name: str, details: CertificateDetails, stem: str) -> None:
+        def show(preview: PayloadPreview) -> None:
+            if any(dialog.isVisible() for dialog in self.findChildren(CertificateDialog)):
+                return  # after a double click
+            dialog = CertificateDialog(name, preview, self)
+
+            def export(_values: object) -> None:
+                dialog.succeed()
+                self._export(details, stem, ExportFormat.PEM)
+
+            dialog.open_for(export)
+
+        self._context.worker.run(partial(build_preview, details.der), show, self.trouble.fail)
+
+    def _on_export(self, export_format: ExportFormat) -> None:
+        if len(self._shown) == 1 and (row := self._shown[0]).details:
+            self._export(row.details, row.path.stem, export_format)
+
+    def _export(
+        self, details: CertificateDetails, stem: str, export_format: ExportFormat
+    ) -> None:
+        root = self.ca.root if self.ca else None
+        path = ask_new_file(self, tr("Export the certificate"), stem + export_format.ending)
+        if root is None or path is None:
+            return
+        self.trouble.show_trouble(None)
+        self.news.hide()
+        self._context.worker.run(
+            partial(export_certificate, details, root, export_format, path),
+            lambda _none: self.news.show_done(tr("Saved to {path}").format(path=path)),
+            self.trouble.fail,
+        )
 
     # --- Rendering ---
 
     def _render(self) -> None:
-        ca, folder, now = self.ca, self.folder, self._context.clock()
-        self._path.show_text(str(folder or ""))
-        for widget in (self._path, self.change, self.refresh):
-            widget.setVisible(folder is not None)
-        needs_root = ca is not None and ca.root is None
+        ca, folder = self.ca, self.folder
+        has_root, needs_root = bool(ca and ca.root), ca is not None and ca.root is None
+        self.refresh.setVisible(folder is not None)
+        self.change.setVisible(folder is not None and not has_root)
         self._start.setVisible(folder is None or needs_root)
         self.choose.setVisible(folder is None)
         self.create_root.setVisible(needs_root)
@@ -223,42 +320,60 @@ class CertificatesPage(Page):
             )
         self._step.show_text(step)
         self._advice.show_text(advice)
-        names = ", ".join(ca.under_review) if ca else ""
+        titles = (title_in_name(name) or name for name in (ca.under_review if ca else ()))
+        names = ", ".join(map(translate, titles))
         self.under_review.tell(names and tr("Under review: {names}").format(names=names))
-        for part in (self._record, self.issue):
-            part.setVisible(bool(ca and ca.root))
+        for part in (self._record, self.issue, self.view_root):
+            part.setVisible(has_root)
+        self.root.tell(str(folder or ""))
+        self.root_warning.tell("")
         if ca and ca.root:
-            self.root.value.show_text(ca.subject)
-            verdict, status = ca.root_status(now)
-            self.root_status.show_status(verdict.value, translate(status))
-            text = tr("None")
-            if ca.crl:
-                text = tr("Number {number}, in {file}")
-                text = text.format(number=ca.crl.number, file=ca.crl.path.name)
-            self.crl.value.show_text(text)
-            verdict, status = ca.crl_status(now)
-            self.crl_status.show_status(verdict.value, translate(status))
-            is_due = verdict is not Verdict.GOOD
-            set_property(self.publish, "role", "primary" if is_due else "")
-            set_property(self.issue, "role", "" if is_due else "primary")
-            if tuple(self.issued.model.rows) != ca.issued:  # keeps the selection
-                self.issued.show_rows(ca.issued)
-            elif not ca.issued:
-                self.issued.show_rows(())
+            self._render_root(ca, details_of(ca.root.certificate).common_name or ca.subject)
+            self._render_crl(ca)
+            self._path.show_text(tr("Saved in the folder {path}").format(path=ca.path))
+            self.card.setVisible(bool(ca.issued))
+            before = self._shown
+            self.issued.show_rows(ca.issued)
+            if before is self._shown:  # the receipt or the roster may have changed
+                self._find_receipt()
         self._render_actions()
 
+    def _render_root(self, ca: CaFolder, name: str) -> None:
+        state = self._context.state
+        key = root_ca.remembered_key(ca, state.survey) if isinstance(state, LoggedIn) else None
+        verdict, status = ca.root_status(self._context.clock())
+        parts = (name, translate(key.words()) if key else "", translate(status))
+        self.root.tell(" \u00b7 ".join(filter(None, parts)))
+        if verdict is not Verdict.GOOD:
+            self.root_warning.tell(translate(status), verdict.value, tr("Root certificate"))
+
+    def _render_crl(self, ca: CaFolder) -> None:
+        verdict, status = ca.crl_status(self._context.clock())
+        is_due = verdict is not Verdict.GOOD
+        caption, text = tr("No CRL yet"), translate(status)
+        if ca.crl:
+            caption = tr("CRL {number}") if is_due else tr("CRL {number} is current")
+            caption = caption.format(number=ca.crl.number)
+            few = {
+                0: tr("{file} lists no revoked certificates."),
+                1: tr("{file} lists 1 revoked certificate."),
+            }
+            entries = few.get(ca.crl.entries, tr("{file} lists {count} revoked certificates."))
+            entries = entries.format(file=ca.crl.path.name, count=ca.crl.entries)
+            text = f"{entries} {text.removesuffix('.')}."
+        self.crl.tell(text, verdict.value, caption)
+        if not is_due:
+            self.crl.set_kind("read")
+        set_property(self.publish, "role", "primary" if is_due else "")
+        set_property(self.issue, "role", "" if is_due else "primary")
+
     def _render_actions(self) -> None:
-        is_logged_in, row = (
-            isinstance(self._context.state, LoggedIn),
-            self.issued.view.current(),
-        )
+        is_logged_in = isinstance(self._context.state, LoggedIn)
         text = tr("To create, issue or revoke certificates, log in as a user of the CA's key.")
         self.login.tell("" if is_logged_in or self.ca is None else text)
         for action in (self.create_root, self.issue, self.publish):
             action.setEnabled(is_logged_in)
-        has_rows = bool(self.ca and self.ca.issued)
-        self.revoke.setVisible(has_rows)
-        self.revoke.setEnabled(is_logged_in and row is not None)
-        self._hint.tell(
-            tr("Select a certificate to revoke it.") if has_rows and not row else ""
+        self.revoke.setEnabled(is_logged_in and bool(self._shown))
+        self.revoke.setToolTip(
+            tr("To revoke several in one CRL, select them with Ctrl or Shift.")
         )

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QApplication
 
 from approver_gui import settings
 from approver_gui.flows.ceremony.signatures import OutputForm
@@ -18,8 +19,10 @@ from approver_gui.ui.coordinator.certificate_dialogs import (
     OrderDialog,
     PublishCrlDialog,
 )
+from approver_gui.ui.coordinator.certificate_view import CertificateDialog
 from approver_gui.ui.coordinator.certificates_page import CertificatesPage
 from approver_gui.ui.coordinator.controller import CERTIFICATES, CLUSTER
+from approver_gui.ui.coordinator.evidence_page import ReceiptDialog
 from tests.flows.cluster_harness import USERS
 from tests.journeys.coordinator.conftest import approver
 from tests.journeys.test_review_first import DAY_S, Approver, ByDrive, Coordinator
@@ -124,8 +127,9 @@ def create_root(operator: Operator, folder: Path) -> None:
     operator.approve_and_execute()
     assert operator.page.outcome.save.text() == "Save certificate..."
     page = operator.certificates()
-    assert page.root.value.text().replace("\u200b", "").startswith("CN=Example Root,O=Example")
-    assert page.crl_status.mark == "doubt"
+    assert page.root.text().startswith("Example Root \u00b7 ")
+    assert page.ca.subject.startswith("CN=Example Root,O=Example")
+    assert "No CRL yet" in told(page.crl)
 
 
 def change_reason(operator: Operator) -> None:
@@ -150,7 +154,9 @@ def issue_intermediate(operator: Operator, folder: Path) -> None:
         stage.choose(stage.folder / name)
         operator.press(dialog.file.choose)
         assert expected in told(dialog)
-    assert dialog.kind.thing() is CertificateProfile.ISSUING_CA
+    assert (dialog.kind.thing(), dialog.primary.isEnabled()) == (None, False)
+    dialog.kind.choose(CertificateProfile.ISSUING_CA)
+    assert "can issue certificates without approvals" in told(dialog)
     assert dialog.days.value() == 4 * 365  # not the usual five years
     assert "seal-key" in dialog.key.currentText()
 
@@ -204,7 +210,7 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     assert operator.openssl(f"{verify} ca/crl-1.crl leaf.pem") == "leaf.pem: OK\n"
 
     page = operator.certificates()
-    assert (page.crl_status.mark, page.revoke.isEnabled()) == ("good", False)
+    assert "CRL 1 is current" in told(page.crl)
     page.issued.view.choose(0)
     operator.press(page.revoke)
     dialog = stage.dialog(PublishCrlDialog)
@@ -233,10 +239,10 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     public_key = operator.openssl("x509 -in ca/root.pem -noout -pubkey")
     assert (tmp_path / "root.pub").read_text() == public_key
 
-    for days, mark in ((160, "doubt"), (30, "stop")):
+    for days, status in ((160, "Due on"), (30, "Expired on")):
         stage.pass_time(days * DAY_S)
         operator.press(operator.certificates().refresh)
-        assert page.crl_status.mark == mark
+        assert status in told(page.crl)
 
 
 def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
@@ -252,10 +258,10 @@ def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
     stage.choose(stage.folder / "web.csr")
     operator.press(dialog.file.choose)
     dialog.kind.choose(CertificateProfile.TLS_SERVER)
-    assert ": DNS:www.elm.example, DNS:shop.elm.example" in told(dialog)
-    dialog.names.setText("elm.example, www.elm.example shop.elm.example")
     assert not dialog.left_out.isVisible()
-    dialog.names.setText("elm.example, www.elm.example")
+    dialog.names.setPlainText("elm.example")
+    assert ": DNS:www.elm.example, DNS:shop.elm.example" in told(dialog)
+    dialog.names.setPlainText("elm.example, www.elm.example")
     operator.press(dialog.primary)
     form = stage.controller.operation.sign
     assert ": DNS:shop.elm.example" in told(form)
@@ -265,3 +271,123 @@ def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
         stage.choose(path)
         operator.press(button)
         assert form.order_warnings.isVisible() == (path == order)
+
+
+REQUESTED = (
+    "DNS:pay.example.com,DNS:*.api.example.com,IP:192.0.2.7,IP:2001:db8::7,"
+    "email:ops@example.com,URI:spiffe://example.com/pay"
+)
+
+
+def open_csr(operator: Operator, name: str, names: str) -> IssueCertificateDialog:
+    operator.openssl(
+        f"req -new {NEW_KEY} -keyout {name}.key -subj /O=Example/CN={name}.example.com"
+        f" -out {name}.csr -addext subjectAltName={names}"
+    )
+    operator.press(operator.certificates().issue)
+    dialog = operator.stage.dialog(IssueCertificateDialog)
+    operator.stage.choose(operator.stage.folder / f"{name}.csr")
+    operator.press(dialog.file.choose)
+    return dialog
+
+
+def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator, tmp_path):
+    stage, folder = operator.stage, tmp_path / "ca"
+    folder.mkdir()
+    create_root(operator, folder)
+    for name, names in (
+        ("pay", f"{REQUESTED},RID:1.2.3.4"),
+        ("mail", "IP:192.0.2.8"),
+        ("shop", "DNS:shop.example.com"),
+    ):
+        dialog = open_csr(operator, name, names)
+        assert not dialog.primary.isEnabled()
+        dialog.kind.choose(CertificateProfile.TLS_SERVER)
+        assert ("certificate: RID:1.2.3.4." in told(dialog)) == (name == "pay")
+        operator.submit(dialog)
+        assert f"Certificate for {name}.example.com" in told(operator.page.request_view)
+        operator.approve_and_execute()
+
+    page = operator.certificates()
+    (folder / "pay-example-com.pem").rename(folder / "renamed.pem")
+    operator.press(page.refresh)
+    page.issued.search.setText("192.0.2.7")
+    operator.settle()
+    assert page.card.title.text().replace("\u200b", "") == "pay.example.com"
+    assert page.card.approvers.value.text() == ", ".join(USERS[1:])
+    operator.press(page.card.receipt)
+    assert "Verdict: Stop" not in told(stage.dialog(ReceiptDialog))
+    operator.press(stage.dialog(ReceiptDialog).cancel)
+    operator.press(page.card.view)
+    assert "spiffe://example.com/pay" in told(stage.dialog(CertificateDialog))
+    operator.press(stage.dialog(CertificateDialog).cancel)
+
+    exports = ("pay.pem", "chain.pem", "pay.cer")
+    for action, name in zip(page.card.formats.actions(), exports, strict=True):
+        stage.choose(tmp_path / name)
+        action.trigger()
+        operator.settle()
+    pem = (tmp_path / "pay.pem").read_text()
+    assert operator.openssl("x509 -inform DER -in pay.cer") == pem
+    assert (tmp_path / "chain.pem").read_text() == pem + (folder / "root.pem").read_text()
+    operator.press(page.card.copy)
+    assert QApplication.clipboard().text() == pem
+    verify = "verify -x509_strict -no_check_time -purpose sslserver -CAfile ca/root.pem"
+    for identity in (
+        *("-verify_hostname eu.api.example.com", "-verify_ip 192.0.2.7"),
+        *("-verify_ip 2001:db8::7", "-verify_email ops@example.com"),
+    ):
+        assert operator.openssl(f"{verify} {identity} pay.pem") == "pay.pem: OK\n"
+    extensions = operator.openssl("x509 -in pay.pem -noout -text")
+    assert "URI:spiffe://example.com/pay" in extensions
+    assert "CA:FALSE" in extensions
+
+    page.issued.search.clear()
+    operator.settle()
+    names = [row.name for row in page.issued.view.rows.rows]
+    page.issued.view.choose(names.index("pay.example.com"))
+    selection = page.issued.view.selectionModel()
+    flags = selection.SelectionFlag
+    mail = page.issued.view.rows.index(names.index("mail.example.com"), 0)
+    selection.select(mail, flags.Select | flags.Rows)
+    operator.press(page.revoke)
+    dialog = stage.dialog(PublishCrlDialog)
+    assert dialog.windowTitle() == "Revoke 2 certificates"
+    dialog.reason.choose("keyCompromise")
+    operator.submit(dialog)
+    assert "Under review: CRL 1" in told(operator.certificates())
+    operator.approve_and_execute()
+    verify += " -crl_check -CRLfile ca/crl-1.crl"
+    for path in ("pay.pem", "ca/mail-example-com.pem"):
+        assert "certificate revoked" in operator.openssl(f"{verify} {path}")
+    assert operator.openssl(f"{verify} ca/shop-example-com.pem").endswith(": OK\n")
+
+    page = operator.certificates()
+    assert "lists 2 revoked certificates" in told(page.crl)
+    page.issued.view.selectAll()
+    operator.press(page.revoke)
+    dialog = stage.dialog(PublishCrlDialog)
+    assert dialog.windowTitle() == "Revoke a certificate"
+    assert "Already revoked, and left unchanged" in told(dialog)
+    operator.press(dialog.cancel)
+    operator.press(page.issued.revoked)
+    assert {row.name for row in page.issued.selected} == {"pay.example.com", "mail.example.com"}
+
+    for receipt in folder.glob("mail*.receipt.json"):
+        receipt.unlink()
+    page.issued.search.setText("mail.example")
+    operator.settle()
+    assert "no receipt" in page.card.approvers.value.text()
+    assert not page.card.receipt.isVisible()
+
+
+def test_names_of_one_csr_are_dropped_when_another_is_chosen(operator, tmp_path):
+    (tmp_path / "ca").mkdir()
+    create_root(operator, tmp_path / "ca")
+    operator.openssl(f"req -new {NEW_KEY} -keyout b.key -subj /CN=b.example -out b.csr")
+    dialog = open_csr(operator, "a", "DNS:a.example")
+    dialog.kind.choose(CertificateProfile.TLS_SERVER)
+    dialog.names.setPlainText("a.example, www.a.example")
+    operator.stage.choose(tmp_path / "b.csr")
+    operator.press(dialog.file.choose)
+    assert dialog.names.toPlainText() == "DNS:b.example"

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Export a certificate from a CA's folder, and find and verify its receipt."""
+
+from dataclasses import dataclass
+from enum import Enum
+from pathlib import Path
+
+from approver_gui.errors import FileAccessError, TokenFileError
+from approver_gui.flows import receipt as receipts
+from approver_gui.flows.ceremony.receipts import ENDING
+from approver_gui.flows.files import read_file, write_file
+from approver_gui.keys.roster import Roster
+from approver_gui.pki.ca_folder import CertificateDetails, RootFile
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import say
+
+
+class ExportFormat(Enum):
+    """The formats in which a certificate is exported. Each value is its display name."""
+
+    PEM = say("Certificate (PEM)...")
+    CHAIN = say("Certificate and root (PEM)...")
+    DER = say("Certificate (DER)...")
+
+    @property
+    def ending(self) -> str:
+        return {"PEM": ".pem", "CHAIN": "-chain.pem", "DER": ".cer"}[self.name]
+
+
+def export_certificate(
+    details: CertificateDetails, root: RootFile, export_format: ExportFormat, path: Path
+) -> None:
+    """Write a certificate to a new file. Raises FileAccessError."""
+    if export_format is ExportFormat.DER:
+        write_file(path, details.der)
+    else:
+        write_file(
+            path, details.pem + (root.pem if export_format is ExportFormat.CHAIN else b"")
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class CertificateReceipt:
+    """A certificate's receipt, verified against the roster and the certificate."""
+
+    path: Path
+    receipt: receipts.ReceiptFile
+    result: receipts.CheckedReceipt
+    roster: Roster
+
+    @property
+    def approvers(self) -> tuple[str, ...]:
+        """The users who approved the certificate; empty unless the receipt proves it."""
+        is_proof = self.result.is_approved and self.result.verdict is not Verdict.STOP
+        return self.result.sheet_approvers if is_proof else ()
+
+
+def find_receipt(
+    path: Path, details: CertificateDetails, roster: Roster
+) -> CertificateReceipt | None:
+    """Return the receipt for the certificate in ``path``, or None if its folder has none.
+
+    Receipts are matched by digest, so either file can be renamed. If the receipt with the
+    certificate's own name cannot be read and no other matches, its error is raised.
+    """
+    own, error = path.with_name(path.name + ENDING), None
+    for candidate in sorted(path.parent.glob(f"*{ENDING}"), key=lambda other: other != own):
+        try:
+            receipt = receipts.parse(read_file(candidate, receipts.MAX_FILE_BYTES))
+        except (FileAccessError, TokenFileError) as problem:
+            error = problem if candidate == own else error
+            continue
+        payload = receipt.sheet.sheet.payload
+        if payload and payload.sha256 == details.draft_sha256:
+            seen = receipts.hash_payload([details.pem], receipt)
+            result = receipts.check_receipt(receipt, roster, payload=seen)
+            return CertificateReceipt(candidate, receipt, result, roster)
+    if error:
+        raise error
+    return None
