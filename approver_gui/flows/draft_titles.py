@@ -55,7 +55,17 @@ def _decoded_title(untrusted: bytes) -> Sentence | None:
 
 def draft_file_name(draft: bytes, fallback: str) -> str:
     """Return the file name for a draft: its English title, or else ``fallback``."""
-    stem = str(title_of_data(draft) or fallback).replace("*.", "wildcard.")
+    return _file_name(title_of_data(draft) or fallback)
+
+
+def is_named_after_title(file_name: str, preview: PayloadPreview | None) -> bool:
+    """Return whether a payload is a draft whose file name agrees with its content."""
+    title = draft_title(preview)
+    return title is not None and file_name == _file_name(title)
+
+
+def _file_name(title: Sentence | str) -> str:
+    stem = str(title).replace("*.", "wildcard.")
     return portable_file_name(f"{stem.encode()[:_MAX_STEM_BYTES].decode(errors='ignore')}.der")
 
 

@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony.ceremony import (
     VoidReason,
     status_of,
 )
+from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import artefact_name
 from approver_gui.headless.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.headless.terminal import Terminal
@@ -160,8 +161,12 @@ def show(
         is_folder = isinstance(result, FolderResult)
         if is_folder and not ceremony.verified_rejections:
             continue  # the file's row marks token-only approvals
+        operation = ceremony.operation
+        name = (
+            operation.payload.name if isinstance(operation, SignPayload) else operation.title()
+        )
         for line in objection_lines(ceremony):
-            terminal.show(f"{ceremony.operation.title()}: {line}" if is_folder else line)
+            terminal.show(f"{name}: {line}" if is_folder else line)
 
 
 def _ceremonies(result: Result) -> list[Ceremony]:

@@ -2,12 +2,13 @@
 """Summarises an operation at the top of the review page: a headline and a few details."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from decimal import Decimal
 from textwrap import wrap
 
 from approver_gui.flows.approving.draft_summary import summarise_draft
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.draft_titles import draft_title, is_named_after_title, payload_title
 from approver_gui.payloads import amounts
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN, grouped_account
 from approver_gui.payloads.payments import Sums, format_sums, sums_by_currency
@@ -96,6 +97,8 @@ def overview(enclosed: AttachedSheet) -> OperationOverview:
         reason = say("The file is missing")
         if enclosed.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
             reason = say("The supplied file does not match")
+        if isinstance(claimed := payload_title(sheet.payload.name), Sentence):
+            kicker = claimed
         return OperationOverview(
             kicker, CONTENT_NOT_SHOWN, _PAIR.put(first=reason, second=size)
         )
@@ -121,7 +124,11 @@ def _file(
     if draft := summarise_draft(enclosed):
         subjects = (certificate.subject for certificate in preview.traits.certificates)
         facts = (*_fact(say("Subject"), subjects), *document.facts)
-        return replace(document, headline=draft.headline, detail=draft.detail, facts=facts)
+        # Another name is shown too, because the requester chose it.
+        title = draft_title(preview) or kicker
+        if not is_named_after_title(name, preview):
+            title = _PAIR.put(first=title, second=name)
+        return OperationOverview(title, draft.headline, draft.detail, facts)
     return document
 
 

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Qt, Signal, SignalInstance
+from PySide6.QtCore import QSignalBlocker, Qt, Signal, SignalInstance
 from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
@@ -66,7 +66,14 @@ from approver_gui.ui.layouts import FlowLayout, clear, hbox, vbox, widget_of
 from approver_gui.ui.page_stack import ScrollArea, scaled
 from approver_gui.ui.panels import MessageBar, MessagePanel, Panel, accept_files
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Heading, Label, button, set_accessible, set_property
+from approver_gui.ui.widgets import (
+    Heading,
+    Label,
+    button,
+    set_accessible,
+    set_property,
+    shortened,
+)
 from approver_gui.ui.window import FileDropPage
 from approver_gui.ui.worker import ignore
 
@@ -530,6 +537,10 @@ class OperationPage(FileDropPage):
             choice.setEnabled(not self._is_requesting)
         form, count = self._form(), len(self._files())
         self.sign.files.setVisible(form is self.sign and len(self.sign.files.paths) > 1)
+        if self.kind.thing() is self.sign:
+            title = shortened(translate(self.sign.draft_title())) or self._titles[self.sign]
+            with QSignalBlocker(self.kind):
+                self.kind.setItemText(self.kind.currentIndex(), title)
         label = tr("Request token")
         if preview and not preview.needed and not preview.refusal:
             label = translate(preview.button)

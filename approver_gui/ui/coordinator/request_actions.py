@@ -30,6 +30,7 @@ from approver_gui.flows.ceremony.review_requests import (
     reply_files,
     unsigned_file,
 )
+from approver_gui.flows.draft_titles import title_in_name
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, local_time, say
@@ -108,7 +109,9 @@ class RequestGroup:
 
 def _name(stored: StoredRequest) -> Sentence:
     payload = stored.sheet.payload
-    return _NAME.put(name=payload.name) if payload else headline(stored.sheet, None)
+    if payload is None:
+        return headline(stored.sheet, None)
+    return title_in_name(payload.name) or _NAME.put(name=payload.name)
 
 
 class OpenRequests(QObject):

@@ -29,6 +29,7 @@ from approver_gui.flows.ceremony.operations import (
 )
 from approver_gui.flows.ceremony.payload import FileSource, PayloadSource, payload_of
 from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.draft_titles import title_of_data
 from approver_gui.flows.files import read_file
 from approver_gui.hsm.answers import Key
 from approver_gui.hsm.types import (
@@ -38,7 +39,7 @@ from approver_gui.hsm.types import (
 from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
-from approver_gui.text import grouped, grouped_hex
+from approver_gui.text import Sentence, grouped, grouped_hex
 from approver_gui.ui.blocks import Disclosure, icon_button
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.default_key import DefaultKey
@@ -89,7 +90,7 @@ class OutputChoice(ComboBox):
 
     def offer_finished(self, *finished: OutputForm) -> None:
         """List the plain signature formats, plus PEM and CMS if they are in ``finished``."""
-        names = ("base64", "DER", tr("raw bytes"), tr("PEM (certificate, CSR or CRL)"), "CMS")
+        names = ("base64", "DER", tr("raw bytes"), "PEM", "CMS")
         forms = zip(OutputForm, names, strict=True)
         self.offer([item for item in forms if not item[0].is_finished or item[0] in finished])
 
@@ -326,6 +327,11 @@ class SignForm(OperationForm):
             self, tr("Order file for a certificate, CSR or CRL"), "TOML (*.toml)"
         ):
             self._run(partial(_prepare_order, path, self._context.clock()), self.take_draft)
+
+    def draft_title(self) -> Sentence | None:
+        """Return the title of the only file, or None unless that file is a draft."""
+        is_one_draft = self._is_draft and len(self.files.paths) == 1
+        return title_of_data(self._inspected.data) if is_one_draft and self._inspected else None
 
     def take_draft(self, draft: "PreparedDraft") -> None:
         """Select a draft with its key and certificate, replacing any other input."""

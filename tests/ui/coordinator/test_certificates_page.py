@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QTableView
 
 from approver_gui import settings
 from approver_gui.flows.ceremony.signatures import OutputForm
@@ -319,7 +319,9 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
     assert "Verdict: Stop" not in told(stage.dialog(ReceiptDialog))
     operator.press(stage.dialog(ReceiptDialog).cancel)
     operator.press(page.card.view)
-    assert "spiffe://example.com/pay" in told(stage.dialog(CertificateDialog))
+    models = [t.model() for t in stage.dialog(CertificateDialog).findChildren(QTableView)]
+    values = [model.index(at, 1).data() for model in models for at in range(model.rowCount())]
+    assert any("spiffe://example.com/pay" in value for value in values)
     operator.press(stage.dialog(CertificateDialog).cancel)
 
     exports = ("pay.pem", "chain.pem", "pay.cer")
