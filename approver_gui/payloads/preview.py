@@ -13,7 +13,7 @@ from enum import Enum, StrEnum, auto
 from itertools import islice
 from typing import ClassVar, NamedTuple, Self
 
-from approver_gui.text import Figures, Sentence, safe_text, say, utc
+from approver_gui.text import Figures, Sentence, safe_text, say, utc, variant_for
 
 MAX_DRAWN_BYTES = 16 * 1024 * 1024
 """The largest payload whose content is read and checked."""
@@ -397,7 +397,8 @@ def render_value(
         match part:
             case Sentence():
                 values = {name: render(inner) for name, inner in part.values}
-                return translate(part.template).format_map(values)
+                template = variant_for(part.template, dict(part.values))
+                return translate(template).format_map(values)
             case datetime():
                 return when(part)
             case Figures():

@@ -34,7 +34,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS, user_language
-from approver_gui.text import SYSTEM_WORDS, Sentence, local_time
+from approver_gui.text import SYSTEM_WORDS, Sentence, has_variants, local_time, variant_for
 from approver_gui.translations import german, resources
 from approver_gui.ui.page_stack import scaled
 
@@ -285,12 +285,27 @@ def icon_pixmap(name: str, colour: str, size: int, ratio: float) -> QPixmap:
 # --- Translations ---
 
 
+class _CountedText(str):
+    """A translated message whose wording depends on the counts that it is formatted with."""
+
+    template: str
+
+    def format(self, *args: object, **values: object) -> str:
+        variant = variant_for(self.template, values)
+        return _TRANSLATED.get(variant, variant).format(*args, **values)
+
+
 def tr(template: str) -> str:
     """Translate a text into the current language.
 
     Pass a string literal, so that the translation tools can extract it.
     """
-    return _TRANSLATED.get(template, template)
+    text = _TRANSLATED.get(template, template)
+    if not has_variants(template):
+        return text
+    counted = _CountedText(text)
+    counted.template = template
+    return counted
 
 
 def translate(words: Sentence | str | None) -> str:
