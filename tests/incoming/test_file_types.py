@@ -86,7 +86,7 @@ def test_damaged_token_is_not_reported_as_other_file_type():
 
 
 def test_token_opened_as_backup_or_roster_is_identified():
-    with pytest.raises(KeyStoreError, match="Open it on the Approve tab"):
+    with pytest.raises(KeyStoreError, match="Open it on the Requests tab"):
         read_backup(a_file())
     with pytest.raises(RosterError, match="This is a token file"):
         parse_roster(a_file())
