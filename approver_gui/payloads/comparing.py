@@ -112,6 +112,9 @@ class PayloadDifference:
     before: Value  # the earlier value, or a description of it if only its hash was stored
 
 
+_DIGEST_PREFIX = say("SHA-256 prefix")
+
+
 def keep(traits: ComparableFacts, size: int, sha256: bytes, salt: bytes) -> StoredFacts:
     """Return the facts to store about a payload, with private values hashed.
 
@@ -204,8 +207,13 @@ def differences(
             sizes = count.put(count=size), count.put(count=before.size)
             changes.append(PayloadDifference(say("Size"), *sizes))
         digests = sha256.hex()[:16], before.sha256.hex()[:16]
-        changes.append(PayloadDifference(say("SHA-256 prefix"), *digests))
+        changes.append(PayloadDifference(_DIGEST_PREFIX, *digests))
     return tuple(changes)
+
+
+def lists_no_content(differences: Sequence[PayloadDifference]) -> bool:
+    """Return whether two files differ although no changed field or line was found."""
+    return any(difference.what == _DIGEST_PREFIX for difference in differences)
 
 
 def names_in(facts: Mapping[str, str]) -> Sequence[str]:

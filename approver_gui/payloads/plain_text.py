@@ -122,12 +122,15 @@ def hidden_by_whitespace(text: str, most_blanks: int) -> Iterator[Sentence]:
                 yield message.put(content=content)
 
 
+TEXT_SUMMARY = say("text starting with: {words}")
+
+
 def read_plain_text(text: str) -> PayloadPreview:
     """Preview text line by line. Only a line feed starts a new line, as in a shell."""
     content = text.removesuffix("\n")
     lines = content.split("\n")
     first = next((line.strip() for line in lines if line.strip()), "")
-    summary = say("text starting with: {words}").put(words=first[:80]) if first else None
+    summary = TEXT_SUMMARY.put(words=first[:80]) if first else None
     place = say("line {number}")
     items = (Item("", line, place.put(number=at)) for at, line in enumerate(lines, 1) if line)
     traits = ComparableFacts("text", (("lines", str(len(lines))),), compared(items))

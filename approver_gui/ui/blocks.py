@@ -84,16 +84,25 @@ class ComparisonPhrase(Panel):
         super().__init__("tint", heading)
         self.words: tuple[str, ...] = ()
         self._label = Label(role="strong", wrap=True)
+        self.note = Label(role="small", wrap=True)
         icon = Icon("phone", lambda: colours().accent)
         title = hbox(icon, Label(heading, role="small"), None, spacing=6)
-        vbox(self, title, self._label, spacing=3, margin=_PHRASE_PADDING)
+        vbox(self, title, self._label, self.note, spacing=3, margin=_PHRASE_PADDING)
+        self.note.hide()
         self.setToolTip(tr("The coordinator and the approver must see the same eight words."))
 
-    def show_digest(self, digest: bytes) -> None:
-        """Show the comparison words for a digest from ``codec.comparison_digest``."""
+    def show_digest(self, digest: bytes, *, follows_request: bool = False) -> None:
+        """Show the comparison words for a digest from ``codec.comparison_digest``.
+
+        ``follows_request`` marks a token that was issued after a review, and adds a note
+        that explains why the words have changed.
+        """
         self.words = to_pgp_words(digest)[:SHOWN_WORDS]
         self._break_lines()
-        set_accessible(self, self._heading, " ".join(self.words))
+        note = tr("Each token has new words, even for the same request.")
+        note = note if follows_request else ""
+        self.note.tell(note)
+        set_accessible(self, self._heading, " ".join((*self.words, note)).rstrip())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

@@ -11,6 +11,7 @@ from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.flows.approving.overview import OperationOverview, operation_facts
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.payloads.comparing import lists_no_content
 from approver_gui.payloads.display import COVERAGE_WORDS
 from approver_gui.payloads.main_list import MainList, is_accepted_by_rows, marks_by_payment
 from approver_gui.payloads.preview import Coverage, PayloadPreview
@@ -76,6 +77,8 @@ class HeadlineView(QWidget):
     def show_overview(self, overview: OperationOverview) -> None:
         self.kicker.show_text(translate(overview.kicker))
         headline = translate(overview.headline)
+        if tr(overview.headline.template)[:1].islower():  # never changes a value from the file
+            headline = headline[:1].upper() + headline[1:]
         if address := dict(overview.headline.values).get("address"):  # it starts a new line
             headline = headline.replace(f" {address}", f"\n{address}")
         self.headline.show_text(headline)
@@ -215,10 +218,13 @@ class ContentView(Surface):
         changes = len(enclosed.compared.found) if enclosed.compared else 0
         self.differences.show_comparison(enclosed.compared)
         flagged = len(self.table.rows.flagged) if self.table else 0
+        differences = tr("Differences {count}")
+        if enclosed.compared and lists_no_content(enclosed.compared.found):
+            differences = tr("Not identical")
         for chip, text, count in (
             (self.all_rows, tr("All {count}"), len(entries or ())),
             (self.flagged_rows, tr("Flagged {count}"), flagged),
-            (self.changes, tr("Differences {count}"), changes),
+            (self.changes, differences, changes),
         ):
             chip.setText(text.format(count=cell_text(grouped(count))))
             chip.setVisible(count > 0)

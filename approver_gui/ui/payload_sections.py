@@ -14,6 +14,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
 
 from approver_gui.flows.approving.history_types import Comparison
+from approver_gui.payloads.comparing import lists_no_content
 from approver_gui.payloads.display import (
     TAB_WIDTH,
     escape_lines,
@@ -363,5 +364,10 @@ def comparison_words(compared: Comparison) -> str:
     if not compared.found:
         message = tr(
             "This file is identical to {name}, which you approved for this key at {time}."
+        )
+    elif lists_no_content(compared.found):
+        message = tr(
+            "This file is not identical to {name}, which you approved for this key at {time},"
+            " but no changed field or line can be listed."
         )
     return message.format(name=safe_text(last.name), time=local_time(last.at))

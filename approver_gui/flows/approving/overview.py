@@ -12,6 +12,7 @@ from approver_gui.flows.draft_titles import draft_title, is_named_after_title, p
 from approver_gui.payloads import amounts
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN, grouped_account
 from approver_gui.payloads.payments import Sums, format_sums, sums_by_currency
+from approver_gui.payloads.plain_text import TEXT_SUMMARY
 from approver_gui.payloads.preview import Coverage, PayloadPreview, Value, cut
 from approver_gui.text import Figures, Sentence, grouped, say, verbatim
 from approver_gui.tokens.findings import LabelledValue
@@ -157,6 +158,9 @@ def _document(preview: PayloadPreview, kicker: Sentence, size: Sentence) -> Oper
     issuer = tuple(_fact(say("Issuer"), [facts.get("issuer", "")]))
     if preview.summary is None:
         return OperationOverview(kicker, preview.kind, size, issuer)
+    if preview.summary.template == TEXT_SUMMARY.template:
+        start = say("Starts with: {words}").put(**dict(preview.summary.values))
+        return OperationOverview(kicker, say("Text file"), _PAIR.put(first=size, second=start))
     return OperationOverview(kicker, preview.summary, kind, issuer)
 
 

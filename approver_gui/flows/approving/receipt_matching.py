@@ -31,7 +31,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_facts
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.operation_file import encoding
-from approver_gui.tokens.statements import headline
+from approver_gui.tokens.statements import as_title, headline
 
 NOT_VERIFIED = say(
     "The other approvers' signatures and the quorum are not verified here. To verify them,"
@@ -227,7 +227,7 @@ def _sheet_finding(approval: Entry | None, approvals: Sequence[Entry]) -> Findin
             "The receipt shows your token with a different sheet, so your approval may have"
             " been used for something else. You approved: {operation}"
         )
-        return stop("J2", message, operation=with_sheet[-1].facts.get("operation"))
+        return stop("J2", message, operation=as_title(with_sheet[-1].text("operation")))
     message = say(
         "You approved this token without a sheet, so the journal has no operation to compare."
     )

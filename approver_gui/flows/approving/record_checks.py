@@ -57,7 +57,7 @@ from approver_gui.tokens.sheet import (
     approved_before,
     own_request,
 )
-from approver_gui.tokens.statements import records
+from approver_gui.tokens.statements import as_title, records
 
 MOST_NAMED = 3
 # a folder with more unrelated files than this was not prepared by a coordinator
@@ -434,7 +434,7 @@ def known_operations(
         yield approved_before(same.at)
     elif last := latest(known.latest_approvals(key, has_payload=True)):
         message = say("Your last approval for this key, at {when}: {operation}")
-        finding = note("S8", message, when=last.at, operation=last.facts.get("operation"))
+        finding = note("S8", message, when=last.at, operation=as_title(last.text("operation")))
         yield finding if is_reminded else featured(finding)
 
 

@@ -62,7 +62,7 @@ class ConfirmedToken(QWidget):
         self.review_again = button(tr("Review again"), role="link")
         self.reject = button(tr("Reject..."), role="link")
         self.words = ComparisonPhrase()
-        self.words.show_digest(opened.comparison_digest)
+        self.words.show_digest(opened.comparison_digest, follows_request=opened.follows_request)
         self.decoded = DecodedToken()
         self.decoded.show_token(opened.token)
         self.headline: HeadlineView | None = None

@@ -4,7 +4,7 @@
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.approving.receipt_matching import ReceiptMatch
-from approver_gui.tokens.statements import headline, sheet_statements
+from approver_gui.tokens.statements import as_title, headline, sheet_statements
 from approver_gui.ui.approver.review import MAX_ROWS_IN_FULL
 from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
 from approver_gui.ui.blocks import GAP, PAGE_MARGIN, Disclosure, Surface
@@ -79,10 +79,11 @@ class ReceiptMatchView(QWidget):
         subject = tr("You approved: {question}")
         if match.approval is None:
             subject = tr("The receipt claims (unverified): {question}")
-        self.subject.show_text(subject.format(question=translate(headline(sheet))))
+        title = as_title(translate(headline(sheet)))
+        self.subject.show_text(subject.format(question=title))
         facts = [fact for fact in facts_of(sheet_statements(sheet)) if fact[1]]
         for panel in (self._signed, self._unsigned):
-            panel.show_facts(translate(headline(sheet)), facts)
+            panel.show_facts(title, facts)
         self._signed.setVisible(match.approval is not None)
         self._unsigned.setVisible(match.approval is None)
         note = tr("These fields of the receipt are not signed.")

@@ -227,7 +227,7 @@ class SavedView(QWidget):
                 "good", tr("Accepted") if opened.is_request else tr("Approved")
             )
         self.files.tell(_describe_files(reply.files))
-        self.words.show_digest(opened.comparison_digest)
+        self.words.show_digest(opened.comparison_digest, follows_request=opened.follows_request)
         # After a registration, the coordinator compares the key's words, not the token's.
         registers = isinstance(opened.token, RegistrationToken) and not reply.is_rejection
         self.words.setVisible(not registers)

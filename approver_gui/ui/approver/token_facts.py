@@ -9,7 +9,13 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.signing.checks import TOKEN_LIFE, Finding, is_slightly_ahead, service_of
+from approver_gui.signing.checks import (
+    TOKEN_LIFE,
+    Finding,
+    is_slightly_ahead,
+    read_entries,
+    service_of,
+)
 from approver_gui.signing.token_file import LoginToken, RegistrationToken, ServiceToken
 from approver_gui.text import safe_text
 from approver_gui.tokens.codec import Token, digests
@@ -123,7 +129,7 @@ class DecodedToken(Panel):
     def show_token(self, token: Token) -> None:
         self._token = token
         facts, top = facts_of(read_statements(token)), Qt.AlignmentFlag.AlignTop
-        note = "" if facts else tr("The signed data cannot be decoded.")
+        note = "" if facts else _why_not_decoded(token)
         set_accessible(self, self._caption, note or _spoken(facts))
         if self._is_compact and facts:
             note, facts = " \u00b7 ".join(value for _label, value in facts), []
@@ -135,6 +141,23 @@ class DecodedToken(Panel):
             for column, cell in enumerate((caption, Label(value, role=role, wrap=True))):
                 self._facts.addWidget(cell, row, column, top)
                 cell.show()
+
+
+def _is_random(token: Token) -> bool:
+    """Return whether a token is a registration whose data is shown and has no records."""
+    return isinstance(token, RegistrationToken) and all(
+        entry.is_shown and not entry.records for entry in read_entries(token)
+    )
+
+
+def _why_not_decoded(token: Token) -> str:
+    if _is_random(token):
+        return tr(
+            "There is nothing to decode: a registration token contains random data by design."
+            " Signing it proves that you have the key. Random data cannot prove that this is a"
+            " registration, so sign only a token that you are expecting."
+        )
+    return tr("The signed data cannot be decoded.")
 
 
 def is_low(view: QWidget) -> bool:
@@ -250,6 +273,8 @@ class TokenFacts(TurningRow):
             note = tr("all of this is signed")
         if isinstance(token, ReviewRequest):
             note = tr("no token has been issued for this request yet")
+        elif _is_random(token):
+            note = tr("nothing to decode: a registration token is random by design")
         elif not read:
             note = tr("the signed data cannot be decoded")
         self._read.show_facts(note, facts_of(read))

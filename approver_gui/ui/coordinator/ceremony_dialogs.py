@@ -452,7 +452,9 @@ def _comparison_widgets(
 ) -> tuple[QWidget, QWidget]:
     """Return labels that show a token's operation and its comparison words."""
     phrase = ComparisonPhrase()
-    phrase.show_digest(whole_digest(ceremony, live))
+    phrase.show_digest(
+        whole_digest(ceremony, live), follows_request=ceremony.review is not None
+    )
     return Label(translate(sentence_of_whole(ceremony)), wrap=True), phrase
 
 

@@ -219,7 +219,10 @@ class CeremonyView(LiveView):
         self.segments.show_count(len(ceremony.tally.votes), ceremony.tally.needed)
         self._demand.tell(translate(demand(ceremony)))
         self.seats.show_lines(approver_lines(ceremony, scene.chronicle, scene.reviewed))
-        self.phrase.show_digest(comparison_digest(ceremony.token, ceremony.sheet))
+        self.phrase.show_digest(
+            comparison_digest(ceremony.token, ceremony.sheet),
+            follows_request=ceremony.review is not None,
+        )
         self.bar.show_ceremony(ceremony, is_acting=scene.is_acting)
         self.show_around(scene)
         self.show_time(ceremony, now)
@@ -330,7 +333,10 @@ class BatchView(LiveView):
         executions = (entry.deed for entry in (*places[max(at, 0) :][:1], *places))
         live = next((c for c in executions if isinstance(c, Ceremony) and c.is_live), None)
         if live:
-            self.phrase.show_digest(comparison_digest(live.token, live.sheet))
+            self.phrase.show_digest(
+                comparison_digest(live.token, live.sheet),
+                follows_request=live.review is not None,
+            )
             text = tr("These words are for {file}. Select a row to see another file's words.")
             self._whose.show_text(text.format(file=translate(live.operation.title())))
 

@@ -63,7 +63,7 @@ from approver_gui.keys.roster import Roster
 from approver_gui.signing.token_file import MAX_USERS
 from approver_gui.text import Sentence, short_time
 from approver_gui.tokens.findings import VERDICT_LABELS
-from approver_gui.tokens.statements import headline, sheet_statements
+from approver_gui.tokens.statements import as_title, headline, sheet_statements
 from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.hsm_log_page import TimelinePage
@@ -238,7 +238,7 @@ class ReceiptDialog(TaskDialog):
         self._payload: SeenPayload | None = None
         operation = TokenFactsPanel("read", tr("The operation"))
         facts = [fact for fact in facts_of(sheet_statements(sheet)) if fact[1]]
-        operation.show_facts(translate(headline(sheet)), facts)
+        operation.show_facts(as_title(translate(headline(sheet))), facts)
         self.claims = TokenFactsPanel("claimed", tr("Unverified metadata"))
         note = tr("These fields of the receipt are not signed.")
         self.claims.show_facts(note, facts_of(claims_of(opened.receipt)))

@@ -123,7 +123,10 @@ class TransactionView(LiveView):
         self.segments.show_count(len(slowest.tally.votes), slowest.tally.needed)
         self._demand.tell(translate(demand(slowest)))
         self.seats.show_lines(transaction_lines(status, state))
-        self.phrase.show_digest(comparison_digest(slowest, _ceremonies(status)))
+        self.phrase.show_digest(
+            comparison_digest(slowest, _ceremonies(status)),
+            follows_request=slowest.review is not None,
+        )
         self.bar.show_ceremony(slowest, is_acting=state.is_acting)
         self.act.setEnabled(bool(status.ready) and not state.is_acting)
         if any(ceremony.verified_rejections for ceremony in status.live):

@@ -82,6 +82,7 @@ def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphras
         "key-usage (code 5)",
         "does not check what the token is used for",
         to_pgp_words(opened.comparison_digest)[7],
+        "Each token has new words",
         "10:00",
     ):
         assert text in told(view)

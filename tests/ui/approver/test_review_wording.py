@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the explanations and headings on the review screen."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.ui.approver.review import ReviewView
+from approver_gui.ui.approver.token_facts import DecodedToken, TokenFacts
+from tests.builders import (
+    a_login_token,
+    a_record,
+    a_registration_token,
+    a_service_token,
+    an_entry,
+)
+from tests.flows.approving.test_reviews import accept, open_token, send_request
+from tests.flows.harness import USER1, Harness
+from tests.keys.stand_ins import secret
+from tests.ui.findings import told
+
+REGISTRATION = a_registration_token()
+
+
+@pytest.fixture
+def harness(tmp_path) -> Harness:
+    return Harness(tmp_path)
+
+
+def review(show, harness, opened) -> ReviewView:
+    view = show(ReviewView())
+    view.resize(1000, 640)
+    view.show_opened(opened, harness.store.cards(), harness.clock())
+    return view
+
+
+@pytest.mark.parametrize("panel", [DecodedToken, TokenFacts])
+@pytest.mark.parametrize(
+    ("token", "is_random"),
+    [
+        (REGISTRATION, True),
+        (
+            replace(
+                REGISTRATION, entries=(replace(REGISTRATION.entries[0], digest=bytes(32)),)
+            ),
+            False,
+        ),
+        (replace(REGISTRATION, entries=(*REGISTRATION.entries, an_entry(a_record()))), False),
+        (a_service_token(data=b"\xff" * 7), False),
+        (a_login_token(), False),
+    ],
+    ids=["registration", "hidden data", "disguised request", "unknown layout", "login"],
+)
+def test_only_an_honest_registration_is_called_random(show, panel, token, is_random):
+    view = show(panel())
+    view.show_token(token)
+    assert ("by design" in told(view)) is is_random
+    assert not is_random or "cannot be decoded" not in told(view)
+
+
+def test_new_words_are_explained_only_for_a_token_that_follows_a_review(show, harness):
+    assert review(show, harness, open_token(harness)).card.words.note.isHidden()
+    request = harness.flow.open(send_request(harness))
+    assert review(show, harness, request).card.words.note.isHidden()
+    accept(harness)
+    assert "new words" in told(review(show, harness, open_token(harness)).card.words)
+
+
+def test_text_file_has_a_heading_and_shows_its_first_line_below(show, harness):
+    summary = review(show, harness, harness.flow.open(send_request(harness, b"go\n"))).summary
+    assert summary.headline.text() == "Text file"
+    assert summary.detail.text() == "3 bytes \u00b7 Starts with: go"
+
+
+@pytest.mark.parametrize(
+    ("second", "label"),
+    [(b"first\nsecond", "Not identical"), (b"first\nthird\n", "Differences ")],
+)
+def test_changed_digest_alone_is_not_counted_as_a_difference(show, harness, second, label):
+    accept(harness, b"first\nsecond\n")
+    harness.flow.approve(
+        open_token(harness, b"first\nsecond\n"), USER1, secret(), keep_unlocked=False
+    )
+    view = review(show, harness, harness.flow.open(send_request(harness, second)))
+    assert view.content.changes.isVisible()
+    assert view.content.changes.text().startswith(label)
