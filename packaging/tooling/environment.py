@@ -18,6 +18,7 @@ import re
 import shutil
 import subprocess
 import sys
+import tempfile
 import tomllib
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
@@ -25,6 +26,7 @@ from itertools import chain
 from pathlib import Path
 
 from tooling.machine import SetUpError, tell
+from tooling.pip_progress import PipProgress
 from tooling.pip_source import Pip, obtain
 
 LOCKS: Mapping[str, str] = {
@@ -141,6 +143,7 @@ class Environment:
             tell(f"{self.place} no longer works; re-creating it")
             missing = None
         self._make(want, have if missing else None, missing or tuple(parts))
+        tell("checking the new environment")
         problem = self._import_error()
         if problem:
             self._stamp_file().unlink()
@@ -299,19 +302,32 @@ def base_interpreter() -> Path:
 
 
 def run_pip(pip: Pip, python: Path, arguments: list[str], wheels: Path) -> None:
-    """Run pip with ``wheels/tmp`` as its temporary folder, or raise SetUpError."""
-    quiet = [] if sys.stdout.isatty() else ["--quiet"]
-    done = subprocess.run(
-        [*pip.command(python), *arguments, *quiet],
-        env=pip.environment(os.environ) | {"TMPDIR": str(wheels / "tmp")},
-        stdin=subprocess.DEVNULL,
-        stderr=subprocess.PIPE,
-        text=True,
-        errors="replace",
-        check=False,
-    )
-    if done.returncode:
-        raise explained(done.stderr)
+    """Run pip with ``wheels/tmp`` as its temporary folder, and show its progress.
+
+    Raises:
+        SetUpError: If pip fails.
+    """
+    variables = {"TMPDIR": str(wheels / "tmp"), "PYTHONUNBUFFERED": "1", "PIP_QUIET": "0"}
+    with (
+        tempfile.TemporaryFile("w+", errors="replace") as errors,
+        subprocess.Popen(
+            [*pip.command(python), *arguments, "--progress-bar", "off"],
+            env=pip.environment(os.environ) | variables,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=errors,
+            text=True,
+            errors="replace",
+        ) as process,
+    ):
+        try:
+            PipProgress(sys.stderr).follow(process.stdout or ())
+        except BaseException:
+            process.kill()
+            raise
+        if process.wait():
+            errors.seek(0)
+            raise explained(errors.read())
 
 
 def explained(pip_words: str) -> SetUpError:
