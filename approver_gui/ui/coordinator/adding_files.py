@@ -104,6 +104,12 @@ class CeremonyEventLog:
         approved = {v.voter.name: self.approved_at.get(v.voter.name, at) for v in after.votes}
         return replace(self.tell(at, Verdict.DOUBT, _RECOUNTED), approved_at=approved)
 
+    def with_votes(self, execution: Ceremony | DirectOperation, at: datetime) -> Self:
+        """Return the log with ``at`` as the time of each approval that it does not have yet."""
+        votes = execution.tally.votes if isinstance(execution, Ceremony) else ()
+        new = {vote.voter.name: at for vote in votes if vote.voter.name not in self.approved_at}
+        return replace(self, approved_at={**self.approved_at, **new}) if new else self
+
     def _with(self, more: Collection[CeremonyEvent]) -> Self:
         return replace(self, happenings=(*self.happenings, *more)[-MAX_HAPPENINGS:])
 
@@ -171,8 +177,7 @@ def first_events(deed: Ceremony | DirectOperation) -> CeremonyEventLog:
         message = say("Token issued: {groups} ...").put(
             groups=grouped_hex(deed.token.digest[:4])
         )
-        approved = {vote.voter.name: at for vote in deed.tally.votes}
-        log = replace(log.tell(at, Verdict.GOOD, message), approved_at=approved)
+        log = log.tell(at, Verdict.GOOD, message)
     return log.of_stage(None, deed.stage, at)
 
 

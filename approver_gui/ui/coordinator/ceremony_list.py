@@ -209,13 +209,13 @@ class CeremonyPageState:
         self, before: Deed | None, execution: Deed, now: datetime
     ) -> CeremonyEventLog:
         if before is None:
-            return first_events(execution)
+            return first_events(execution).with_votes(execution, now)
         chronicle = self.chronicle(execution.id)
         if before is execution:
             return chronicle
         if isinstance(before, Ceremony) and isinstance(execution, Ceremony):
             chronicle = chronicle.of_recount(before.tally, execution.tally, now)
-        return chronicle.of_stage(before.stage, execution.stage, now)
+        return chronicle.with_votes(execution, now).of_stage(before.stage, execution.stage, now)
 
     def newly_rejected(self, before: "CeremonyPageState") -> tuple[Ceremony, ...]:
         """Return the live ceremonies with a new verified rejection since ``before``."""

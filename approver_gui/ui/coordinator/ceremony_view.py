@@ -73,7 +73,7 @@ def approver_lines(
         name = seat.voter.username
         if seat.voter.name == ceremony.who.username.lower():
             name = tr("{user} (you)").format(user=name)
-        approved_at = chronicle.approved_at.get(seat.voter.name, ceremony.requested_at)
+        approved_at = chronicle.approved_at.get(seat.voter.name)
         lines.append(ApproverLine(name, *_status(seat, ceremony, approved_at, reviewed)))
     return lines
 
@@ -81,7 +81,7 @@ def approver_lines(
 def _status(
     seat: ApproverStatus,
     ceremony: Ceremony,
-    approved_at: datetime,
+    approved_at: datetime | None,
     reviewed: Mapping[str, datetime | None] | None,
 ) -> tuple[str, str, str]:
     """Return the icon name, status and detail text for an approver's row."""
@@ -97,7 +97,9 @@ def _status(
         return "stop", tr("Not accepted"), translate(seat.why)
     if seat.state is ApprovalState.WAITING:
         return _waiting(seat, ceremony, reviewed)
-    status = tr("Approved {time}").format(time=time_of_day(approved_at))
+    status = tr("Approved")
+    if approved_at:
+        status = tr("Approved {time}").format(time=time_of_day(approved_at))
     if seat.voter.username in ceremony.token_only:
         return "doubt", status, tr("Approved only the token, not the operation details")
     if ceremony.sheet is None:

@@ -648,8 +648,14 @@ def swatch(colour: Colour) -> QIcon:
     return QIcon(sample)
 
 
+def with_purpose(face: KnownCluster, name: str, purpose: str) -> str:
+    """Join a cluster's name and purpose, leaving out a name that only repeats the purpose."""
+    repeats = (face.purpose.value, purpose.partition(",")[0].casefold())
+    return purpose if name.casefold() in repeats else f"{name} \u00b7 {purpose}"
+
+
 def words_of(face: KnownCluster) -> str:
-    return f"{translate(face.words())} \u00b7 {translate(face.purpose.words())}"
+    return with_purpose(face, translate(face.words()), translate(face.purpose.words()))
 
 
 def badge_of(face: KnownCluster) -> ClusterBadge:

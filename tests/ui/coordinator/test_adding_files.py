@@ -2,6 +2,7 @@
 """Tests for importing files into ceremonies in chunks, and for the events logged."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -213,6 +214,14 @@ def test_event_log_stays_short_by_grouping_and_limiting_events():
     assert len(after.happenings) == MAX_HAPPENINGS
     assert told(after)[-1] == "It was done."
     assert after.of_stage(stage, stage, NOW) is after
+
+
+def test_approval_gets_the_time_of_its_arrival_and_not_the_time_of_the_token(coordinator):
+    ceremony = coordinator.approve(coordinator.request(), "user2")
+    arrival = ceremony.requested_at + timedelta(minutes=3)
+    log = first_events(ceremony).with_votes(ceremony, arrival)
+    assert log.approved_at == {"user2": arrival}
+    assert log.with_votes(ceremony, arrival + timedelta(minutes=1)) is log
 
 
 def test_recount_drops_approvals_that_no_longer_count(coordinator):
