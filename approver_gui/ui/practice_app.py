@@ -12,9 +12,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, cast
 
-from PySide6.QtCore import QEvent, QObject, QTimer, Signal
-from PySide6.QtGui import QHideEvent
-from PySide6.QtWidgets import QApplication
+from PySide6.QtCore import QEvent, QObject, QRect, QTimer, Signal
+from PySide6.QtGui import QCloseEvent, QHideEvent
+from PySide6.QtWidgets import QApplication, QWidget
 
 from approver_gui.airgap import Airgap
 from approver_gui.flows.files import is_live
@@ -23,6 +23,7 @@ from approver_gui.flows.practice.session import PracticeSession
 from approver_gui.settings import Settings
 from approver_gui.ui.app import catch_bugs
 from approver_gui.ui.practice_guide import PracticeGuide, PracticeSplash
+from approver_gui.ui.practice_screen import WindowArrangement
 from approver_gui.ui.theme import (
     apply_theme,
     install_translations,
@@ -36,8 +37,6 @@ if TYPE_CHECKING:
     from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
     from approver_gui.ui.window import BaseWindow
 
-SIDE_BY_SIDE_PX = 1800
-"""The screen width from which each window fills one half of the screen."""
 _SIGNAL_CHECK_MS = 250
 
 
@@ -55,7 +54,9 @@ class PracticeWindows(QObject):
         network_state: Callable[[], Airgap],
         *,
         is_alone: bool,
+        screen_area: QRect | None = None,
     ) -> None:
+        """``screen_area`` is the space for the windows. It defaults to the whole screen."""
         super().__init__()
         self._display, self._network_state = display, network_state
         self.session = (PracticeSession if is_alone else _session_class())(
@@ -63,7 +64,8 @@ class PracticeWindows(QObject):
         )
         self.guide: PracticeGuide | None = None
         self.windows: list[BaseWindow] = []
-        self._is_closing = False
+        self._is_closing, self._screen_area = False, screen_area
+        self._closed_windows: list[QWidget] = []
         self.splash = PracticeSplash(self.session, self._open)
         self.splash.show()
 
@@ -79,6 +81,7 @@ class PracticeWindows(QObject):
             journal=user.journal,
             clock=session.clock,
             look=self._network_state,
+            drives=session.drive.approver_drives,
             approving=PracticeApproveFlow(
                 user.store,
                 user.journal,
@@ -99,25 +102,28 @@ class PracticeWindows(QObject):
             cluster_session = cast("ClusterPracticeSession", session)
             guide = both.ClusterPracticeGuide(cluster_session, window, context, self._display)
             self.guide, self.windows = guide, [guide.coordinator, window]
-            self._place_side_by_side()
+        self.guide.take_over_main_buttons()
+        free = self._screen_area or window.screen().availableGeometry()
+        self.guide.arrangement = WindowArrangement(self.windows, free)
         for each in self.windows:
             each.installEventFilter(self)
-            each.show()
+        self.guide.arrangement.open()
         self.guide.start()
         self.opened.emit(window)
 
-    def _place_side_by_side(self) -> None:
-        free = self.windows[0].screen().availableGeometry()
-        if free.width() >= SIDE_BY_SIDE_PX:
-            for at, window in enumerate(self.windows):
-                window.resize(free.width() // 2, window.height())
-                window.move(free.left() + at * free.width() // 2, free.top())
-
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        guide = self.guide
+        if not (guide and guide.arrangement and isinstance(watched, QWidget)):
+            return False
+        if isinstance(event, QCloseEvent) and event.spontaneous():  # from the title bar
+            event.ignore()
+            guide.ask_to_end(watched)
+            return True
         # Minimising a window also hides it, but that event is spontaneous.
-        if isinstance(event, QHideEvent) and not event.spontaneous():
-            if self.guide:
-                self.guide.stop()
+        is_hidden = isinstance(event, QHideEvent) and not event.spontaneous()
+        if is_hidden and not guide.arrangement.is_switching:
+            self._closed_windows.append(watched)
+            guide.stop()
             QTimer.singleShot(0, self, self.close)
         return False
 
@@ -131,7 +137,7 @@ class PracticeWindows(QObject):
         self.splash.worker.finish()
         self.splash.close()
         for window in self.windows:
-            if window.isVisible():
+            if window not in self._closed_windows:
                 window.close()
         self.session.close()
         self.closed.emit()

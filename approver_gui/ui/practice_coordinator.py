@@ -2,7 +2,6 @@
 """The practice guide for both roles, which adds the coordinator's window."""
 
 from collections.abc import Callable
-from functools import partial
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.signatures import SignatureStore
@@ -13,7 +12,8 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.controller import CoordinatorController
 from approver_gui.ui.coordinator.window import CoordinatorWindow
-from approver_gui.ui.practice_guide import PracticeGuide, bring_forward
+from approver_gui.ui.practice_guide import PracticeGuide
+from approver_gui.ui.practice_lesson import LessonAction
 from approver_gui.ui.theme import tr
 from approver_gui.ui.window import BaseWindow
 
@@ -48,9 +48,15 @@ class ClusterPracticeGuide(PracticeGuide):
         session.attach(self._coordinating.flow)
         self.controller = CoordinatorController(self.coordinator, self._coordinating)
         self.controller.leave()  # closing needs no confirmation, because nothing real is lost
+        self.controller.ceremony.watch.choose(session.drive.at_coordinator)
         self._shown_ceremony = ""
         self._shown_request: object = None
         self._add_banner(self.coordinator)
+        to_coordinator, to_approver = (banner.switch for banner in self.banners)
+        to_coordinator.setText(tr("Show the coordinator"))
+        to_coordinator.clicked.connect(lambda: self.turn_to(self.coordinator))
+        to_approver.setText(tr("Show the approver"))
+        to_approver.clicked.connect(lambda: self.turn_to(approver))
 
     def _submit(
         self,
@@ -83,13 +89,15 @@ class ClusterPracticeGuide(PracticeGuide):
             if (batch := self.session.batch) and batch.has(ceremony):
                 self.controller.sign_together(batch)
             self.controller.show_ceremony(ceremony.id)
-        if self.progress.stage is PracticeStage.APPROVED is not before.stage:
-            bring_forward(self.coordinator)
+        stage = self.progress.stage
+        is_coordinators = stage in (PracticeStage.COPY, PracticeStage.APPROVED)
+        if stage is not before.stage and (
+            is_coordinators or before.stage is PracticeStage.CARRY_REPLY
+        ):
+            self.turn_to(self.coordinator)
 
-    def _instruction(self) -> tuple[str, str, Callable[[], object] | None]:
-        if self.progress.stage is PracticeStage.APPROVED:
-            text = tr(
-                "Your approval completed the quorum. Next, the coordinator has the HSM sign."
-            )
-            return text, tr("Sign with the HSM"), partial(self._act, self.session.execute)
-        return super()._instruction()
+    def _perform(self, action: LessonAction | None) -> None:
+        if action is LessonAction.EXECUTE:
+            self._act(self.session.execute)
+        else:
+            super()._perform(action)

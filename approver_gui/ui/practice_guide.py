@@ -3,21 +3,29 @@
 
 from collections.abc import Callable, Sequence
 from functools import partial
+from typing import TYPE_CHECKING, cast
 
-from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QDialog, QWidget
+from PySide6.QtCore import QObject, Qt
+from PySide6.QtWidgets import QDialog, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.practice.samples import SAMPLES, available_samples
 from approver_gui.flows.practice.session import PracticeProgress, PracticeSession, PracticeStage
 from approver_gui.text import Sentence
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.approver.window import ApproverController
-from approver_gui.ui.layouts import hbox, vbox
-from approver_gui.ui.panels import Panel, show_bug, show_error
+from approver_gui.ui.dialogs import TaskDialog
+from approver_gui.ui.layouts import FlowLayout, vbox
+from approver_gui.ui.panels import MessagePanel, Panel, show_bug, show_error
+from approver_gui.ui.practice_lesson import LessonAction, LessonStep, lesson_step
 from approver_gui.ui.theme import apply_style_sheet, tr, translate
-from approver_gui.ui.widgets import Label, button, progress_bar
+from approver_gui.ui.widgets import Label, button, progress_bar, set_property
 from approver_gui.ui.window import BaseWindow
 from approver_gui.ui.worker import BackgroundSearch, Timer, Worker
+
+if TYPE_CHECKING:
+    from approver_gui.ui.approver.window import ApproverController
+    from approver_gui.ui.practice_screen import WindowArrangement
 
 POLL_MS = 400
 
@@ -53,17 +61,64 @@ class PracticeSplash(QWidget):
         message.finished.connect(self.close)
 
 
+def omissions(session: PracticeSession) -> str:
+    """Describe the parts of practice that cannot run on this computer."""
+    notes = []
+    if type(session) is PracticeSession:
+        notes.append(
+            tr(
+                "The coordinator's window is not available on this computer, so practice"
+                " simulates the coordinator and leaves out the HSM's signature and the receipt."
+            )
+        )
+    if len(available_samples()) < len(SAMPLES):
+        notes.append(tr("The transaction sample is left out, because it needs pycryptodome."))
+    return " ".join(notes)
+
+
 class PracticeBanner(Panel):
     """A banner that marks a window as practice and shows the next step."""
 
     def __init__(self, window: BaseWindow) -> None:
         super().__init__("tint", tr("Practice"))
         self.title, self.text = Label(tr("Practice"), role="accent"), Label(wrap=True)
-        self.step, self.skip = button(""), button(tr("Skip"), role="link")
-        parts = (self.title, self.text, self.skip, self.step)
-        self.setLayout(hbox(*parts, spacing=12, margin=(12, 4, 8, 4), grows=1))
+        self.words, self.note = Label(role="strong", wrap=True), Label(role="small", wrap=True)
+        self.step, self.other = button("", role="primary"), button("")
+        self.skip, self.switch = button(tr("Skip"), role="link"), button("", role="link")
+        self.end = button(tr("End practice"), role="link")
+        links, answers = (self.switch, self.skip, self.end), (self.other, self.step)
+        controls = FlowLayout(self.title, *links, *answers, apart=len(answers))
+        vbox(self, controls, self.text, self.words, self.note, spacing=2, margin=(12, 4, 8, 6))
+        for part in (self.words, self.note, self.other, self.switch):
+            part.hide()
         window.above.insertLayout(0, vbox(None, self, margin=(24, 6, 24, 0)))
         window.setWindowTitle(tr("Practice: {title}").format(title=window.windowTitle()))
+
+
+class PracticeEndDialog(TaskDialog):
+    """The dialog that ends practice and suggests the next step for each role."""
+
+    has_badge, enter_acts = False, True
+
+    def __init__(self, left_out: str, parent: QWidget | None) -> None:
+        super().__init__(tr("After practice: your next step"), tr("End practice"), parent)
+        approver = tr(
+            "Create your key. Open Approver GUI outside practice, choose 'Create my key', and"
+            " register the key with your coordinator."
+        )
+        coordinator = tr(
+            "Set up a cluster. On Linux, run approver-gui --coordinator and choose 'Set up a"
+            " new cluster'. You can rehearse the set-up without an AWS account."
+        )
+        self.put_above(
+            MessagePanel("next", tr("If you approve requests"), approver),
+            MessagePanel("next", tr("If you coordinate"), coordinator),
+        )
+        self.note(f"{tr('The practice keys and files will be deleted.')} {left_out}".strip())
+        self.cancel.setText(tr("Keep practising"))
+
+    def act(self) -> None:
+        self.succeed()
 
 
 class PracticeGuide(QObject):
@@ -74,15 +129,29 @@ class PracticeGuide(QObject):
     ) -> None:
         super().__init__(approver)
         self.session, self.approver, self._context = session, approver, context
+        self._approving = cast("ApproverController", approver.controller)
         self.progress = PracticeProgress(0, PracticeStage.REVIEW)
         self.banners: list[PracticeBanner] = []
+        self.arrangement: WindowArrangement | None = None
         self._worker = Worker(self)
         self._worker.crashed.connect(context.worker.crashed)
         self._pending = 0
         self._is_acting = False
+        self._answer: LessonAction | None = None  # about the words of the current request
+        self._main_buttons: Sequence[QPushButton] = ()
+        self._left_out = omissions(session)
         self._timer = Timer(self, POLL_MS, self._poll)
         self._add_banner(approver)
         context.lock_changed.connect(self._unlock)
+        self._approving.approve.state_changed.connect(self._render)
+
+    def take_over_main_buttons(self) -> None:
+        """Make the main button of the approver's result views continue the lesson."""
+        page = self._approving.approve
+        self._main_buttons = page.done.next, page.receipt.next
+        for main in self._main_buttons:
+            main.clicked.disconnect()
+            main.clicked.connect(self._on_main_button)
 
     def start(self) -> None:
         self._unlock()
@@ -94,8 +163,10 @@ class PracticeGuide(QObject):
 
     def _add_banner(self, window: BaseWindow) -> None:
         banner = PracticeBanner(window)
-        banner.step.clicked.connect(self._on_step)
-        banner.skip.clicked.connect(self._next_sample)
+        banner.step.clicked.connect(lambda: self._perform(self.step.action))
+        banner.other.clicked.connect(lambda: self._perform(self.step.other))
+        banner.skip.clicked.connect(lambda: self._perform(LessonAction.NEXT))
+        banner.end.clicked.connect(lambda: self.ask_to_end(window))
         self.banners.append(banner)
 
     def _unlock(self) -> None:
@@ -141,8 +212,8 @@ class PracticeGuide(QObject):
 
         def done(progress: PracticeProgress) -> None:
             before, self.progress = self.progress, progress
-            finish()
             self._show_progress(before)
+            finish()
 
         def failed(error: ApproverError) -> None:
             self._timer.stop()  # until the next step, so that the error is shown only once
@@ -153,19 +224,63 @@ class PracticeGuide(QObject):
         self._submit(job, done, failed)
 
     def _show_progress(self, before: PracticeProgress) -> None:
-        controller = self.approver.controller
-        if before.index != self.progress.index and isinstance(controller, ApproverController):
-            controller.approve.clear_queue()  # it may hold a skipped sample
-        if self.progress.delivered:
-            self.approver.open_files(self.progress.delivered)
-            bring_forward(self.approver)
+        progress = self.progress
+        if before.attempt != progress.attempt:
+            self._answer = None
+            self._approving.approve.clear_queue()  # it may contain a skipped sample
+        if progress.delivered:
+            self.approver.open_files(progress.delivered)
+            self.turn_to(self.approver)
+        elif (before.stage, progress.stage) == (
+            PracticeStage.CARRY_REQUEST,
+            PracticeStage.REVIEW,
+        ):
+            self._approving.at_tokens().show_list()
+            self.turn_to(self.approver)
+        elif before.stage is PracticeStage.CARRY_REPLY is not progress.stage:
+            self._approving.approve.clear_queue()  # its files were on the drive
 
-    def _next_sample(self) -> None:
-        self._act(partial(self.session.offer, self.progress.index + 1))
+    def turn_to(self, window: QWidget) -> None:
+        if self.arrangement:
+            self.arrangement.turn_to(window)
+            self._render()
 
-    def _on_step(self) -> None:
-        if action := self._instruction()[2]:
-            action()
+    def ask_to_end(self, window: QWidget) -> None:
+        """Suggest the next steps, and close the practice windows if the user agrees."""
+        dialog = PracticeEndDialog(self._left_out, window)
+        dialog.accepted.connect(window.close, Qt.ConnectionType.QueuedConnection)
+        dialog.open()
+
+    def _on_main_button(self) -> None:
+        if not self._is_acting:
+            self._perform(self.step.action)
+
+    def _perform(self, action: LessonAction | None) -> None:
+        session, progress, page = self.session, self.progress, self._approving.approve
+        jobs: dict[LessonAction | None, Callable[[], object]] = {
+            LessonAction.COPY: session.copy_to_drive,
+            LessonAction.CARRY_REQUEST: session.drive.carry_to_approver,
+            LessonAction.CARRY_REPLY: session.drive.carry_to_coordinator,
+            LessonAction.GET_TOKEN: session.issue_token,
+            LessonAction.RETRY: partial(session.offer, progress.index),
+            LessonAction.NEXT: partial(session.offer, progress.index + 1),
+        }
+        if action in jobs:
+            self._act(jobs[action])
+        elif action in (LessonAction.WORDS_MATCH, LessonAction.WORDS_DIFFER):
+            self._answer = action
+            self.turn_to(self.approver)
+            self._render()
+        elif action is LessonAction.END:
+            shown = next(banner for banner in self.banners if banner.isVisible())
+            self.ask_to_end(shown.window())
+        else:
+            self.turn_to(self.approver)
+            self._approving.at_tokens()
+            if action is LessonAction.OPEN and progress.path:
+                page.open_files([progress.path])
+            elif action is LessonAction.REJECT:
+                page.decisions.ask_to_reject(page.state)
 
     # --- Rendering ---
 
@@ -173,44 +288,50 @@ class PracticeGuide(QObject):
     def _has_next(self) -> bool:
         return self.progress.index + 1 < len(self.session.samples)
 
-    def _instruction(self) -> tuple[str, str, Callable[[], object] | None]:
-        """Return the banner's text, and the label and action of its button."""
-        stage, sample = self.progress.stage, self.session.samples[self.progress.index]
-        if stage is PracticeStage.REVIEW:
-            text = tr(
-                "Nothing here is real. In the approver's window, accept or reject the request."
-            )
-            return text, "", None
-        if stage is PracticeStage.CONFIRM:
-            return tr("The token has arrived. Confirm it in the approver's window."), "", None
-        if stage is PracticeStage.ACCEPTED and not sample.is_tampered:
-            text = tr("You accepted the request. Next, the coordinator requests the token.")
-            return text, tr("Get the token"), partial(self._act, self.session.issue_token)
-        result = tr("You approved it.")
-        if stage is PracticeStage.REJECTED:
-            result = tr("You caught it.") if sample.is_tampered else tr("You rejected it.")
-        elif sample.is_tampered:
-            result = tr("You accepted a request that had been tampered with.")
-        text = f"{result} {translate(sample.lesson)}"
-        if self._has_next:
-            return text, tr("Next sample"), self._next_sample
-        return text, tr("End practice"), self.approver.close
+    @property
+    def step(self) -> LessonStep:
+        """The step that the banners show."""
+        progress, state = self.progress, self._approving.approve.state
+        return lesson_step(
+            self.session.samples[progress.index],
+            progress.stage,
+            is_open=isinstance(state, TokenOpened) and state.path == progress.path,
+            answer=self._answer,
+            has_next=self._has_next,
+        )
 
     def _render(self) -> None:
-        text, label, action = self._instruction()
+        step, progress = self.step, self.progress
         title = tr("Practice {number} of {count}").format(
-            number=self.progress.index + 1, count=len(self.session.samples)
+            number=progress.index + 1, count=len(self.session.samples)
         )
+        is_first = progress.attempt <= 1 and progress.stage is PracticeStage.REVIEW
+        if is_first:
+            title = tr("{title}: nothing here is real").format(title=title)
+        words = ""
+        if step.shows_words and not any(other.isVisible() for other in self.banners[1:]):
+            words = tr("The coordinator reads out: {words}")
+            words = words.format(words=" \u00b7 ".join(progress.words))
         for banner in self.banners:
+            is_approver = banner.window() is self.approver
+            banner.set_kind(step.kind)
             banner.title.show_text(title)
-            banner.text.show_text(text)
-            banner.step.setText(label)
-            banner.step.setVisible(action is not None)
-            banner.skip.setVisible(self._has_next and action != self._next_sample)
-            for control in (banner.step, banner.skip):
+            set_property(banner.title, "role", "accent" if step.kind == "tint" else step.kind)
+            banner.text.show_text(step.text)
+            banner.words.tell(words if is_approver else "")
+            banner.note.tell(self._left_out if is_first and self._answer is None else "")
+            banner.step.setText(step.action.label())
+            # The approver decides with the buttons of the page.
+            is_on_page = is_approver and self._approving.approve.isVisible()
+            banner.step.setVisible(not (is_on_page and step.action is LessonAction.DECIDE))
+            # Neither answer about the words is recommended.
+            set_property(banner.step, "role", "" if step.other else "primary")
+            banner.other.setText(step.other.label() if step.other else "")
+            banner.other.setVisible(step.other is not None)
+            banner.skip.setVisible(self._has_next and step.action is not LessonAction.NEXT)
+            banner.end.setVisible(step.action is not LessonAction.END)
+            banner.switch.setVisible(bool(self.arrangement and self.arrangement.takes_turns))
+            for control in (banner.step, banner.other, banner.skip):
                 control.setEnabled(not self._is_acting)
-
-
-def bring_forward(window: QWidget) -> None:
-    window.raise_()
-    window.activateWindow()
+        for main in self._main_buttons:
+            main.setText(step.action.label())

@@ -30,7 +30,7 @@ def activity_of(pip_line: str) -> str:
 
 
 class PipProgress:
-    """A progress display: one changing line at a terminal, or one line per activity in a log."""
+    """A display with one changing line at a terminal, or one line per activity in a log."""
 
     def __init__(self, output: TextIO) -> None:
         self._output, self._is_terminal = output, output.isatty()

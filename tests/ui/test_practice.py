@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QRect, Qt
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import detect_airgap
@@ -23,23 +23,34 @@ from approver_gui.keys.store import Protection
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
+from approver_gui.text import SHOWN_WORDS, to_pgp_words
+from approver_gui.ui.blocks import ComparisonPhrase
 from approver_gui.ui.practice_app import PracticeWindows
+from approver_gui.ui.practice_guide import PracticeEndDialog
+from approver_gui.ui.practice_lesson import LessonAction
+from approver_gui.ui.practice_screen import halves
 from tests.builders import a_file, a_registration_token
 from tests.flows.approving.operation import lay
 from tests.flows.harness import pem_of
 from tests.keys.stand_ins import a_key, secret
 
 TIMEOUT_MS = 60_000
+CARRIED, TAMPERED, REPLACED, CERTIFICATE, TRANSACTION = range(1, 6)
 needs_coordinator = pytest.mark.linux_only("the coordinator requires Linux")
 
 
 class Player:
     """A user who plays the samples and counts their clicks."""
 
-    def __init__(self, qtbot, folder: Path, *, is_alone: bool) -> None:
+    def __init__(self, qtbot, folder: Path, *, is_alone: bool, width: int = 1024) -> None:
         self.qtbot, self.clicks = qtbot, 0
         self.practice = PracticeWindows(
-            folder, Settings(), lambda: datetime.now(UTC), detect_airgap, is_alone=is_alone
+            folder,
+            Settings(),
+            lambda: datetime.now(UTC),
+            detect_airgap,
+            is_alone=is_alone,
+            screen_area=QRect(0, 0, width, 900),
         )
         self.wait(lambda: self.practice.guide)
         self.guide = self.practice.guide
@@ -69,6 +80,37 @@ class Player:
     def dialog(self):
         self.wait(QApplication.activeModalWidget)
         return QApplication.activeModalWidget()
+
+    @property
+    def shown_banner(self):
+        return next(banner for banner in self.guide.banners if banner.isVisible())
+
+    def take_step(self, action: LessonAction, button=None) -> None:
+        self.wait(lambda: self.guide.step.action is action)
+        button = button or self.shown_banner.step
+        self.wait(lambda: button.text() == action.label())
+        self.click(button)
+
+    def skip_to(self, index: int) -> None:
+        for at in range(self.guide.progress.index + 1, index + 1):
+            self.click(self.shown_banner.skip)
+            self.wait(lambda at=at: self.guide.progress.index == at)
+        if not self.practice.session.sample.is_carried:
+            self.wait(lambda: self.guide.step.action is LessonAction.WORDS_MATCH)
+
+    def accept(self) -> None:
+        self.click(self.page.review.approve)
+        self.click(self.dialog().primary)
+
+    def reject(self, button) -> None:
+        self.click(button)
+        dialog = self.dialog()
+        self.qtbot.keyClicks(dialog.reason, "Not what I expected")
+        self.click(dialog.primary)
+        self.reach(PracticeStage.REJECTED)
+
+    def shown_words(self) -> tuple[str, ...]:
+        return to_pgp_words(self.page.state.comparison_digest)[:SHOWN_WORDS]
 
     def approve_first_sample(self) -> None:
         assert self.page.state.verdict is Verdict.GOOD, self.page.state.findings
@@ -107,39 +149,120 @@ def test_first_sample_takes_at_most_five_clicks_in_approver_only_practice(alone)
 
 
 def test_rejecting_the_tampered_sample_explains_the_changed_account(alone):
-    alone.click(alone.banner.skip)
-    alone.wait_for_request("suppliers")
+    alone.skip_to(TAMPERED)
     assert alone.page.state.verdict is Verdict.DOUBT
-    alone.click(alone.page.review.reject)
-    dialog = alone.dialog()
-    alone.qtbot.keyClicks(dialog.reason, "One account has changed")
-    alone.click(dialog.primary)
-    alone.reach(PracticeStage.REJECTED)
+    alone.reject(alone.page.review.reject)
     assert "You caught it. The account of Placeholder" in alone.banner.text.text()
-    alone.click(alone.banner.step)
-    alone.wait_for_request("SHA256SUMS")
-    assert alone.page.state.verdict is Verdict.GOOD, alone.page.state.findings
 
 
-def test_sample_can_be_accepted_after_others_were_skipped(alone):
-    for name in ("suppliers", "SHA256SUMS"):
-        alone.click(alone.banner.skip)
-        alone.wait_for_request(name)
-    alone.click(alone.page.review.approve)
-    alone.click(alone.dialog().primary)
-    alone.reach(PracticeStage.ACCEPTED)
-    assert alone.practice.session.user.journal.find(Act.REQUEST_ACCEPTED)
-
-
-def test_practice_explains_the_tampering_even_if_the_tampered_sample_is_accepted(alone):
-    alone.click(alone.banner.skip)
-    alone.wait_for_request("suppliers")
+def test_accepting_the_tampered_sample_is_a_mistake_that_can_be_repeated(alone):
+    alone.skip_to(TAMPERED)
     user, opened = alone.practice.session.user, alone.page.state
     decision = Decision(user.name, user.name, "crypto-user", "It looked right to me")
     signed = user.flow.approve(opened, decision, user.passphrase(), keep_unlocked=False)
     user.flow.save(signed, user.flow.propose_path(opened, user.name))
     alone.reach(PracticeStage.ACCEPTED)
-    assert "tampered with. The account of Placeholder" in alone.banner.text.text()
+    assert alone.banner.property("panel") == "stop"
+    assert "would have been paid to a fraudster" in alone.banner.text.text()
+    alone.take_step(LessonAction.RETRY)
+    alone.wait(lambda: alone.guide.step.action is LessonAction.WORDS_MATCH)
+    concerns = [
+        [f.check_id for f in state.findings if f.verdict is not Verdict.GOOD]
+        for state in (opened, alone.page.state)
+    ]
+    assert concerns[0] == concerns[1]
+    alone.reject(alone.page.review.reject)
+    assert alone.banner.property("panel") == "good"
+
+
+def test_wrong_answer_about_matching_words_is_corrected(alone):
+    assert " \u00b7 ".join(alone.shown_words()) in alone.banner.words.text()
+    assert "simulates the coordinator" in alone.banner.note.text()
+    alone.click(alone.banner.other)
+    assert alone.banner.text.text().startswith("Look again")
+    alone.take_step(LessonAction.WORDS_MATCH)
+    assert alone.banner.text.text().startswith("Correct")
+
+
+def test_accepting_the_replaced_request_is_a_mistake(alone):
+    alone.skip_to(REPLACED)
+    assert alone.page.state.verdict is Verdict.GOOD, alone.page.state.findings
+    alone.take_step(LessonAction.WORDS_MATCH)
+    assert "Look again: the words differ" in alone.banner.text.text()
+    alone.accept()
+    alone.take_step(LessonAction.RETRY, alone.page.done.next)
+    alone.take_step(LessonAction.WORDS_MATCH)
+
+
+@needs_coordinator
+def test_windows_side_by_side_show_different_words_only_for_the_replaced_request(
+    qtbot, tmp_path
+):
+    player = Player(qtbot, tmp_path, is_alone=False, width=1920)
+    coordinator, approver = player.practice.windows
+
+    def coordinator_words() -> list[tuple[str, ...]]:
+        return [p.words for p in coordinator.findChildren(ComparisonPhrase) if p.isVisible()]
+
+    try:
+        assert coordinator.isVisible()
+        assert approver.isVisible()
+        assert not coordinator.frameGeometry().intersects(approver.frameGeometry())
+        player.wait(lambda: coordinator_words() == [player.shown_words()])
+        assert player.banner.words.isHidden()
+        player.skip_to(REPLACED)
+        player.wait(lambda: coordinator_words() == [player.guide.progress.words])
+        assert player.shown_words() != player.guide.progress.words
+        player.click(player.banner.other)
+        player.reject(player.banner.step)
+        assert "You caught it" in player.banner.text.text()
+    finally:
+        player.practice.close()
+
+
+@pytest.mark.parametrize(
+    ("width", "platform", "count"), [(1920, "xcb", 2), (1024, "xcb", 0), (1920, "wayland", 0)]
+)
+def test_windows_take_turns_if_they_cannot_be_placed(qapp, width, platform, count):
+    assert len(halves(QRect(0, 0, width, 600), platform)) == count
+
+
+@pytest.mark.parametrize("mode", ["alone", pytest.param("both", marks=needs_coordinator)])
+def test_request_and_reply_are_carried_on_the_practice_drive(request, mode):
+    player = request.getfixturevalue(mode)
+    session = player.practice.session
+    player.skip_to(CARRIED)
+    player.reach(PracticeStage.COPY)
+    player.take_step(LessonAction.COPY)
+    player.reach(PracticeStage.CARRY_REQUEST)
+    assert not player.guide.approver.controller.context.drives()
+    player.take_step(LessonAction.CARRY_REQUEST)
+    player.wait(lambda: any(row.is_open for row in player.page.finder.files))
+    player.take_step(LessonAction.OPEN)
+    player.take_step(LessonAction.WORDS_MATCH)
+    assert player.shown_words() == player.guide.progress.words
+    player.accept()
+    player.reach(PracticeStage.CARRY_REPLY)
+    (reply,) = session.drive.at_approver.glob("key-usage-*/*.alex.signed*")
+    if mode == "both":
+        replies = len(session.request.request.signatures)
+    player.take_step(LessonAction.CARRY_REPLY, player.page.done.next)
+    player.reach(PracticeStage.ACCEPTED)
+    assert not reply.exists()
+    if mode == "both":
+        assert len(session.request.request.signatures) == replies + 1
+    assert [window.isVisible() for window in player.practice.windows].count(True) == 1
+    player.take_step(LessonAction.GET_TOKEN)
+    player.wait(lambda: player.page.confirming)
+    assert player.shown_words() == player.guide.progress.words
+
+
+def test_ending_practice_suggests_the_next_steps(alone):
+    alone.click(alone.banner.end)
+    dialog = alone.dialog()
+    assert isinstance(dialog, PracticeEndDialog)
+    with alone.qtbot.waitSignal(alone.practice.closed):
+        alone.click(dialog.primary)
 
 
 @needs_coordinator
@@ -147,15 +270,18 @@ def test_practice_with_both_roles_ends_with_a_receipt_and_refuses_other_clusters
     both, tmp_path
 ):
     assert [w.windowTitle().startswith("Practice") for w in both.practice.windows] == [True] * 2
+    assert both.guide.coordinator.cluster.text().count("rehearsal") == 1
     both.approve_first_sample()
     assert 1 + both.clicks <= 5  # Start practice is the first click
     both.reach(PracticeStage.APPROVED)
     both.click(both.guide.banners[1].step)
     both.reach(PracticeStage.FINISHED)
     both.wait(lambda: both.page.match)
-    both.click(both.banner.step)
-    both.wait_for_request("suppliers")
-    assert both.page.state.verdict is Verdict.DOUBT
+    ceremony = both.practice.session.ceremony
+    times = both.guide.controller.ceremony.board.chronicle(ceremony.id).approved_at
+    assert ceremony.requested_at <= times["robin"] < times["alex"]
+    both.take_step(LessonAction.NEXT, both.page.receipt.next)
+    both.reach(PracticeStage.COPY)
     with pytest.raises(RefusedError, match="only its own cluster"):
         both.practice.session.open_hsm(Embedded(tmp_path / "other.cluster"))
 
@@ -167,16 +293,9 @@ def test_certificate_sample_is_signed_after_a_payment_sample(both):
     both.click(both.guide.banners[1].step)
     both.reach(PracticeStage.FINISHED)
     both.wait(lambda: both.page.match)
-    both.click(both.banner.step)
-    for name in ("suppliers", "SHA256SUMS"):
-        both.wait_for_request(name)
-        both.click(both.page.review.reject)
-        dialog = both.dialog()
-        both.qtbot.keyClicks(dialog.reason, "Not expected today")
-        both.click(dialog.primary)
-        both.reach(PracticeStage.REJECTED)
-        both.click(both.banner.step)
-    both.wait_for_request("issuing-ca")
+    both.take_step(LessonAction.NEXT)
+    both.reach(PracticeStage.COPY)
+    both.skip_to(CERTIFICATE)
     headline = both.page.review.summary.headline.text()
     assert headline.endswith("can issue only end-entity certificates under example.com")
     both.approve_first_sample()
@@ -228,9 +347,7 @@ def test_practice_refuses_real_files_even_in_its_own_folder(request, mode):
 
 def accept_transaction(player: Player) -> None:
     """Skip to the last sample, tick its new payee, accept it and confirm its token."""
-    for name in ("suppliers", "SHA256SUMS", "issuing-ca", "safe-payment"):
-        player.click(player.banner.skip)
-        player.wait_for_request(name)
+    player.skip_to(TRANSACTION)
     review, opened = player.page.review, player.page.state
     assert review.headline.text().startswith("Pay 12,500 USDC to\n0x")
     assert [f.check_id for f in opened.findings if f.verdict is not Verdict.GOOD] == ["X13"]

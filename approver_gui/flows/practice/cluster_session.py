@@ -21,6 +21,7 @@ from approver_gui.flows.ceremony.ceremony import (
     SignedOut,
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.operation_folders import send_requests
 from approver_gui.flows.ceremony.operations import NewKeyConfig, SignPayload
 from approver_gui.flows.ceremony.payload import of_bytes, of_data
 from approver_gui.flows.ceremony.review_requests import (
@@ -105,7 +106,8 @@ class ClusterPracticeSession(PracticeSession):
 
     After :meth:`prepare`, pass the coordinator's flow to :meth:`attach`, and call the other
     methods only from that flow's thread. Two of three approvals are needed. One colleague
-    confirms each token, so the user's approval completes the quorum.
+    accepts each request and confirms each token,
+    so the user's approval completes the quorum.
     """
 
     request: StoredRequest | None = None
@@ -241,7 +243,14 @@ class ClusterPracticeSession(PracticeSession):
     def _send(self, file: SampleFile, reason: str) -> OperationRequest:
         operation = self._operation(file)
         (self.request,) = self._reviews.create(self._flow, [operation], reason, REVIEW_PERIOD)
+        self._present_request(self._send_request(self.request))
         return self.request.sheet
+
+    def copy_to_drive(self) -> None:
+        if self.request:
+            send_requests(
+                self._reviews, [self.request], self.drive.at_coordinator, self._journal
+            )
 
     def issue_token(self) -> None:
         if self.request is None:
@@ -294,8 +303,9 @@ class ClusterPracticeSession(PracticeSession):
         state = self._logged_in()
         for stored in self._reviews.open_requests(state.face).requests:
             if stored.id not in self._sent:
-                self._send_request(stored)
-            if replies := self._replies_in(self._sent[stored.id]):
+                self._deliver(self._send_request(stored))
+            carried = self.drive.at_coordinator.glob(f"*-{stored.operation_id}")
+            if replies := self._replies_in(self._sent[stored.id], *carried):
                 (updated,) = self._reviews.add_replies([stored], replies, state.roster).requests
                 if self.request and self.request.id == updated.id:
                     self.request = updated
@@ -326,12 +336,12 @@ class ClusterPracticeSession(PracticeSession):
             RequestStore.of(self.coordinator_places), self._journal, self.clock
         )
 
-    def _send_request(self, stored: StoredRequest) -> None:
+    def _send_request(self, stored: StoredRequest) -> Path:
+        """Write a request, have a colleague answer it, and return its path."""
         folder = self._sent[stored.id] = self._folder_for(stored.sheet.work)
-        (path,) = self._reviews.write([stored], folder)
-        for colleague in self._colleagues:
-            self._reply(colleague, path)
-        self._deliver(path)
+        (path,) = self._reviews.write([stored], folder, by_id=True)
+        self._reply(self._colleagues[0], path)
+        return path
 
     def _send_token(self, ceremony: Ceremony) -> None:
         folder = self._sent[ceremony.id] = self.exchange / f"token-{ceremony.id[:8]}"
@@ -341,7 +351,8 @@ class ClusterPracticeSession(PracticeSession):
             ceremony.original, folder, self._journal, ceremony.id, together=attached
         )
         self._reply(self._colleagues[0], token.path)
-        self._deliver(token.path)
+        is_current = (current := self.ceremony) and current.id == ceremony.id
+        (self._present if is_current else self._deliver)(token.path)
 
     def _reply(self, colleague: PracticeApprover, path: Path) -> None:
         """Sign a file as a simulated colleague, unless a check finds a problem.
@@ -357,9 +368,10 @@ class ClusterPracticeSession(PracticeSession):
             signed = flow.approve(opened, decision, colleague.passphrase(), keep_unlocked=False)
             flow.save(signed, flow.propose_path(opened, colleague.name))
 
-    def _replies_in(self, folder: Path) -> list[tuple[str, bytes]]:
+    def _replies_in(self, *folders: Path) -> list[tuple[str, bytes]]:
         paths = sorted(
             path
+            for folder in folders
             for pattern in ("*.signed*.json", "*.rejected*.json")
             for path in folder.glob(pattern)
             if path not in self._seen and not path.name.startswith(".")

@@ -62,6 +62,10 @@ class PracticeSample:
     lesson: Sentence  # shown after the decision
     previous: Callable[[date], SampleFile] | None = None  # builds last month's approved file
     is_tampered: bool = False
+    consequence: Sentence | None = None  # the result of approving a tampered request
+    # builds the file that the approver receives instead of the coordinator's
+    substitute: Callable[[date], SampleFile] | None = None
+    is_carried: bool = False  # the user carries the request and the reply on the practice drive
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,12 +149,23 @@ def _suppliers_with_changed_account(today: date) -> SampleFile:
     return _payment_file("suppliers", today, payments)
 
 
-def _release(today: date) -> SampleFile:
-    version = f"{today.year}.{today.month}.0"
+def _release(today: date, patch: int = 0) -> SampleFile:
+    version = f"{today.year}.{today.month}.{patch}"
     endings = (".tar.gz", "-amd64.deb", "-arm64.deb", "-setup.exe")
     names = [f"example-app-{version}{ending}" for ending in endings]
     lines = (f"{hashlib.sha256(name.encode()).hexdigest()}  {name}\n" for name in names)
     return SampleFile("SHA256SUMS", "".join(lines).encode())
+
+
+def _update(today: date) -> SampleFile:
+    return _release(today, patch=1)
+
+
+def _update_with_other_installer(today: date) -> SampleFile:
+    file = _update(today)
+    *lines, installer = file.data.splitlines(keepends=True)
+    other = hashlib.sha256(installer).hexdigest().encode()
+    return replace(file, data=b"".join((*lines, other, installer[len(other) :])))
 
 
 def _sequence(*parts: bytes | str) -> bytes:
@@ -226,6 +241,12 @@ SAMPLES = (
         previous=_salaries,
     ),
     PracticeSample(
+        say("Checksums for the new release of Example App"),
+        _release,
+        say("This request was genuine. Always compare real checksums with the build."),
+        is_carried=True,
+    ),
+    PracticeSample(
         say("Monthly supplier invoices"),
         _suppliers_with_changed_account,
         say(
@@ -234,11 +255,20 @@ SAMPLES = (
         ),
         previous=_suppliers,
         is_tampered=True,
+        consequence=say(
+            "With one more approval, this invoice would have been paid to a fraudster."
+        ),
     ),
     PracticeSample(
-        say("Checksums for the new release of Example App"),
-        _release,
-        say("This request was genuine. Always compare real checksums with the build."),
+        say("Checksums for a security update of Example App"),
+        _update,
+        say(
+            "The request was replaced on its way to you. Every check passed, and only the"
+            " words showed that it was not the coordinator's request."
+        ),
+        is_tampered=True,
+        consequence=say("You could have helped to sign an attacker's installer."),
+        substitute=_update_with_other_installer,
     ),
     PracticeSample(
         say("Certificate for the issuing CA of example.com"),

@@ -18,8 +18,16 @@ from pathlib import Path
 
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.folder_search import find_related_files
 from approver_gui.flows.approving.sheet import sheet_path_for
 from approver_gui.flows.files import read_file, write_file
+from approver_gui.flows.operation_names import (
+    folder_name,
+    labelled_id,
+    operation_id,
+    request_name,
+)
+from approver_gui.flows.practice.drive import PracticeDrive
 from approver_gui.flows.practice.samples import (
     MONTH,
     PracticeSample,
@@ -33,7 +41,7 @@ from approver_gui.signing.checks import SERVICE_CODES, TOKEN_LIFE
 from approver_gui.signing.key_file import Argon2Parameters
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import MAX_FILE_BYTES
-from approver_gui.text import Sentence, say
+from approver_gui.text import SHOWN_WORDS, Sentence, say, to_pgp_words
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.codec import Token, digests, parse
 from approver_gui.tokens.content import content_facts
@@ -60,6 +68,7 @@ _WALLET_KEY = bytes.fromhex(  # the SubjectPublicKeyInfo of the base point of se
     "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798"
     "483ada7726a3c4655da4fbfc0e1108a8fd17b448a68554199c47d08ffb10d4b8"
 )
+_DECISIONS = Act.REQUEST_ACCEPTED, Act.TOKEN_SIGNED, Act.TOKEN_REJECTED
 _RECORD = struct.Struct(">HHIQ16s32sQQ")
 
 
@@ -72,6 +81,10 @@ class PracticeStage(Enum):
     APPROVED = auto()  # the operation can be executed
     FINISHED = auto()
     REJECTED = auto()
+    # The stages of a sample that the user carries on the practice drive:
+    COPY = auto()
+    CARRY_REQUEST = auto()
+    CARRY_REPLY = auto()
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +94,9 @@ class PracticeProgress:
     index: int
     stage: PracticeStage
     delivered: tuple[Path, ...] = ()  # new files for the approver's window
+    words: tuple[str, ...] = ()  # the coordinator's words for the current request or token
+    path: Path | None = None  # the current request or token, if the approver can reach it
+    attempt: int = 0  # increases whenever a sample is offered
 
 
 class PracticeApprover:
@@ -114,7 +130,12 @@ class PracticeSession:
     ) -> None:
         self.folder, self.clock, self.samples = folder, clock, samples or available_samples()
         self.exchange = folder / "exchange"
+        self.drive = PracticeDrive(folder, translate(say("Practice drive")))
         self.index = 0
+        self._attempt = self._last_entry = 0
+        self._words: tuple[str, ...] = ()
+        self._path: Path | None = None
+        self._is_carrying = False
         self._translate = translate
         self._sheet: OperationRequest | None = None
         self._has_token = False
@@ -127,6 +148,7 @@ class PracticeSession:
         yield say("Creating practice keys...")
         self.user = PracticeApprover(USER, self.folder, self.clock)
         self.exchange.mkdir()
+        self.drive.create()
         yield from self._prepare_coordinator()
         yield say("Preparing the sample requests...")
         self._record_history()
@@ -140,17 +162,85 @@ class PracticeSession:
         """Return whether this session sent the token or request. Any thread may call this."""
         return all(digest in self._own_digests for digest in digests(token))
 
-    def _deliver(self, path: Path) -> None:
-        """Pass a token or request to the approver's window, and allow it to be opened."""
+    def _allow(self, path: Path) -> None:
+        """Allow the approver's window to open a token or request, and any copy of it."""
         self._own_digests.update(digests(parse(read_file(path, MAX_FILE_BYTES))))
+
+    def _deliver(self, path: Path) -> None:
+        self._allow(path)
         self._delivered.append(path)
 
+    def _present(self, path: Path) -> None:
+        """Deliver the current sample's request or token."""
+        self._words, self._path = _comparison_words(path), path
+        self._deliver(path)
+
+    def _present_request(self, path: Path) -> None:
+        """Deliver the current sample's request, unless it will be carried or replaced."""
+        self._words, self._request_path = _comparison_words(path), path
+        self._allow(path)
+        if not (self.sample.is_carried or self.sample.substitute):
+            self._path = path
+            self._deliver(path)
+
+    @property
+    def sample(self) -> PracticeSample:
+        return self.samples[self.index]
+
     def offer(self, index: int) -> None:
-        """Send a sample to the approver."""
-        sample = self.samples[index]
-        file = sample.build(self.clock().date())
-        self._sheet = self._send(file, self._translate(sample.reason))
-        self.index, self._has_token = index, False
+        """Start a sample. A sample that is offered again needs a new decision."""
+        self._withdraw_acceptance()
+        self.drive.carry_to_coordinator()
+        decisions = self.user.journal.find(*_DECISIONS)
+        self._last_entry = decisions[-1].number if decisions else 0
+        sample, today = self.samples[index], self.clock().date()
+        self.index, self._has_token, self._path = index, False, None
+        self._attempt, self._is_carrying = self._attempt + 1, sample.is_carried
+        self._sheet = sheet = self._send(sample.build(today), self._translate(sample.reason))
+        if sample.substitute:
+            file = sample.substitute(today)
+            self._sheet = replace(sheet, payload=_payload_of(file))
+            folder = self._folder_for(secrets.token_hex(16))
+            self._path = _write_request(self._sheet, file, folder)
+            self._deliver(self._path)
+
+    def _withdraw_acceptance(self) -> None:
+        """Withdraw the user's acceptance of a tampered sample, so that it can be repeated."""
+        if self._sheet and self.sample.is_tampered:
+            content = content_facts(self._sheet)["content"]
+            for review in self.user.flow.awaiting_token():
+                if review.content == content:
+                    self.user.flow.withdraw(review)
+
+    def copy_to_drive(self) -> None:
+        """Write the current request to its operation's folder on the practice drive."""
+        if self._sheet is None or self._sheet.payload is None:
+            return
+        request, payload = self._request_path, self._sheet.payload.name
+        name = folder_name(_SERVICE, Path(payload).stem, labelled_id(request))
+        folder = self.drive.at_coordinator / name
+        folder.mkdir(exist_ok=True)
+        for path in (request.with_name(payload), request):
+            write_file(folder / path.name, read_file(path, MAX_FILE_BYTES))
+
+    def _request_on(self, drive: Path) -> Path | None:
+        """Return the copy of the current request on the drive, or None if there is none."""
+        return next(drive.glob(f"*/{self._request_path.name}"), None)
+
+    def _carrying_stage(self, stage: PracticeStage) -> PracticeStage:
+        """Return the step of the hand-over that is due, or ``stage`` if there is none."""
+        if stage is PracticeStage.REVIEW:
+            self._path = self._request_on(self.drive.at_approver)
+            if self._path:
+                return stage
+            self.drive.carry_to_coordinator()
+            is_copied = self._request_on(self.drive.at_coordinator)
+            return PracticeStage.CARRY_REQUEST if is_copied else PracticeStage.COPY
+        is_answered = stage in (PracticeStage.ACCEPTED, PracticeStage.REJECTED)
+        if is_answered and self.drive.is_at_approver:
+            return PracticeStage.CARRY_REPLY
+        self._is_carrying = False
+        return stage
 
     def issue_token(self) -> None:
         """Send a simulated token for the current sample. No cluster would accept it."""
@@ -167,13 +257,17 @@ class PracticeSession:
         write_file(sheet_path_for(path), operation_file.dump(operation_file.new(sheet)))
         write_file(path, _token_file(data, digest, handle))
         self._has_token = True
-        self._deliver(path)
+        self._present(path)
 
     def poll(self) -> PracticeProgress:
         """Return the current state, and the files that have been sent since the last call."""
         stage, delivered = self._stage(), tuple(self._delivered)
         self._delivered.clear()
-        return PracticeProgress(self.index, stage, delivered)
+        if self._is_carrying:
+            stage = self._carrying_stage(stage)
+        return PracticeProgress(
+            self.index, stage, delivered, self._words, self._path, self._attempt
+        )
 
     def close(self) -> None:
         """End any processes that the session has started."""
@@ -181,9 +275,9 @@ class PracticeSession:
     def _stage(self) -> PracticeStage:
         if self._sheet is None:
             return PracticeStage.REVIEW
-        acts = (Act.REQUEST_ACCEPTED, Act.TOKEN_SIGNED, Act.TOKEN_REJECTED)
         journal = self.user.journal
-        decisions = journal.find(*acts, content=content_facts(self._sheet)["content"])
+        entries = journal.find(*_DECISIONS, content=content_facts(self._sheet)["content"])
+        decisions = [entry for entry in entries if entry.number > self._last_entry]
         if decisions and decisions[-1].act == Act.TOKEN_REJECTED:
             return PracticeStage.REJECTED
         saves = journal.find(Act.SIGNED_FILE_SAVED)
@@ -207,7 +301,7 @@ class PracticeSession:
             operation="sign",
             arguments=(*arguments.items(), ("salt_bytes", "")),
             key=SheetKey(f"{_KEY_HANDLE:#x}", KEY_LABEL),
-            payload=SheetPayload(file.name, len(file.data), hashlib.sha256(file.data).digest()),
+            payload=_payload_of(file),
             token=b"",
             requester=REQUESTER,
             requester_role=CRYPTO_USER,
@@ -220,7 +314,7 @@ class PracticeSession:
 
     def _send(self, file: SampleFile, reason: str) -> OperationRequest:
         sheet = self._draft(file, reason, self.clock())
-        self._deliver(_write_request(sheet, file, self._folder_for(sheet.work)))
+        self._present_request(_write_request(sheet, file, self._folder_for(sheet.work)))
         return sheet
 
     def _folder_for(self, work: str) -> Path:
@@ -262,11 +356,25 @@ def _for_transaction(sheet: OperationRequest, file: SampleFile) -> OperationRequ
     )
 
 
+def _payload_of(file: SampleFile) -> SheetPayload:
+    return SheetPayload(file.name, len(file.data), hashlib.sha256(file.data).digest())
+
+
 def _write_request(sheet: OperationRequest, file: SampleFile, folder: Path) -> Path:
-    path = folder / f"{Path(file.name).stem}{request_file.REQUEST_ENDING}"
+    request = request_file.new(sheet)
+    path = folder / request_name(operation_id(request.digest))
     write_file(folder / file.name, file.data)
-    write_file(path, request_file.dump(request_file.new(sheet)))
+    write_file(path, request_file.dump(request))
     return path
+
+
+def _comparison_words(path: Path) -> tuple[str, ...]:
+    search = find_related_files(path)
+    try:
+        while True:
+            next(search)
+    except StopIteration as end:
+        return to_pgp_words(end.value.comparison_digest)[:SHOWN_WORDS]
 
 
 def _token_file(approval_data: bytes, digest: bytes, handle: int) -> bytes:
