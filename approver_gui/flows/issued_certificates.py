@@ -8,7 +8,9 @@ from pathlib import Path
 from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.flows import receipt as receipts
 from approver_gui.flows.ceremony.receipts import ENDING
+from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.files import read_file, write_file
+from approver_gui.journal import Journal
 from approver_gui.keys.roster import Roster
 from approver_gui.pki.ca_folder import CertificateDetails, RootFile
 from approver_gui.signing.checks import Verdict
@@ -47,6 +49,7 @@ class CertificateReceipt:
     receipt: receipts.ReceiptFile
     result: receipts.CheckedReceipt
     roster: Roster
+    operation_id: str  # empty if the operation is not in this computer's journal
 
     @property
     def approvers(self) -> tuple[str, ...]:
@@ -56,7 +59,7 @@ class CertificateReceipt:
 
 
 def find_receipt(
-    path: Path, details: CertificateDetails, roster: Roster
+    path: Path, details: CertificateDetails, roster: Roster, journal: Journal
 ) -> CertificateReceipt | None:
     """Return the receipt for the certificate in ``path``, or None if its folder has none.
 
@@ -74,7 +77,10 @@ def find_receipt(
         if payload and payload.sha256 == details.draft_sha256:
             seen = receipts.hash_payload([details.pem], receipt)
             result = receipts.check_receipt(receipt, roster, payload=seen)
-            return CertificateReceipt(candidate, receipt, result, roster)
+            digest = receipt.sheet.sheet.token.hex()
+            tokens = index_of(journal).record_of(digest).tokens
+            op_id = next((token.operation_id for token in tokens if token.digest == digest), "")
+            return CertificateReceipt(candidate, receipt, result, roster, op_id)
     if error:
         raise error
     return None

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from PySide6.QtCore import QItemSelectionModel, Signal
+from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QButtonGroup, QMenu, QPushButton, QSizePolicy, QWidget
 
 from approver_gui.flows import root_ca
@@ -25,13 +26,14 @@ from approver_gui.ui.blocks import (
 )
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea, scaled
+from approver_gui.ui.page_stack import ScrollArea, maximum_window_size, scaled
 from approver_gui.ui.payload_sections import SectionsView
 from approver_gui.ui.tables import Column, Table, TableToolBar, verdict_column
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import Label, button, copy_text, set_property
 
 _ROW_HEIGHT, _LEAST_HEIGHT, _SEARCH_WIDTH, _MOST_NAMES = 40, 130, 170, 12
+_DIALOG_WIDTH = 860
 
 
 class CertificateList(Surface):
@@ -195,6 +197,11 @@ class CertificateCard(Surface):
         heading = vbox(None, self.title, self.status, spacing=2)
         vbox(self, heading, Rule(), area, Rule(), actions, margin=(GAP, 12, GAP, 12), grows=2)
 
+    def width_for_buttons(self) -> int:
+        """Return the width at which the buttons fit in one row."""
+        buttons = (self.export, self.copy, self.revoke)
+        return sum(action.sizeHint().width() + 6 for action in buttons) + 2 * GAP
+
     def _open_menu(self) -> None:
         self.formats.popup(self.export.mapToGlobal(self.export.rect().bottomLeft()))
 
@@ -238,6 +245,10 @@ class CertificateCard(Surface):
         text = absence
         if receipt:
             text = ", ".join(receipt.approvers) or tr("Not verified. Open the receipt.")
+            if receipt.approvers and receipt.result.verdict is Verdict.DOUBT:
+                text = tr("{names}. The receipt has a warning.").format(names=text)
+            label = tr("Receipt for {id}").format(id=receipt.operation_id)
+            self.receipt.setText(label if receipt.operation_id else tr("Receipt"))
         self.approvers.value.show_text(text)
         self.receipt.setVisible(receipt is not None)
 
@@ -252,3 +263,9 @@ class CertificateDialog(TaskDialog):
         self.put_above(self.sections)
         self.sections.show_sections(preview, preview.parts, with_notes=True)
         self.cancel.setText(tr("Close"))
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Widen the dialog, so that a serial number or digest fits on one line."""
+        super().showEvent(event)
+        width = min(scaled(_DIALOG_WIDTH), maximum_window_size(self).width())
+        self.resize(max(width, self.width()), self.height())

@@ -115,7 +115,8 @@ class CertificatesPage(Page):
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
         share = max(int(self.width() * SIDE_SHARE), self.card.minimumSizeHint().width())
-        self.card.setFixedWidth(min(max(scaled(SIDE_WIDTH), self.width() // 4), share))
+        wanted = max(scaled(SIDE_WIDTH), self.width() // 4, self.card.width_for_buttons())
+        self.card.setFixedWidth(min(wanted, share))
 
     # --- The CA's folder ---
 
@@ -230,13 +231,14 @@ class CertificatesPage(Page):
         self._render_actions()
 
     def _find_receipt(self) -> None:
-        rows, keeper = self._shown, self._context.keeper
+        rows, keeper, journal = self._shown, self._context.keeper, self._context.journal
         if len(rows) != 1 or (details := rows[0].details) is None:
             return
 
         def find() -> CertificateReceipt | None:
-            is_selected = rows is self._shown  # skips rows that the user only passed over
-            return find_receipt(rows[0].path, details, keeper.load()) if is_selected else None
+            if rows is not self._shown:  # the user only passed over this row
+                return None
+            return find_receipt(rows[0].path, details, keeper.load(), journal)
 
         def show(receipt: CertificateReceipt | None, absence: str = "") -> None:
             if rows is self._shown:

@@ -314,7 +314,10 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
     page.issued.search.setText("192.0.2.7")
     operator.settle()
     assert page.card.title.text().replace("\u200b", "") == "pay.example.com"
-    assert page.card.approvers.value.text() == ", ".join(USERS[1:])
+    # This roster does not state the quorum, so the receipt cannot prove that it was met.
+    assert page.card.approvers.value.text() == "user2, user3. The receipt has a warning."
+    (handed_over,) = tmp_path.rglob("key-usage-certificate-for-pay-example-com-*")
+    assert page.card.receipt.text() == f"Receipt for {handed_over.name[-8:]}"
     operator.press(page.card.receipt)
     assert "Verdict: Stop" not in told(stage.dialog(ReceiptDialog))
     operator.press(stage.dialog(ReceiptDialog).cancel)
