@@ -356,10 +356,10 @@ WIDTHS, HEIGHTS, BOTH_PX = (440, 520), (200, 320), 660
 
 BOTH_PX is the minimum width at which they fit side by side.
 """
-LINES, DIGITS = 3, (15, 20, 13)
+LINES, DIGITS = 3, (15, 20, 13, 11)
 """The text lines per row, and the widths of the columns in characters.
 
-The columns are status, operation and start time.
+The columns are status, operation, start time and ID.
 """
 _WHAT, _WHEN = 1, 2
 
@@ -495,6 +495,7 @@ def _table() -> Table[PastOperation]:
         ),
         Column(tr("Operation"), lambda operation: translate(operation.what)),
         Column(tr("Started"), lambda operation: short_time(operation.at)),
+        Column(tr("ID"), lambda operation: operation.operation_id),
     )
     table = Table(columns, tr("Ceremonies"))
     lines = table.verticalHeader()
@@ -647,5 +648,6 @@ class EvidencePage(Page):
                 made_at=self._context.clock(),
                 part_ids=transaction_ceremonies(self._context.journal, entries),
                 record=index_of(self._context.journal).record_of(operation.id),
+                operation_id=operation.operation_id,
             ),
         )

@@ -13,7 +13,7 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.batch import BatchStatus, overview
-from approver_gui.flows.ceremony.ceremony import Ceremony, Executed
+from approver_gui.flows.ceremony.ceremony import Ceremony, Collecting, Executed
 from approver_gui.flows.ceremony.operation_folders import (
     WrittenFiles,
     save_receipts,
@@ -118,10 +118,13 @@ class HandOver(QObject):
         watch, (target_id, group) = self._watch, self._selected()
         root = watch.destination
         shown = partial(HandOverState, watch.name_of(root) if root else "")
-        live = [self._copied.get(ceremony.id) for ceremony in group if ceremony.is_live]
-        if live or not group:
-            folder = (all(live) and live[0]) if live else self._copied.get(target_id)
-            return shown(self._saved_words(folder)) if folder else shown()
+        waiting = [c.id for c in group if isinstance(c.stage, Collecting)]
+        if (
+            requests := self._requests.groups.get(target_id)
+        ) and requests.ready < requests.needed:
+            waiting = [target_id]
+        if waiting and all(key in self._copied for key in waiting):
+            return shown(self._saved_words(self._copied[waiting[0]]))
         if not (executed := _executed(group)):
             return shown()
         if not self._unsaved(group):

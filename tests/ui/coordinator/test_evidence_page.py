@@ -69,7 +69,9 @@ def test_executed_operation_is_listed_with_its_report(coordinator_ui, page):
     assert not any(widget.isVisible() for widget in (page.done.table, page.done.report))
     ceremony_id = sign(coordinator_ui)
     assert column(page.done.rows, 0) == ["done"]
-    assert f"Report on ceremony {ceremony_id}" in paper(page)
+    op_id = coordinator_ui.state.ceremony(ceremony_id).operation_id
+    assert column(page.done.rows, 3) == [op_id]
+    assert f"Report on operation {op_id}" in paper(page)
     for expected in ("user1 (crypto-user)", "for rehearsals, not an HSM", "Person user2"):
         assert expected in paper(page)
     coordinator_ui.context.connection = Local(cluster_id="cluster-other")
@@ -307,5 +309,9 @@ def test_rejected_request_is_listed_when_the_page_is_shown_again(coordinator_ui,
     page.show()
     coordinator_ui.settle()
     assert column(page.done.rows, 0) == ["request rejected"]
-    for text in (f"Report on request {created[0].id}", "user3: wrong account", "Month end"):
+    for text in (
+        f"Report on request {created[0].operation_id}",
+        "user3: wrong account",
+        "Month end",
+    ):
         assert text in paper(page)

@@ -223,6 +223,7 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     window.press(dialog.cancel)
     (folder,) = drive.iterdir()
     assert len(list(folder.iterdir())) == 7
+    assert len(list(folder.glob(f"{parts[0].operation_id}-token-1-part-00[123].json"))) == 3
     (home := stage.folder / "approver").mkdir()
     opened = Harness(home).flow.open(min(folder.glob("*.json")))
     assert to_pgp_words(opened.comparison_digest)[:8] == window.view.phrase.words
