@@ -111,6 +111,7 @@ class FolderContent:
     troubles: tuple[tuple[str, FileAccessError], ...] = ()
     # names of the files that may be replies, and have been neither read nor reported
     unread: tuple[str, ...] = ()
+    oversized: Mapping[str, _Stamp] = field(default_factory=dict)  # ignored files, by name
 
     def with_own(self, path: Path, data: bytes) -> "FolderContent":
         """Return a snapshot in which a file written by Approver GUI counts as reported.
@@ -187,6 +188,7 @@ def scan_folder(
         if (before := watch.seen.get(name)) and before.stamp == stamp
         else SeenFile(stamp, since=number)
         for name, stamp in stamps.items()
+        if stamp[2] <= MAX_FILE_BYTES
     }
     unread = [
         name
@@ -220,6 +222,7 @@ def scan_folder(
         looks=number,
         behind=sum(not seen[name].waited for name in unread[limit:]),
         is_forbidden=False,
+        oversized={name: stamp for name, stamp in stamps.items() if name not in seen},
         troubles=tuple(sorted(troubles, key=lambda item: item[0])),
         unread=tuple(sorted(name for name, file in seen.items() if _is_unread(name, file))),
     )
@@ -247,8 +250,8 @@ def _stamps(folder: Path, most_names: int) -> tuple[Mapping[str, _Stamp], bool]:
             if entry.name.startswith((".", "~")) or entry.name.lower().endswith(_TEMPORARY):
                 continue
             with suppress(OSError):  # the entry was removed or is damaged
-                status = entry.stat(follow_symlinks=False)
-                if stat.S_ISREG(status.st_mode) and status.st_size <= MAX_FILE_BYTES:
+                status = os.lstat(entry.path)  # On Windows, ``entry.stat`` has no inode.
+                if stat.S_ISREG(status.st_mode):
                     stamps[entry.name] = _stamp(status)
     return stamps, False
 

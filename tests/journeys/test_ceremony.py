@@ -66,7 +66,7 @@ def test_new_approver_generates_key_and_signs_first_token(bare):
     assert done.next.text() == "Done"
     done.next.click()
     assert isinstance(bare.page.state, NoToken)
-    assert bare.window.focusWidget() is bare.page.blank.open
+    assert bare.window.focusWidget() is bare.page.blank.choose
 
     signed = parse(saved.path.read_bytes())
     (approval,) = signed.approvals

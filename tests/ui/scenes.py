@@ -214,7 +214,6 @@ def _requests(stage: Stage) -> Iterator[Scene]:
     accept_for_later(stage)
     stage.click(stage.page.queue.back)
     stage.activate()
-    stage.page.blank.requests.folded.set_open(True)
     stage.settle()
     yield "requests: list", stage.window
     stage.take(stage.stick / "april.request.json")

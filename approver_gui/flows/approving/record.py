@@ -204,7 +204,7 @@ class OperationRecords:
 
     ACTS: ClassVar[Collection[str]] = (
         *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN, Act.TOKEN_REJECTED),
-        *(Act.TOKEN_SIGNED, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED),
+        *(Act.TOKEN_SIGNED, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED, Act.APPROVAL_CLOSED),
     )
 
     def __init__(self) -> None:
@@ -243,9 +243,13 @@ class OperationRecords:
         return tuple(filter(None, (self.of(it).awaiting_token(now) for it in contents)))
 
     def pending(self) -> tuple[PendingApproval, ...]:
-        """Return the approvals without a matching receipt, oldest first."""
-        items = tuple(self._pending.values())
-        return tuple(it for it in items if not self.about_token(it.digest, Act.RECEIPT_MATCHED))
+        """Return the approvals that have no matching receipt and are not closed, oldest first."""
+        items, ends = tuple(self._pending.values()), (Act.RECEIPT_MATCHED, Act.APPROVAL_CLOSED)
+        return tuple(it for it in items if not self.about_token(it.digest, *ends))
+
+    def approvals(self) -> tuple[Entry, ...]:
+        """Return the entries of all signed tokens, oldest first."""
+        return tuple(self._filed("approval"))
 
     # --- Entries ---
 
@@ -290,7 +294,7 @@ class OperationRecords:
         links = ("payload", payload), ("result", entry.text("result_id"))
         keys += [link for link in links if link[1]]
         if entry.act == Act.TOKEN_SIGNED:
-            keys += self._add_approval(entry)
+            keys += (("approval",), *self._add_approval(entry))
         elif entry.act == Act.RECEIPT_MATCHED and not content:  # written by version 0.2.0
             digest = "".join(entry.texts("digests")[:1])
             approvals = self.about_token(digest, Act.TOKEN_SIGNED)

@@ -25,10 +25,11 @@ from approver_gui.flows.approving.token_queue import (
     with_batch_folders,
     with_folders,
 )
+from approver_gui.flows.draft_titles import payload_title
 from approver_gui.flows.files import read_file
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict
-from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
+from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token, digests, parse
 from approver_gui.tokens.content import content_digest
@@ -71,6 +72,9 @@ class ListedRequest:
     content: str = ""  # identifies the operation, as in the journal
     other_digests: tuple[str, ...] = ()  # of the other tokens of its transaction, if listed
     acceptance: AcceptedRequest | None = None  # set while it is waiting for its token
+    sender: str = ""  # the requester that the file names
+    is_registration: bool = False
+    made_at: datetime | None = None  # as stated by the sheet or request
 
     @property
     def is_open(self) -> bool:
@@ -86,9 +90,19 @@ class ListedRequest:
 
 def name_of(token: Token, sheet: OperationRequest | None) -> Sentence | str:
     """Return the name of the payload, or else a description of the operation."""
-    if sheet is None:
-        return meaning(token).question
-    return sheet.payload.name if sheet.payload else headline(sheet)
+    return _sheet_name(sheet) if sheet else meaning(token).question
+
+
+def _sheet_name(sheet: OperationRequest) -> Sentence | str:
+    return payload_title(sheet.payload.name, None) if sheet.payload else headline(sheet)
+
+
+def with_sheet(row: ListedRequest, sheet: OperationRequest) -> ListedRequest:
+    """Return a token's row with the name, sender and content digest from its sheet."""
+    name, content = _sheet_name(sheet), content_digest(sheet)
+    return replace(
+        row, name=name, sender=sheet.requester, content=content, made_at=sheet.made_at
+    )
 
 
 def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRequest:
@@ -106,6 +120,9 @@ def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRe
         is_request=isinstance(token, ReviewRequest),
         digest=next((digest.hex() for digest in digests(token)), ""),
         content=content_digest(sheet) if sheet else "",
+        sender=sheet.requester if sheet else "",
+        made_at=sheet.made_at if sheet else None,
+        is_registration=isinstance(token, RegistrationToken),
     )
 
 
@@ -149,7 +166,7 @@ def list_files(
         rows.append(listed(path, token, sheet))
         if sheet and sheet.is_transaction and sheet.token:
             parts.append((rows[-1], sheet))
-    joined = {row.path: row for row in _transactions(parts)}
+    joined = {row.path: row for row in joined_transactions(parts)}
     folded = {row.path for row, _sheet in parts} - joined.keys()
     rows = [
         joined.get(row.path, row)
@@ -178,7 +195,7 @@ def list_chosen(
     return rows
 
 
-def _transactions(
+def joined_transactions(
     parts: Sequence[tuple[ListedRequest, OperationRequest]],
 ) -> Iterator[ListedRequest]:
     """Combine the rows of a transaction's tokens, and yield one row for each transaction.
@@ -243,43 +260,3 @@ def _in_order(rows: Sequence[ListedRequest]) -> tuple[ListedRequest, ...]:
         return replace(row, outcome=FileOutcome.REPLACED) if is_waiting and has_token else row
 
     return tuple(sorted(map(closed, rows), key=lambda row: (not row.is_open, row.is_request)))
-
-
-def files_on(drives: Iterable[Path], received: Path) -> tuple[Path, ...]:
-    """Return the tokens and requests on some drives and in the latest QR code scans."""
-    scans: list[Path] = []
-    with suppress(OSError):
-        scans = sorted(filter(Path.is_dir, received.iterdir()), reverse=True)[:MAX_SCANS]
-    paths: list[Path] = []
-    for folder in (*with_batch_folders(tuple(drives)), *scans):
-        with suppress(ApproverError):  # the user did not choose this folder
-            paths += with_folders((folder,), registrations=True) if folder.is_dir() else ()
-    return tuple(paths)
-
-
-def merged(
-    queued: Sequence[ListedRequest],
-    found: Sequence[ListedRequest],
-    awaiting: Sequence[AcceptedRequest],
-    now: datetime,
-) -> tuple[ListedRequest, ...]:
-    """Combine the queue, the files found elsewhere and the accepted requests into one list.
-
-    Each token appears once. An accepted request is replaced by its token when that arrives.
-    """
-    rows = [row.at(now) for row in queued]
-    known = {"", *(row.digest for row in rows)}
-    for row in found:
-        if known.isdisjoint((row.digest, *row.other_digests)):
-            known.add(row.digest)
-            rows.append(row.at(now))
-    arrived = {row.content for row in rows if row.is_open and not row.is_request}
-    for review in awaiting:
-        if now < review.until and review.content not in arrived:
-            name = review.payload_name or review.summary
-            waiting = ListedRequest(
-                None, name, step=NextStep.TOKEN, expires=review.until, acceptance=review
-            )
-            rows = [row for row in rows if row.digest != review.request or row.is_open]
-            rows.append(waiting)
-    return tuple(rows)

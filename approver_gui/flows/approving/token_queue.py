@@ -6,6 +6,7 @@ signed them. Registration and login tokens are skipped so that they are not sign
 among other tokens.
 """
 
+import os
 from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -15,6 +16,7 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError, OtherFileError, RefusedError, TokenFileError
 from approver_gui.flows.files import read_file, unreadable
+from approver_gui.flows.operation_names import folder_id
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import say
 from approver_gui.tokens.codec import comparison_digest, digests, parse
@@ -22,8 +24,9 @@ from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 
 MAX_FILES = 200
-MAX_BATCH_FOLDERS = 3
-_BATCH_FOLDERS = "key-usage-*-" + 8 * "[0-9a-f]"  # named after the batch's first token
+MAX_BATCH_FOLDERS = 3  # the number of folders that version 0.2.0 reads
+MAX_OPERATION_FOLDERS = 2_000  # the most that the inbox lists for one drive or folder
+_WINDOWS_LINK = 0x20000000  # the "name surrogate" bit of a reparse tag, set for junctions
 
 
 class FileOutcome(Enum):
@@ -146,15 +149,27 @@ def with_folders(chosen: Sequence[Path], *, registrations: bool = False) -> tupl
     return paths
 
 
+def operation_folders(place: Path) -> list[tuple[Path, int]]:
+    """Return the operations' folders in a folder with their times, newest first.
+
+    Links are not followed. The list is empty if the folder cannot be read.
+    """
+    folders = []
+    with suppress(OSError), os.scandir(place) as entries:
+        for entry in entries:
+            with suppress(OSError):  # It was removed after it was listed.
+                if folder_id(entry.name) and entry.is_dir(follow_symlinks=False):
+                    status = entry.stat(follow_symlinks=False)
+                    if not getattr(status, "st_reparse_tag", 0) & _WINDOWS_LINK:
+                        folders.append((status.st_mtime_ns, entry.name))
+    return [(place / name, changed_ns) for changed_ns, name in sorted(folders, reverse=True)]
+
+
 def with_batch_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
-    """Return the paths, and after each folder its newest subfolders that contain a batch."""
+    """Return the paths, and after each folder its operations' folders, newest first."""
     paths: list[Path] = []
     for path in chosen:
-        paths.append(path)
-        with suppress(OSError):  # it is a file, or the error is reported when it is read
-            batches = [batch for batch in path.glob(_BATCH_FOLDERS) if batch.is_dir()]
-            batches.sort(key=lambda batch: batch.stat().st_mtime, reverse=True)
-            paths += batches[:MAX_BATCH_FOLDERS]
+        paths += (path, *(folder for folder, _time in operation_folders(path)))
     return tuple(paths)
 
 

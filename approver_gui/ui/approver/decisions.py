@@ -30,6 +30,7 @@ from approver_gui.flows.approving.signer import named_cluster, role_for
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
+from approver_gui.ui.approver.drive_notices import place_of
 from approver_gui.ui.dialogs import (
     ask_folder,
     ask_new_file,
@@ -256,6 +257,8 @@ class DecisionSteps:
                     opened = file.signed.opened
                     done = FileOutcome.ACCEPTED if opened.is_request else FileOutcome.APPROVED
                     self._page.set_outcome(done, opened.path)
+                    show = partial(self._show_reply, file)
+                    self._page.finder.note_reply(opened.related.all_digests, file.path, show)
             if self._page.state is shown:
                 self.results = tuple(files)
                 self._page.show_state(
@@ -267,6 +270,10 @@ class DecisionSteps:
                 self._page.fail(problem)
 
         self._run(lambda: save_all(self._flow, results, path, folder), saved, self._page.fail)
+
+    def _show_reply(self, saved: TokenSaved) -> None:
+        self.results = (saved,)
+        self._page.show_state(saved)
 
     def ask_to_save(self) -> None:
         signed = self._page.state
@@ -311,6 +318,9 @@ class DecisionSteps:
             self.accepted.pop(opened.path, None)
             self._page.set_outcome(FileOutcome.REJECTED, opened.path)
             self._notice = partial(self._report_rejection, opened.path.name, signed, code)
+            if signed and not signed.error:
+                digests = opened.related.all_digests
+                self._page.finder.note_reply(digests, signed.path, self._notice)
             if signed and signed.error:
                 self._page.show_list()  # the next file would draw attention from the error
                 self._page.trouble.setFocus()
@@ -364,8 +374,8 @@ class DecisionSteps:
             )
             if signed:
                 what = tr("You rejected {file}.")
-                more = tr("Give {file} to the coordinator. It contains your signed reason.")
-                more = more.format(file=signed.path.name)
+                more = tr("Return your signed reason to the coordinator. It is saved {place}.")
+                more = more.format(place=place_of(signed.path, self._context.drives()))
             # Omit the details if the next file is shown, to save space.
             is_list = isinstance(page.state, NoToken)
             page.show_done(what.format(file=name), more if is_list else "")

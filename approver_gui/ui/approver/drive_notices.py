@@ -1,25 +1,26 @@
 # SPDX-License-Identifier: Apache-2.0
 """Notices about USB drives: which are connected, and when one is safe to remove."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 
 from PySide6.QtCore import Signal
 
 from approver_gui.flows.files import (
-    KEYS_ON_STICK,
     MOUNTS,
     Drive,
     Drives,
+    drive_name,
     drive_of,
     is_live,
     is_mounted,
-    media,
 )
 from approver_gui.system import removable_drives
+from approver_gui.ui.blocks import Surface
+from approver_gui.ui.layouts import hbox, vbox
 from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import button
+from approver_gui.ui.theme import colours, tr
+from approver_gui.ui.widgets import ElidedLabel, Icon, button, set_property
 from approver_gui.ui.worker import Timer
 
 _EVERY_MS = 500
@@ -75,26 +76,39 @@ class EjectNotice(MessagePanel):
         self.tell(message.format(stick=self._drive.name), mark)
 
 
-class StickNotice(MessagePanel):
-    """A notice that lists the connected USB drives and offers to open their requests."""
+class StickNotice(Surface):
+    """The banner that names the drives and the folder that the inbox reads."""
 
-    chosen = Signal(list)  # of Path
-    changed = Signal(list)  # carries the connected drives
-
-    def __init__(self, find: Callable[[], Sequence[Path]] = media) -> None:
-        self._find, self._connected = find, list[Path]()
-        open_all = button(
-            tr("Open the drive's requests"), lambda: self.chosen.emit(self._connected)
+    def __init__(self) -> None:
+        super().__init__("tint")
+        # One line each, so that a change never moves the rows below.
+        self.title, self.words = ElidedLabel(role="strong"), ElidedLabel(role="small")
+        self.choose = button("")
+        icon = Icon("usb", lambda: colours().accent, 26)
+        texts = vbox(None, self.title, self.words, spacing=1)
+        self.setLayout(
+            hbox(icon, texts, self.choose, spacing=14, margin=(16, 10, 16, 10), grows=1)
         )
-        super().__init__("next", acts=(open_all,))
-        self._poll_timer = Timer(self, _EVERY_MS, self._on_poll)
-        self._poll_timer.start()
+        self.show_places((), None)
 
-    def _on_poll(self) -> None:
-        connected = [path for path in self._find() if not (path / KEYS_ON_STICK).is_dir()]
-        if connected != self._connected:
-            self._connected = connected
-            drives = [drive_of(path) or Drive(path, "") for path in connected]
-            names = ", ".join(drive.name for drive in drives)
-            self.tell(tr("Connected: {names}").format(names=names) if connected else "")
-            self.changed.emit(connected)
+    def show_places(self, drives: Sequence[str], folder: Path | None, status: str = "") -> None:
+        names = [tr("USB drive {name}").format(name=name) for name in drives]
+        names += [tr("Folder {path}").format(path=folder)] if folder else []
+        title = " \u00b7 ".join(names) or tr("No drive or folder yet")
+        words = tr("New requests, tokens and receipts appear here automatically.")
+        label = tr("Change drive or folder...")
+        if not names:
+            words = tr("Plug in a USB drive, or choose the folder that the coordinator uses.")
+            label = tr("Choose drive or folder...")
+        self.title.show_text(title)
+        self.words.show_text(status or words)
+        self.choose.setText(label)
+        self.choose.setAccessibleDescription(f"{self.title.accessibleName()}. {words}")
+        set_property(self.choose, "role", "" if names else "primary")
+
+
+def place_of(path: Path, drives: Sequence[Path]) -> str:
+    """Return the phrase for the drive or folder that contains a file."""
+    for drive in filter(path.is_relative_to, drives):
+        return tr("on the USB drive {name}").format(name=drive_name(drive))
+    return tr("in the folder {path}").format(path=path.parent)

@@ -1,56 +1,205 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Find the approver's requests on USB drives, among scanned files and in the journal."""
+"""Keep the approver's inbox up to date with the drives, the chosen folder and the journal."""
 
-from collections.abc import Sequence
+import time
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
-from approver_gui.errors import JournalError
-from approver_gui.flows.approving.record import AcceptedRequest
-from approver_gui.flows.approving.request_list import ListedRequest, files_on, list_files
+from approver_gui.errors import ApproverError, JournalError
+from approver_gui.flows.approving.inbox import Inbox, build_inbox, check_receipt
+from approver_gui.flows.approving.record import OperationRecords, records_of
+from approver_gui.flows.approving.request_list import ListedRequest
 from approver_gui.flows.approving.stored_payloads import unrecorded_files
+from approver_gui.flows.files import KEYS_ON_STICK, drive_name
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence, say
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.worker import Worker
+from approver_gui.ui.worker import BackgroundSearch, Timer, Worker
 
-_Found = tuple[tuple[ListedRequest, ...], tuple[AcceptedRequest, ...], tuple[Path, ...]]
+if TYPE_CHECKING:
+    from approver_gui.flows.approving.inbox_scan import InboxScanner, ReceiptOnDrive
+
+DRIVES_MS, POLL_MS = 500, 1500
+PARTIAL_S = 0.5  # the interval at which a long scan shows what it has found so far
+RECEIPTS_PER_JOB = 10  # few enough that a signature waiting for the same worker is not delayed
+_Found = tuple[Inbox, tuple[Path, ...]]
+
+
+@dataclass(frozen=True, slots=True)
+class ReplyOnDrive:
+    """A saved reply whose drive has not been removed since."""
+
+    drive: Path
+    name: str
+    show: Callable[[], None]
 
 
 class RequestFinder(QObject):
-    """A background search for requests.
+    """A background search for requests, tokens and receipts.
 
-    It only reads, and it has its own worker so that a slow drive never delays signing.
+    It has its own worker so that a slow drive never delays signing. ``queued`` returns the
+    files that were opened individually.
     """
 
     changed = Signal()
 
-    def __init__(self, context: ApproverContext, parent: QObject) -> None:
+    def __init__(
+        self,
+        context: ApproverContext,
+        parent: QObject,
+        queued: Callable[[], Sequence[ListedRequest]] = tuple,
+    ) -> None:
         super().__init__(parent)
-        self._context, self._worker = context, Worker(self)
+        self._context, self._worker, self._queued = context, Worker(self), queued
         self._worker.crashed.connect(context.worker.crashed)
-        self._drives: tuple[Path, ...] = ()
-        self.files: tuple[ListedRequest, ...] = ()
-        self.awaiting: tuple[AcceptedRequest, ...] = ()
+        self._scanner: InboxScanner | None = None  # used only by the worker
+        self._search: BackgroundSearch[_Found | None] | None = None
+        self._verdicts: dict[ReceiptOnDrive, Verdict] = {}
+        self._is_checking = False
+        self._connected: tuple[Path, ...] = ()
+        self._folder = context.settings.inbox_folder
+        self.drives: dict[Path, str] = {}  # the names of the drives that are read
+        self.replies: dict[str, ReplyOnDrive] = {}  # by request or token digest
+        self.inbox = Inbox()
+        self.is_requested = True  # whether the latest search followed an action of the user
+        self.is_reading = False  # whether ``inbox`` is the partial result of a long scan
         self.old_scans: tuple[Path, ...] = ()  # files that are never deleted automatically
+        self._poll_timer = Timer(self, POLL_MS, self.poll)
+        self._drive_timer = Timer(self, DRIVES_MS, self.poll_drives)
+        self._drive_timer.start()
+        context.settings_changed.connect(self._on_settings_changed)
 
-    def use_drives(self, drives: Sequence[Path]) -> None:
-        self._drives = tuple(drives)
-        self.search()
+    @property
+    def folder(self) -> Path | None:
+        """The chosen folder, or None."""
+        return Path(self._folder) if self._folder else None
 
-    def search(self) -> None:
-        context, drives, now = self._context, self._drives, self._context.clock()
+    def watch(self, *, on: bool) -> None:
+        """Start or stop polling. Drives are always followed, so that no removal is missed."""
+        self._poll_timer.turn(on=on)
 
-        def find() -> _Found:
-            awaiting: tuple[AcceptedRequest, ...] = ()
-            with suppress(JournalError):  # reported when a file or the journal is opened
-                awaiting = context.approving.awaiting_token()
-            received = context.places.received_folder
-            rows = list_files(files_on(drives, received), context.journal, now)
-            return rows, awaiting, unrecorded_files(received)
+    def note_reply(self, digests: Sequence[str], path: Path, show: Callable[[], None]) -> None:
+        """Remember a saved reply until its drive is removed, if it is on a removable drive."""
+        for drive in filter(path.is_relative_to, self._context.drives()):
+            reply = ReplyOnDrive(drive, drive_name(drive), show)
+            self.replies.update(dict.fromkeys(digests, reply))
 
-        def take(found: _Found) -> None:
-            self.files, self.awaiting, self.old_scans = found
+    def _on_settings_changed(self) -> None:
+        if self._folder != self._context.settings.inbox_folder:
+            self._folder = self._context.settings.inbox_folder
+            self.search()
+
+    def poll_drives(self) -> None:
+        connected = tuple(self._context.drives())
+        replies = {
+            key: reply for key, reply in self.replies.items() if reply.drive in connected
+        }
+        if (connected, replies) == (self._connected, self.replies):
+            return
+        self._connected, self.replies, self.drives = connected, replies, {}
+        for drive in connected:
+            with suppress(OSError):  # The drive is failing or belongs to another account.
+                if (drive / KEYS_ON_STICK).is_dir():
+                    continue
+            self.drives[drive] = drive_name(drive)
+        self.search(is_requested=False)
+
+    def poll(self) -> None:
+        """Look for changed files and expired rows, unless a search is still running."""
+        is_stale = self._context.clock() >= self.inbox.valid_until
+        if not self._worker.is_busy and (self.drives or self.folder or is_stale):
+            self.search(is_requested=False, is_stale=is_stale)
+
+    def search(self, *, is_requested: bool = True, is_stale: bool = True) -> None:
+        """Scan the places. If ``is_stale``, first rebuild the inbox from the known files."""
+        if self._search:
+            self._search.stop()
+        context, now, received = self._context, self._context.clock(), self._received
+        places = tuple(dict.fromkeys(filter(None, (self.folder, *self.drives))))
+        queued, verdicts = tuple(self._queued()), dict(self._verdicts)
+        replies = {digest: reply.name for digest, reply in self.replies.items()}
+
+        def build(scanner: "InboxScanner") -> _Found:
+            files, records = scanner.files, OperationRecords()
+            try:
+                records = records_of(context.journal)
+            except JournalError as error:
+                files = replace(files, problems=(_unread(error), *files.problems))
+            inbox = build_inbox(files, queued, records, now, verdicts=verdicts, replies=replies)
+            return inbox, unrecorded_files(received)
+
+        def steps() -> Iterator[_Found | None]:
+            from approver_gui.flows.approving.inbox_scan import InboxScanner
+
+            self._scanner = scanner = self._scanner or InboxScanner()
+            if is_stale:
+                yield build(scanner)
+            has_news, due = False, time.monotonic() + PARTIAL_S
+            for is_changed in scanner.scan(places, received):
+                has_news |= is_changed
+                yield None
+                if has_news and time.monotonic() > due:
+                    yield build(scanner)
+                    has_news, due = False, time.monotonic() + PARTIAL_S
+            if has_news:
+                yield build(scanner)
+
+        def take(batch: Sequence[_Found | None]) -> None:
+            if found := next(filter(None, reversed(batch)), None):
+                self.inbox, self.old_scans = found
+                self.is_requested, self.is_reading = is_requested, True
+                self.changed.emit()
+
+        self._search = BackgroundSearch(steps(), take, self._on_searched)
+        self._worker.search(self._search, context.trouble.emit)
+
+    @property
+    def _received(self) -> Path:
+        return self._context.places.received_folder
+
+    def _on_searched(self) -> None:
+        if self.is_reading:
+            self.is_reading = False
             self.changed.emit()
+        self._check_receipts()
 
-        self._worker.run(find, take, context.trouble.emit)
+    def _check_receipts(self) -> None:
+        """Check a few receipts in the context's worker, which is the only one that writes."""
+        unchecked = (it for it in self.inbox.unchecked if it not in self._verdicts)
+        receipts = tuple(unchecked)[:RECEIPTS_PER_JOB]
+        if self._is_checking or not receipts:
+            return
+        self._is_checking, context = True, self._context
+
+        def check() -> dict["ReceiptOnDrive", Verdict]:
+            keys, verdicts = context.care.inventory().cards, {}
+            for receipt in receipts:
+                verdicts[receipt] = Verdict.DOUBT
+                with suppress(ApproverError):  # Its row then asks to open it, which shows why.
+                    verdicts[receipt] = check_receipt(
+                        receipt, context.journal, keys, self._received
+                    )
+            return verdicts
+
+        def failed(error: ApproverError) -> None:
+            context.trouble.emit(error)
+            self._take_verdicts(dict.fromkeys(receipts, Verdict.DOUBT))
+
+        context.worker.run(check, self._take_verdicts, failed)
+
+    def _take_verdicts(self, verdicts: dict["ReceiptOnDrive", Verdict]) -> None:
+        self._is_checking = False
+        self._verdicts |= verdicts
+        self._check_receipts()
+        if not self._is_checking:
+            self.search(is_requested=False)
+
+
+def _unread(error: JournalError) -> Sentence:
+    message = say("Your earlier decisions are not shown. {title}. {detail}")
+    return message.put(title=error.title, detail=error.detail)

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The view after signing: the result, and how to return it to the coordinator."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QWidget
@@ -14,8 +15,8 @@ from approver_gui.flows.approving.request_list import name_of
 from approver_gui.flows.code_exchange import ANSWER_VERSION, answer_to
 from approver_gui.signing.token_file import LoginToken, RegistrationToken
 from approver_gui.text import grouped_hex
-from approver_gui.ui.approver.drive_notices import EjectNotice
-from approver_gui.ui.approver.request_rows import shown_name
+from approver_gui.ui.approver.drive_notices import EjectNotice, place_of
+from approver_gui.ui.approver.request_rows import shown_id, shown_name
 from approver_gui.ui.blocks import (
     GAP,
     PAGE_MARGIN,
@@ -72,8 +73,14 @@ class SavedView(QWidget):
     The replies of a batch are shown one after another, each with its own QR code and words.
     """
 
-    def __init__(self) -> None:
+    def __init__(
+        self,
+        drives: Callable[[], Sequence[Path]] = tuple,
+        operation_id: Callable[[TokenOpened], str] = lambda _opened: "",
+    ) -> None:
         super().__init__()
+        self._drives, self._operation_id = drives, operation_id
+        self.operation_id = Label(role="muted")
         self.replies: tuple[OutgoingReply, ...] = ()
         self._at = 0
         self._mark, self.headline = Icon("good", size=32), Heading()
@@ -96,7 +103,8 @@ class SavedView(QWidget):
         self.details = Disclosure(tr("Technical details"), self.where)
         card = Surface()
         phrases = (self.words, self.key_words)
-        parts = (self._pager, self.subject, self.status, *phrases, self.stick, self.problem)
+        status = hbox(self.status, self.operation_id, grows=0)
+        parts = (self._pager, self.subject, status, *phrases, self.stick, self.problem)
         below = (self.files, self._afterwards, self.code.controls, None, self.details)
         vbox(card, *parts, *below, spacing=8, margin=GAP)
         self.next = button("", role="primary")
@@ -191,25 +199,32 @@ class SavedView(QWidget):
 
     def _show_saved(self, saved: Sequence[TokenSaved], *, is_request: bool) -> None:
         headline = tr("Request accepted") if is_request else tr("Approval saved")
-        text = tr("Return the file to the coordinator.")
-        if saved[0].sheet_path or saved[0].public_key_path:
-            text = tr("Return both files to the coordinator.")
-        if saved[0].other_parts:
-            text = tr("Return the files to the coordinator.")
-            if self.replies[0].code:
-                text = tr("Show all QR codes to the coordinator, or return the files.")
-        elif self.replies[0].code:
-            text = tr("Show this QR code to the coordinator, or return the files.")
+        text = tr("Return your reply to the coordinator. It is saved {place}.")
+        if self.replies[0].code:
+            text = tr(
+                "Show this QR code to the coordinator, or return your reply. It is saved"
+                " {place}."
+            )
+            if saved[0].other_parts:
+                text = tr(
+                    "Show all QR codes to the coordinator, or return your reply. It is saved"
+                    " {place}."
+                )
         if len(saved) > 1:
             headline = (
                 tr("{count} requests accepted") if is_request else tr("{count} approvals saved")
             )
         if len(self.replies) > 1:
-            text = tr("Return the files to the coordinator.")
+            text = tr("Return your replies to the coordinator. They are saved {place}.")
             if self.replies[0].code:
-                text = tr("Show each reply's QR code to the coordinator, or return the files.")
+                text = tr(
+                    "Show each reply's QR code to the coordinator, or return your replies. They"
+                    " are saved {place}."
+                )
+        drives = self._drives()
+        places = dict.fromkeys(place_of(result.path, drives) for result in saved)
         self.headline.show_text(headline.format(count=len(saved)))
-        self.what.show_text(text)
+        self.what.show_text(text.format(place=", ".join(places)))
         self.stick.follow(saved[0].path)
 
     def _show_reply(self, index: int) -> None:
@@ -218,6 +233,7 @@ class SavedView(QWidget):
         opened = reply.opened
         sheet = opened.enclosed.file.sheet if opened.enclosed else None
         self.subject.show_text(shown_name(name_of(opened.token, sheet)))
+        self.operation_id.tell(shown_id(self._operation_id(opened)))
         if reply.is_rejection:
             self.status.show_status("stop", tr("Rejected"))
         elif isinstance(opened.token, RegistrationToken | LoginToken):

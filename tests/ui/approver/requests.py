@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
+from approver_gui.flows.operation_names import folder_name, operation_id, request_name
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import request_file
 from approver_gui.tokens.sheet import OperationRequest, SheetPayload
@@ -34,12 +35,31 @@ def send_request(stage: Stage, name: str, data: bytes = b"") -> Path:
     return stage.lay(request_file.dump(request), f"{name}.request.json")
 
 
-def send_token(stage: Stage, name: str, stem: str = "") -> Path:
+def send_token(stage: Stage, name: str, stem: str = "", folder: Path | None = None) -> Path:
     """Write a new token and sheet for the request with this name."""
     stage.clock.move(seconds=1)
     token = key_token(issued_at=stage.clock.now)
     sheet = _sheet(stage, token, name, timedelta(minutes=10))
-    return lay(stage.stick, token, sheet, payload=None, name=stem or name)
+    return lay(folder or stage.stick, token, sheet, payload=None, name=stem or name)
+
+
+def send_operation(stage: Stage, name: str) -> Path:
+    """Write a request and its payload to their own folder, and return that folder."""
+    request = send_request(stage, name)
+    label = operation_id(request_file.parse_request(request.read_bytes()).digest)
+    (folder := stage.stick / folder_name("key-usage", name, label)).mkdir()
+    request.rename(folder / request_name(label))
+    (stage.stick / f"{name}.txt").rename(folder / f"{name}.txt")
+    return folder
+
+
+def poll(stage: Stage) -> None:
+    """Update the inbox now, as its timers would."""
+    stage.settle()
+    stage.page.finder.poll_drives()
+    stage.settle()
+    stage.page.finder.poll()
+    stage.settle()
 
 
 def accept_for_later(stage: Stage) -> None:

@@ -28,7 +28,7 @@ from tests.ui.findings import told
 
 
 def listed(page):
-    return [(row.name.text(), row.status.words.text()) for row in page.blank.requests.rows]
+    return [(row.name.text(), row.state.text()) for row in page.blank.requests.rows]
 
 
 def review(approver, *names):
@@ -41,12 +41,11 @@ def review(approver, *names):
 def test_accepted_request_is_listed_after_a_restart_until_it_expires(approver, show):
     review(approver, "march")
     restarted = show(ApprovePage(approver.context))
-    expected = [("march.txt", "Accepted, waiting for the token")]
+    expected = [("march.txt", "To confirm")]
     approver.bot.waitUntil(lambda: listed(restarted) == expected)
     assert listed(approver.page) == expected
     approver.clock.move(days=7)
-    approver.context.keys_changed.emit()
-    assert listed(restarted) == []
+    approver.bot.waitUntil(lambda: listed(restarted) == [])
 
 
 def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(approver):
@@ -59,14 +58,10 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
     words = page.confirmation.entries[0].words.words
     confirm(approver)
     assert page.done.words.words == words
-    assert str(approver.stick) not in told(page.done)
+    assert str(approver.stick) in page.done.what.text().replace("\u200b", "")
     approver.take(approver.stick)
     assert isinstance(page.state, NoToken)
-    assert sorted(status for _name, status in listed(page)) == [
-        "Accepted",
-        "Approved",
-        "Expired",
-    ]
+    assert listed(page) == [("march.txt", "Waiting for receipt")]
     assert "All of these requests have expired or have already been decided" in told(page)
 
 
@@ -81,9 +76,7 @@ def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_giv
 def test_connected_drive_is_listed_without_writing_to_the_journal(approver):
     path = send_request(approver, "march")
     approver.drives.append(approver.stick)
-    approver.bot.waitUntil(
-        lambda: listed(approver.page) == [("march.txt", "Needs your review")]
-    )
+    approver.bot.waitUntil(lambda: listed(approver.page) == [("march.txt", "To review")])
     assert not approver.places.journal_file.exists()
     approver.click(approver.page.blank.requests.rows[0].open)
     assert approver.page.state.path == path
@@ -123,7 +116,7 @@ def test_closing_asks_for_confirmation_if_accepted_requests_are_not_signed_yet(a
     approver.take(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     approver.click(approver.page.queue.back)
-    assert listed(approver.page)[0] == ("a.txt", "Accepted, not signed yet")
+    assert "accepted, not signed yet" in told(approver.page.blank.requests)
     approver.when_modal(QMessageBox, lambda box: box.reject())
     assert not approver.window.close()
     approver.click(approver.page.sign_accepted)
@@ -187,7 +180,7 @@ def test_approved_token_is_still_listed_as_approved_after_it_is_opened_again(app
     approver.approve("The payload follows by post")
     approver.take(token)
     approver.click(approver.page.queue.back)
-    assert listed(approver.page) == [("march.txt", "Approved")]
+    assert listed(approver.page) == [("march.txt", "Waiting for receipt")]
 
 
 def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver):
@@ -195,7 +188,7 @@ def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver)
     page = approver.page
     for is_confirmed in (False, True):
         approver.bot.waitUntil(lambda: len(listed(page)) == 1)
-        approver.click(page.blank.requests.rows[0].open)
+        approver.click(page.blank.requests.rows[0].withdraw)
         dialog = approver.dialog(WithdrawAcceptanceDialog)
         if is_confirmed:
             approver.click(dialog.primary)
@@ -204,7 +197,7 @@ def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver)
         approver.settle()
         assert ("acceptance_withdrawn" in approver.acts()) is is_confirmed
     assert "You withdrew your acceptance of march.txt" in told(page)
-    assert "Accepted, waiting for the token" not in dict(listed(page)).values()
+    assert "To confirm" not in dict(listed(page)).values()
     approver.take(send_token(approver, "march"))
     assert not page.state.is_confirmation
 

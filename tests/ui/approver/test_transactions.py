@@ -231,7 +231,7 @@ def test_folder_of_tokens_is_approved_with_one_decision_and_one_passphrase(appro
     first = content_of(page.done.replies[0].code).answer
     assert len({answer.token for answer in (first, *first.other_parts)}) == 3
     approver.click(page.done.next)
-    assert [row.status.words.text() for row in page.blank.requests.rows] == ["Approved"]
+    assert [row.state.text() for row in page.blank.requests.rows] == ["Waiting for receipt"]
 
 
 def test_drive_with_three_signing_attempts_of_100_tokens_each_lists_three_items(approver):

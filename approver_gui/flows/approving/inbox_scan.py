@@ -1,0 +1,262 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Read the requests, tokens and receipts in an approver's drives and folders.
+
+The top level and the operations' folders are read, one level deep and without following links.
+A file is parsed again only when its size or time changes, and an incomplete file is left for a
+later scan. Everything that cannot be listed is reported. Nothing is written.
+"""
+
+import os
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from approver_gui.errors import ApproverError, OtherFileError
+from approver_gui.flows.approving.request_list import (
+    MAX_SCANS,
+    ListedRequest,
+    joined_transactions,
+    listed,
+    with_sheet,
+)
+from approver_gui.flows.approving.token_queue import MAX_OPERATION_FOLDERS, operation_folders
+from approver_gui.flows.files import portable_file_name, read_file
+from approver_gui.flows.operation_names import folder_id
+from approver_gui.flows.watched_folder import FolderContent, FolderState, scan_folder
+from approver_gui.signing.token_file import (
+    MAX_FILE_BYTES,
+    LoginToken,
+    RegistrationToken,
+    ServiceToken,
+)
+from approver_gui.text import Sentence, say
+from approver_gui.tokens import operation_file, rejection, request_file
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.request_file import ReviewRequest
+from approver_gui.tokens.sheet import OperationRequest
+
+FOLDERS_PER_SCAN = 25
+"""The number of newest folders that every scan reads, and of older ones that it reads in turn.
+
+A folder whose time has changed is always read, but FAT drives do not always update that time.
+"""
+_NAME_MARKS = ("token", "key-usage", "registration", ".request.", ".sheet.", ".receipt.")
+_CONTENT_MARKS = (b'"approval_data"', b'"payloadType"')
+_UNREADABLE = say("{file} is not listed. {title}. {detail}")
+
+
+@dataclass(frozen=True, slots=True)
+class ReceiptOnDrive:
+    """An unverified receipt file. It compares equal for as long as the file is unchanged."""
+
+    path: Path
+    digest: str  # of its token, in hex
+    stamp: tuple[int, ...]
+    payload_name: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class InboxFiles:
+    """The listed files of one or more folders, and a message for each that is not listed."""
+
+    rows: tuple[ListedRequest, ...] = ()
+    receipts: tuple[ReceiptOnDrive, ...] = ()
+    problems: tuple[Sentence, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class _TokenCopy:
+    row: ListedRequest
+    signatures: int
+    sheet: OperationRequest | None  # set for a request
+
+
+_Parsed = _TokenCopy | OperationRequest | ReceiptOnDrive | ApproverError | None
+
+
+@dataclass(slots=True)
+class _ScannedFolder:
+    watch: FolderContent
+    changed_ns: int = -1
+    parsed: dict[str, tuple[tuple[int, ...], _Parsed]] = field(default_factory=dict)
+    files: InboxFiles = InboxFiles()
+
+
+class InboxScanner:
+    """A cache of what the approver's folders contain. Use it from one thread at a time."""
+
+    def __init__(self) -> None:
+        self._folders: dict[Path, _ScannedFolder] = {}
+        self._problems: tuple[Sentence, ...] = ()
+        self._turn = 0
+
+    @property
+    def files(self) -> InboxFiles:
+        """The result of the scans so far."""
+        parts = [folder.files for folder in self._folders.values()]
+        return InboxFiles(
+            tuple(row for part in parts for row in part.rows),
+            tuple(receipt for part in parts for receipt in part.receipts),
+            (*self._problems, *(problem for part in parts for problem in part.problems)),
+        )
+
+    def scan(self, places: Sequence[Path], received: Path) -> Iterator[bool]:
+        """Scan the places and the latest QR code scans, newest folders first.
+
+        Yields after each folder whether :attr:`files` has changed.
+        """
+        scans: list[Path] = []
+        with suppress(OSError):
+            scans = sorted(filter(Path.is_dir, received.iterdir()), reverse=True)[:MAX_SCANS]
+        always, older, problems = [*places, *scans], dict[Path, int](), []
+        for place in places:
+            folders = operation_folders(place)
+            always += (path for path, _time in folders[:FOLDERS_PER_SCAN])
+            older.update(folders[FOLDERS_PER_SCAN:MAX_OPERATION_FOLDERS])
+            if len(folders) > MAX_OPERATION_FOLDERS:
+                message = say(
+                    "{folder} contains {count} operations, and only the newest {most} are"
+                    " listed. Move the finished ones to another folder."
+                )
+                problems.append(
+                    message.put(
+                        folder=str(place), count=len(folders), most=MAX_OPERATION_FOLDERS
+                    )
+                )
+        removed = self._folders.keys() - {*always, *older}
+        for path in removed:
+            del self._folders[path]
+        is_changed, self._problems = tuple(problems) != self._problems, tuple(problems)
+        yield is_changed or bool(removed)
+        for path in dict.fromkeys(always):
+            yield from self._read(path, -1, is_place=path in places)
+        self._turn = (self._turn + FOLDERS_PER_SCAN) % max(len(older), 1)
+        for index, (path, changed_ns) in enumerate(older.items()):
+            known = self._folders.get(path)
+            is_due = (index - self._turn) % len(older) < FOLDERS_PER_SCAN
+            if not known or is_due or known.changed_ns != changed_ns or known.watch.unread:
+                yield from self._read(path, changed_ns, is_place=False)
+
+    def _read(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
+        folder = self._folders.setdefault(path, _ScannedFolder(FolderContent(path)))
+        before = folder.watch
+        # ``told`` is cleared so that a file is reported again if it is removed and restored.
+        watch, fresh, _is_there = scan_folder(replace(before, told=()), read_all=True)
+        stamps = {**{name: seen.stamp for name, seen in watch.seen.items()}, **watch.oversized}
+        parsed = {n: item for n, item in folder.parsed.items() if stamps.get(n) == item[0]}
+        is_changed = bool(fresh or watch.troubles) or len(parsed) != len(folder.parsed)
+        parsed.update((name, (stamps[name], error)) for name, error in watch.troubles)
+        parser = operation_file.SheetParser()
+        for file, untrusted in fresh:
+            parsed[file.name] = stamps[file.name], _parse(file, untrusted, stamps, parser)
+            yield False
+        for name, stamp in watch.oversized.items():
+            if name not in parsed and name.lower().endswith(".json"):
+                parsed[name], is_changed = (stamp, _large_file(path / name, stamp)), True
+        # Set last, so that the files are read again if the scan is abandoned at a ``yield``.
+        folder.watch, folder.parsed, folder.changed_ns = watch, parsed, changed_ns
+        if is_changed := is_changed or watch.state is not before.state:
+            folder.files = _listing(folder, is_place=is_place)
+        yield is_changed
+
+
+def _parse(
+    path: Path,
+    untrusted: bytes,
+    stamps: dict[str, tuple[int, int, int, int]],
+    parser: operation_file.SheetParser,
+) -> _Parsed:
+    """Parse a file. Returns None if it is a reply, a login token or an unrelated file."""
+    try:
+        if rejection.is_rejection(untrusted):
+            return None
+        if operation_file.is_sheet(untrusted) and not request_file.is_request(untrusted):
+            with suppress(ApproverError):  # Policy changes and receipts look similar.
+                return parser.parse(untrusted).sheet
+        token = parse(untrusted)
+    except OtherFileError as error:
+        if error.kind == "receipt":
+            return _receipt(path, untrusted, stamps[path.name])
+        return error if _is_expected(path, untrusted) and ".sheet." in path.name else None
+    except ApproverError as error:
+        return error if _is_expected(path, untrusted) else None
+    if isinstance(token, LoginToken):
+        return None
+    if isinstance(token, RegistrationToken):
+        is_signed = any(entry.signature for entry in token.entries)
+        return None if is_signed else _TokenCopy(listed(path, token, None), 0, None)
+    sheet = token.sheet if isinstance(token, ReviewRequest) else None
+    signatures = token.approvals if isinstance(token, ServiceToken) else token.signatures
+    return _TokenCopy(listed(path, token, sheet), len(signatures), sheet)
+
+
+def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
+    from approver_gui.flows import receipt  # noqa: PLC0415  # slow to import
+
+    try:
+        file = receipt.parse(untrusted)
+    except ApproverError as error:
+        return error
+    payload = file.sheet.sheet.payload
+    name = portable_file_name(payload.name) if payload else ""
+    return ReceiptOnDrive(path, file.token.digest.hex(), stamp, name)
+
+
+def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
+    """Parse a receipt that is larger than a token may be, or return why it is not listed."""
+    from approver_gui.flows import receipt  # noqa: PLC0415  # slow to import
+
+    is_receipt = "receipt" in path.name.lower()
+    if not (is_receipt or _is_expected(path, b"")):
+        return None
+    try:
+        untrusted = read_file(path, receipt.MAX_FILE_BYTES if is_receipt else MAX_FILE_BYTES)
+    except ApproverError as error:
+        return error
+    return _receipt(path, untrusted, stamp)
+
+
+def _is_expected(path: Path, untrusted: bytes) -> bool:
+    """Return whether a file seems meant for an approver, so that a fault must be reported."""
+    name = path.name.lower()
+    is_named = bool(folder_id(path.parent.name)) or any(mark in name for mark in _NAME_MARKS)
+    is_json = name.endswith((".json", ".token"))
+    return (is_named and is_json) or any(mark in untrusted for mark in _CONTENT_MARKS)
+
+
+def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
+    """Match a folder's tokens with their sheets, and list each token once."""
+    items = {name: item for name, (_stamp, item) in sorted(folder.parsed.items())}
+    sheets = {it.token.hex(): it for it in items.values() if isinstance(it, OperationRequest)}
+    copies: dict[str, _TokenCopy] = {}
+    for copy in (item for item in items.values() if isinstance(item, _TokenCopy)):
+        known = copies.setdefault(copy.row.digest, copy)
+        if copy.signatures < known.signatures:
+            copies[copy.row.digest] = copy
+    rows, parts = [], []
+    for digest, copy in copies.items():
+        sheet = None if copy.sheet else sheets.get(digest)
+        if sheet and sheet.is_transaction:
+            parts.append((with_sheet(copy.row, sheet), sheet))
+        else:
+            rows.append(with_sheet(copy.row, sheet) if sheet else copy.row)
+    rows += joined_transactions(parts)
+    operations = (*sheets.values(), *(copy.sheet for copy in copies.values() if copy.sheet))
+    payloads = {portable_file_name(it.payload.name) for it in operations if it.payload}
+    contents, problems = {row.content for row in rows}, []
+    for name, item in items.items():
+        file = name if is_place else f"{folder.watch.name}{os.sep}{name}"
+        if isinstance(item, ApproverError) and name not in payloads:
+            problems.append(_UNREADABLE.put(file=file, title=item.title, detail=item.detail))
+        elif isinstance(item, OperationRequest) and content_digest(item) not in contents:
+            contents.add(content_digest(item))
+            message = say(
+                "{name} is an operation sheet, but its token is not in the same folder."
+            )
+            problems.append(message.put(name=file))
+    if folder.watch.state is not FolderState.WATCHED:
+        problems.append(folder.watch.words())
+    receipts = (item for item in items.values() if isinstance(item, ReceiptOnDrive))
+    return InboxFiles(tuple(rows), tuple(receipts), tuple(problems))

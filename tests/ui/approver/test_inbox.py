@@ -1,0 +1,221 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the approver's inbox: its states, receipts, problems and behaviour when polling."""
+
+import shutil
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QMessageBox
+
+from approver_gui.flows.approving.record import records_of
+from approver_gui.flows.operation_names import folder_name
+from approver_gui.flows.receipt import dump
+from approver_gui.flows.watched_folder import PATIENCE_LOOKS
+from approver_gui.signing.token_file import MAX_FILE_BYTES
+from approver_gui.ui.approver.approve_page import ApprovePage
+from approver_gui.ui.approver.inbox_dialogs import OperationDialog
+from approver_gui.ui.approver.inbox_view import MAX_ROWS
+from tests.builders import a_login_token, a_registration_token
+from tests.flows.approving.receipts import a_receipt, write_request
+from tests.ui.approver.requests import confirm, poll, send_operation, send_request, send_token
+from tests.ui.findings import told
+
+
+def states(approver):
+    poll(approver)
+    return [row.state.text() for row in approver.page.blank.requests.rows]
+
+
+def first(approver):
+    return approver.page.blank.requests.rows[0]
+
+
+@pytest.fixture
+def inbox(approver):
+    approver.choose(approver.stick)
+    approver.click(approver.page.blank.choose)
+    return approver
+
+
+def approve_from_inbox(inbox):
+    """Approve a token that had no review, and return its receipt."""
+    write_request(inbox.stick / "key-usage-payment-0123abcd")
+    assert states(inbox) == ["To review"]
+    inbox.click(first(inbox).open)
+    signed = inbox.approve().signed
+    inbox.click(inbox.page.done.next)
+    return a_receipt(signed.token, signed.sheet)
+
+
+def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
+    page = approver.page
+    folder = send_operation(approver, "march")
+    label = folder.name[-8:]
+    approver.drives.append(approver.stick)
+    assert states(approver) == ["To review"]
+    approver.click(first(approver).open)
+    assert page.queue.operation_id.text() == f"Operation {label}"
+    assert approver.approve().path.parent == folder
+    assert f"on the USB drive {approver.stick.name}" in page.done.what.text()
+    assert page.done.operation_id.text() == f"Operation {label}"
+    approver.click(page.done.next)
+    assert states(approver) == ["Reply ready to return"]
+    approver.click(first(approver).open)
+    assert page.done.headline.text() == "Request accepted"
+    approver.click(page.done.next)
+    approver.drives.clear()
+    assert (states(approver), first(approver).open.isEnabled()) == (["To confirm"], False)
+    for number in (1, 2):  # The first token is replaced.
+        token = send_token(approver, "march", f"{label}-token-{number}", folder)
+    approver.drives.append(approver.stick)
+    assert (states(approver), first(approver).countdown.text()) == (
+        ["To confirm"],
+        "10:00 left",
+    )
+    approver.click(first(approver).open)
+    assert (page.state.path, page.queue.operation_id.text()) == (token, f"Operation {label}")
+    confirm(approver)
+    approver.click(page.done.next)
+    assert states(approver) == ["Reply ready to return"]
+    approver.drives.clear()
+    assert states(approver) == ["Waiting for receipt"]
+    assert (first(approver).name.text(), first(approver).row.operation_id) == (
+        "march.txt",
+        label,
+    )
+
+
+def test_chosen_folder_is_saved_and_read_after_a_restart(inbox, show):
+    send_operation(inbox, "march")
+    assert inbox.saved_settings().inbox_folder == str(inbox.stick)
+    restarted = show(ApprovePage(inbox.context))
+    inbox.bot.waitUntil(lambda: len(restarted.blank.requests.rows) == 1)
+    assert not inbox.places.journal_file.exists()
+
+
+def test_matching_receipt_is_recorded_once_without_being_opened(inbox):
+    receipt = approve_from_inbox(inbox)
+    assert states(inbox) == ["Waiting for receipt"]
+    inbox.lay(dump(receipt), "key-usage-payment-0123abcd/0123abcd.receipt.json")
+    assert states(inbox) == ["Done"]
+    inbox.click(first(inbox).open)
+    assert inbox.page.queue.operation_id.text() == "Operation 0123abcd"
+    assert inbox.acts().count("receipt_matched") == 1
+
+
+@pytest.mark.parametrize("has_match", [False, True])
+def test_mismatching_receipt_returns_the_row_to_review_with_a_stop(inbox, has_match):
+    receipt = approve_from_inbox(inbox)
+    if has_match:
+        inbox.lay(dump(receipt), "good.json")
+        assert states(inbox) == ["Done"]
+    inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
+    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    assert ("receipt_matched" in inbox.acts()) is has_match
+    inbox.click(first(inbox).open)
+    assert inbox.page.receipt.headline.text() == "This receipt does not match what you approved"
+
+
+def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked(inbox):
+    receipt = approve_from_inbox(inbox)
+    inbox.click(first(inbox).open)
+    dialog = inbox.dialog(OperationDialog)
+    for answer in (QMessageBox.StandardButton.Cancel, QMessageBox.StandardButton.Discard):
+        assert records_of(inbox.book).pending()
+        inbox.when_modal(QMessageBox, lambda box, answer=answer: box.button(answer).click())
+        inbox.click(dialog.primary)
+    assert (states(inbox), inbox.acts()[-1]) == (["Done"], "approval_closed")
+    assert not records_of(inbox.book).pending()
+    inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
+    assert states(inbox) == ["To review"]
+
+
+def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
+    send_request(inbox, "a")
+    send_token(inbox, "b")
+    send_token(inbox, "c")
+    poll(inbox)
+    rows = inbox.page.blank.requests.rows
+    assert [row.name.text() for row in rows] == ["b.txt", "c.txt", "a.txt"]
+    inbox.clock.move(minutes=10)
+    assert states(inbox) == ["To review", "Done"]
+    assert inbox.page.blank.requests.more_done.text() == "1 more done"
+
+
+def test_registration_is_listed_but_never_queued_with_other_files(inbox):
+    registration = inbox.lay(a_registration_token(), "registration.json")
+    inbox.lay(a_login_token(), "login.json")
+    send_request(inbox, "a")
+    assert states(inbox) == ["To review", "To review"]
+    for index in range(2):
+        inbox.click(inbox.page.blank.requests.rows[index].open)
+        assert len(inbox.page.sitting.items) == 1
+        inbox.page.clear_queue()
+        inbox.settle()
+    assert registration in [row.file.path for row in inbox.page.finder.inbox.rows]
+
+
+def test_incomplete_file_is_skipped_at_first_and_reported_if_it_stays_incomplete(inbox):
+    path, problems = send_request(inbox, "a"), inbox.page.blank.problems
+    data = path.read_bytes()
+    path.write_bytes(data[:-30])
+    inbox.lay(b'{"name": "unrelated"', "package.json")
+    assert (states(inbox), problems.isVisible()) == ([], False)
+    for _scan in range(PATIENCE_LOOKS):
+        poll(inbox)
+    assert "a.request.json is not listed" in told(problems)
+    assert "package" not in told(problems)
+    path.write_bytes(data)
+    assert (states(inbox), problems.isVisible()) == (["To review"], False)
+
+
+def test_oversized_file_and_missing_folder_are_reported(inbox):
+    inbox.lay(b" " * (MAX_FILE_BYTES + 1), "a.request.json")
+    poll(inbox)
+    assert "The file is too large" in told(inbox.page.blank.problems)
+    shutil.rmtree(inbox.stick)
+    poll(inbox)
+    assert "is not available" in told(inbox.page.blank.problems)
+
+
+@pytest.mark.linux_only("creates a symbolic link")
+def test_linked_folder_is_not_followed(inbox):
+    elsewhere = send_operation(inbox, "a").rename(inbox.folder / "elsewhere")
+    (inbox.stick / folder_name("key-usage", "a", "0123abcd")).symlink_to(elsewhere)
+    assert states(inbox) == []
+
+
+def test_polling_keeps_the_focus_and_does_not_move_a_button_under_the_pointer(inbox):
+    send_request(inbox, "a")
+    poll(inbox)
+    requests, pointed = inbox.page.blank.requests, first(inbox).open
+    pointed.setFocus()
+    pointed.setAttribute(Qt.WidgetAttribute.WA_UnderMouse)
+    send_token(inbox, "b")
+    assert (len(states(inbox)), requests.is_held) == (1, True)
+    assert "The list has changed" in inbox.page.blank.drives.words.accessibleName()
+    pointed.setAttribute(Qt.WidgetAttribute.WA_UnderMouse, on=False)
+    inbox.bot.waitUntil(lambda: len(requests.rows) == 2)
+    assert inbox.window.focusWidget() is pointed is requests.rows[1].open
+
+
+def test_widgets_are_created_only_for_the_rows_shown(inbox):
+    for number in range(MAX_ROWS + 12):
+        send_operation(inbox, f"file{number}")
+    poll(inbox)
+    requests = inbox.page.blank.requests
+    inbox.bot.waitUntil(lambda: len(requests.rows) == MAX_ROWS)
+    assert requests.more_open.text() == "12 more open"
+    inbox.click(requests.more_open)
+    inbox.bot.waitUntil(lambda: len(requests.rows) == MAX_ROWS + 12)
+
+
+def test_new_request_for_an_operation_that_was_approved_earlier_is_listed(inbox):
+    send_token(inbox, "a")
+    poll(inbox)
+    inbox.click(first(inbox).open)
+    inbox.approve("The payload follows by post")
+    inbox.click(inbox.page.done.next)
+    inbox.clock.move(days=1)
+    send_request(inbox, "a")
+    assert states(inbox)[0] == "To review"
