@@ -278,6 +278,7 @@ def sign_and_skip_backup(stage: SetupStage) -> None:
 def unknown_root(computer, aws) -> SetupStage:
     import_ca(computer)
     start_on_aws(computer, aws)
+    aws.finish_work()
     wait_for_aws(computer)
     assert computer.stop.missing_roots == tuple(Root)
     computer.choose(aws.root_file(Root.AWS).rename(computer.stick / "any name.pem"))
@@ -359,6 +360,7 @@ def test_certificate_stop_cannot_be_accepted(computer, aws):
     wrong = computer.stick / "wrong.crt"
     wrong.write_bytes(authority_pair()[1])
     start_on_aws(computer, aws)
+    aws.finish_work()
     wait_for_aws(computer)
     for label in ("Choose the AWS root...", "Choose the manufacturer's root..."):
         computer.choose(wrong)
