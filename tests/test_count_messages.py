@@ -36,6 +36,7 @@ BOUND = re.compile(
 EXCEEDS_LIMIT = re.compile(r"(at most|only|limit is) \{(most|limit|least)\}|too large")
 CHOOSES_NUMBER = re.compile(r"(==|!=|>|<=) 1\b|(<|>=) 2\b|is_alone|is_batch|\bsingular\b")
 NEVER_ONE = (
+    *("Expires in {count} days", "{count} certificates selected"),
     *("{count} different assets", "Changed lines and fields"),
     *("Some files in the folder", "{folder} already contains"),
     *("Losing {losses} more", "The IBAN in"),

@@ -138,7 +138,7 @@ def test_cluster_responses_are_escaped_and_truncated():
     lines = [step.words for step in check(hsm, lambda _: None)]
     assert lines[1].startswith("hsm-info: 20 HSMs (v\\u{7} m0, f, ")
     assert lines[1].endswith(" and 12 more)")
-    assert lines[2] == "user-list: 1 users, 0 with a quorum key, 1 inconsistent across HSMs"
+    assert lines[2] == "user-list: 1 user, 0 with a quorum key, 1 inconsistent across HSMs"
     assert lines[3] == "quorum-values: none"
     assert lines[4].startswith("timeouts: 600 s, timed by this computer")
     refused = check(ScriptedHsm({DescribeHsms: LOGIN}), lambda _: None)[1]

@@ -255,7 +255,7 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
         person.tick_flagged_rows()
         person.accept(request_words)
         transfer.reply(person, coordinator)
-    assert coordinator.view.counted.text() == "3 of 2 ready"
+    assert coordinator.view.counted.text() == "3 ready (2 needed)"
 
     coordinator.restart()
     coordinator.pass_time(DAY_S)

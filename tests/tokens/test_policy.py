@@ -179,7 +179,7 @@ def test_policy_differences_include_who_can_change_the_policy_and_their_quorum()
     assert [
         str(difference.words) for difference in differences(change.before, change.after)
     ] == [
-        "changing the policy needs 1 approvals instead of 2",
+        "changing the policy needs 1 approval instead of 2",
         "user9 can now approve policy changes",
         "user2 can no longer approve policy changes",
         "user3 can no longer approve policy changes",

@@ -197,14 +197,14 @@ class ConfirmExecutionDialog(TaskDialog):
 
 def ask_to_cancel(parent: QWidget, *, is_batch: bool) -> bool:
     """Ask whether to cancel a live ceremony or batch."""
-    question = tr("Cancel this ceremony?")
+    question = tr("Cancel this operation?")
     lost = tr("Its token will not be used, and the approvals received so far will be lost.")
     if is_batch:
         question = tr("Cancel signing these files?")
         lost = tr(
             "Their tokens will not be used, and the approvals received so far will be lost."
         )
-    return ask_to_discard(parent, question, lost, tr("Cancel ceremony"))
+    return ask_to_discard(parent, question, lost, tr("Cancel operation"))
 
 
 def ask_to_remove(parent: QWidget, unsaved: int, *, is_batch: bool) -> bool:

@@ -244,8 +244,8 @@ class CeremonyList(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._row_ids: tuple[str, ...] = ()
-        self.list = SideList(tr("Ceremonies"), lambda at: self.chosen.emit(self._row_ids[at]))
-        title = Label(tr("Ceremonies"), role="question")
+        self.list = SideList(tr("Operations"), lambda at: self.chosen.emit(self._row_ids[at]))
+        title = Label(tr("Operations"), role="question")
         vbox(self, title, self.list, margin=(12, 16, 4, 16), grows=1)
 
     def show_deeds(self, board: CeremonyPageState, now: datetime) -> None:

@@ -443,7 +443,7 @@ class CeremonyPage(FileDropPage):
             self._on_late(())
 
     def _on_late(self, messages: Sequence[Sentence]) -> None:
-        message = tr("No files were added. Open a running ceremony first.")
+        message = tr("No files were added. Select an operation that is waiting for replies.")
         self.said.emit(translate(messages[-1]) if messages else message)
         if messages:
             self.requests.reload()

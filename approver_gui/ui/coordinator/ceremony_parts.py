@@ -567,7 +567,7 @@ class ScrolledView(QWidget):
 
     def show_deed(self, execution: Deed, content: AttachedSheet | None = None) -> None:
         operation = execution.operation
-        what = tr("Ceremony {id}") if isinstance(execution, Ceremony) else tr("Operation {id}")
+        what = tr("ID in the journal: {id}")
         self.show_title(translate(operation.title()), translate(operation.sentence()), content)
         self.headline.show_text(translate(headline(execution)))
         self.facts.show_text(f"{what.format(id=execution.id)}\n{in_line(facts(operation))}")
@@ -590,7 +590,7 @@ class LiveView(ScrolledView):
     def __init__(self, box: DropBox) -> None:
         super().__init__()
         self.give_up, self.new = (
-            button(tr("Cancel ceremony...")),
+            button(tr("Cancel operation...")),
             button(tr("New operation...")),
         )
         self.clock, self.caution, self.box = Countdown(), MessagePanel("doubt"), box

@@ -319,7 +319,7 @@ class BatchView(LiveView):
         self.table.setMinimumHeight((FEWEST_ROWS + 1) * BATCH_ROW)
         self.rows = self.table.rows
         self.table.activated.connect(self._on_activated)
-        text = tr("Open a row to see its ceremony and why a signed file was not counted.")
+        text = tr("Open a row to see its approvals and why a signed file was not counted.")
         self.bar = BatchBar(self.give_up, self.new)
         self.table.selectionModel().currentRowChanged.connect(lambda *_rows: self._show_words())
         self._whose = Label(role="small", wrap=True)

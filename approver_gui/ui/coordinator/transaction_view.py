@@ -63,7 +63,7 @@ def _show_transaction(
     view.show_title(name, sentence, state.content)
     view.headline.show_text(translate(headline_of(status, is_acting=state.is_acting)))
     view.objections.show_ceremonies(_ceremonies(status))
-    line = tr("Signature {part}: ceremony {id}, digest {digest}")
+    line = tr("Signature {part}: ID in the journal {id}, digest {digest}")
     parts = (
         line.format(part=part, id=entry.deed.id, digest=entry.item.wish.payload.digest.hex())
         for part, entry in enumerate(status.places, 1)

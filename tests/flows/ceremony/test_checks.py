@@ -157,7 +157,7 @@ REFUSED = [
         "quorum service would require only 2",
     ),
     (SetQuorum(Service.CLUSTER, 2), ADMIN, a_cluster_state(), "no service named cluster"),
-    (delete("admin1"), ADMIN, TWO, "only 1 users could approve"),
+    (delete("admin1"), ADMIN, TWO, "only 1 user could approve"),
     (
         UnshareKeyFrom(KEY, "user3"),
         CUSTODIAN,
@@ -169,13 +169,13 @@ REFUSED = [
         new_password("admin1", Role.ADMIN),
         ADMIN,
         with_one_key(TWO, "admin1"),
-        "only 1 users could approve",
+        "only 1 user could approve",
     ),
     (
         new_password("ADMIN1", Role.ADMIN),
         ADMIN,
         with_one_key(TWO, "admin1"),
-        "only 1 users could approve",
+        "only 1 user could approve",
     ),
 ]
 

@@ -220,7 +220,7 @@ def test_similar_actions_close_in_time_are_marked_ambiguous():
         ("MATCHED", False),
     ]
     assert line.ambiguous == 1
-    assert any("1 matches are ambiguous" in str(note) for note in line.notes())
+    assert any("1 match is ambiguous" in str(note) for note in line.notes())
 
 
 def test_event_without_username_is_matched_as_ambiguous():
@@ -237,7 +237,7 @@ def test_event_without_time_keeps_its_position_and_is_not_matched():
     log_rows = [(row.opcode, row.kind.name, row.at) for row in rows(line) if row.opcode]
     assert log_rows[1] == ("CN_LOGIN", "ONLY_THERE", None)
     assert line.without_time == 1
-    assert any("1 events have no readable time" in str(note) for note in line.notes())
+    assert any("1 event has no readable time" in str(note) for note in line.notes())
 
 
 def test_maximum_timestamp_does_not_overflow():

@@ -70,9 +70,9 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     assert view.title.text() == "payment-0042.json"
     assert view.steps.labels[1].text() == "Review (skipped)"
     assert view.phrase.words == to_pgp_words(sha256(ceremony.sheet.body).digest())[:8]
-    assert f"Ceremony {ceremony.id}" not in told(view)
+    assert f"ID in the journal: {ceremony.id}" not in told(view)
     view.details.link.click()
-    assert f"Ceremony {ceremony.id}" in told(view)
+    assert f"ID in the journal: {ceremony.id}" in told(view)
     digest = ceremony.token.digest.hex()
     assert f"Token issued: {digest[:4]} {digest[4:8]} ..." == at.happened[0]
     at.page.show_ceremony("no such")
