@@ -1,115 +1,55 @@
 # SPDX-License-Identifier: Apache-2.0
-"""No text is clipped on small screens, in either language or with large fonts."""
+"""Every page and dialog fits small screens, in either language and with large text."""
 
-from collections.abc import Iterator
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QPoint, QRect
-from PySide6.QtWidgets import (
-    QAbstractScrollArea,
-    QApplication,
-    QCheckBox,
-    QComboBox,
-    QLabel,
-    QPushButton,
-    QScrollArea,
-    QWidget,
-)
+from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import Airgap
-from approver_gui.ui.fields import CheckBox
-from approver_gui.ui.widgets import ElidedLabel, StatusButton
-from tests.ui.dressing import letters
-from tests.ui.scenes import LONG_NAME, every_scene
+from approver_gui.ui.widgets import StatusButton
+from tests.ui.layout_checks import layout_problems
+from tests.ui.scenes import LONG_NAME
 from tests.ui.stage import Stage
 
 WIDTH, HEIGHT = 1024, 700
-SCREEN = 800
-"""The height of the test screen, in pixels."""
-PASSES = 10
-
-
-def _parts(window: QWidget) -> Iterator[QWidget]:
-    for widget in window.findChildren(QWidget):
-        if widget.isVisible() and widget.window() is window:
-            yield widget
-
-
-def _is_clipped(widget: QWidget) -> bool:
-    """Return whether a widget is too small for its text."""
-    match widget:
-        case ElidedLabel():
-            return widget.width() < 40  # its tooltip shows the full text
-        case StatusButton():
-            return "\u2026" in widget.text()  # it may use a shorter text, but not an elided one
-        case QLabel() | CheckBox() if widget.hasHeightForWidth():
-            return widget.height() < widget.heightForWidth(widget.width())
-        case QLabel() | QPushButton() | QCheckBox():
-            needed = widget.sizeHint()
-            return widget.width() < needed.width() or widget.height() < needed.height() - 1
-        case QComboBox():
-            return widget.width() < widget.minimumSizeHint().width()
-        case _:
-            return False
-
-
-def _allowed_area(widget: QWidget) -> QRect:
-    """Return the area that a widget must fit in, in window coordinates."""
-    parent = widget.parentWidget()
-    while parent and not isinstance(parent, QAbstractScrollArea):
-        if parent.isWindow():
-            return parent.rect()
-        parent = parent.parentWidget()
-    if not isinstance(parent, QScrollArea):
-        return widget.window().rect()
-    # Content may scroll vertically, but never horizontally.
-    view = parent.viewport()
-    place = QRect(view.mapTo(widget.window(), QPoint(0, 0)), view.size())
-    return place.adjusted(0, -100_000, 0, 100_000)
-
-
-def complaints(name: str, window: QWidget) -> list[str]:
-    """Return the clipped or misplaced widgets once the layout has settled."""
-    for _pass in range(PASSES):
-        QApplication.processEvents()  # wrapped text gets its height in a later pass
-        if not (problems := list(_complaints(name, window))):
-            break
-    return problems
-
-
-def _complaints(name: str, window: QWidget) -> Iterator[str]:
-    for widget in _parts(window):
-        if not isinstance(widget, QLabel | QPushButton | QCheckBox | QComboBox):
-            continue
-        place = QRect(widget.mapTo(window, QPoint(0, 0)), widget.size())
-        description = f"{name}: {type(widget).__name__} {getattr(widget, 'text', str)()!r}"
-        if _is_clipped(widget):
-            yield f"{description} is cut: {widget.size().toTuple()}"
-        elif not _allowed_area(widget).contains(place):
-            yield f"{description} is outside: {place.getRect()}"
 
 
 @pytest.mark.parametrize(
-    ("screen", "language"),
+    ("width", "height", "language", "percent"),
     [
-        ((1366, 728, 2), "de"),
-        ((800, 560, 1), "en"),
+        (1024, 600, "en", 150),
+        (1024, 600, "de", 100),
+        (1024, 600, "de", 150),
+        (800, 600, "en", 100),
+        (1366, 768, "de", 200),
     ],
-    ids=["doubled", "smallest"],
 )
-def test_no_widget_is_clipped_in_any_scene(bare: Stage, qapp, screen, language, request):
-    if language == "de":
-        request.getfixturevalue("german")
-    problems = []
-    *size, scale = screen
-    with letters(qapp, scale):
-        for name, window in every_scene(bare, size):
-            problems += complaints(name, window)
-            if window is bare.window:
-                assert window.size().toTuple() == tuple(size), name
-            assert window.width() <= size[0], name
-            assert window.height() <= max(size[1], SCREEN), name
-    assert not problems, "\n".join(problems)
+def test_every_page_and_dialog_fits_the_screen(tmp_path, width, height, language, percent):
+    """Run the scenes in a child process, because Qt reads the screen's size only at start."""
+    screen = {"width": width, "height": height, "logicalDpi": 96, "logicalBaseDpi": 96}
+    (tmp_path / "screen.json").write_text(json.dumps({"screens": [{"name": "small"} | screen]}))
+    variables = {
+        "QT_QPA_PLATFORM": "offscreen:configfile=screen.json",
+        "SCENE_LANGUAGE": language,
+        "SCENE_PERCENT": str(percent),
+    }
+    script = Path(__file__).with_name("small_screen_child.py")
+    options = ["-q", "--tb=short", "--show-capture=no", "-p", "no:cacheprovider", "--basetemp=scenes"]
+    child = subprocess.run(
+        [sys.executable, "-m", "pytest", *options, str(script)],
+        cwd=tmp_path,
+        env=os.environ | variables,
+        capture_output=True,
+        check=False,
+    )
+    if child.returncode:
+        output = (child.stdout + child.stderr).decode(errors="replace")
+        pytest.fail(f"{output}\nThe screenshots are in {tmp_path}", pytrace=False)
 
 
 def test_review_panels_are_side_by_side_if_wide_and_stacked_if_narrow(approver: Stage):
@@ -141,7 +81,7 @@ def test_long_path_does_not_widen_window(approver: Stage):
     assert approver.page.done.where.width() <= WIDTH
     approver.window.open_files([deep / "gone.json"])
     approver.settle()
-    assert complaints("gone", approver.window) == []
+    assert layout_problems("gone", approver.window) == []
     assert approver.window.size().toTuple() == (WIDTH, HEIGHT)
 
 

@@ -2,25 +2,37 @@
 """Visit every page, dialog and state of the approver's window."""
 
 from collections.abc import Callable, Iterator
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 from PySide6.QtCore import QCoreApplication
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
+from pytestqt.qtbot import QtBot
 
+from approver_gui.airgap import Airgap
 from approver_gui.flows.key_management import FirstSteps
+from approver_gui.flows.receipt import dump
+from approver_gui.settings import Settings
 from approver_gui.ui.approver.approve_dialogs import (
     ApproveDialog,
     BytesDialog,
+    OldScansDialog,
     RejectDialog,
     SignAllDialog,
+    WithdrawAcceptanceDialog,
 )
+from approver_gui.ui.approver.drive_dialog import DriveDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.codes import RejectionCodeDialog
 from approver_gui.ui.help import AboutDialog, HelpWindow
-from approver_gui.ui.journal_page import ArchiveJournalDialog
+from approver_gui.ui.journal_page import ArchiveJournalDialog, SealDialog
+from approver_gui.ui.practice_app import PracticeWindows
 from approver_gui.ui.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
-from tests.flows.approving.operation import SALARIES, lay
+from tests.flows.approving.operation import SALARIES, lay, lay_payload
+from tests.flows.approving.receipts import a_receipt, write_request
 from tests.keys.stand_ins import PASSPHRASE
+from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.approver.requests import (
     accept_for_later,
     confirm,
@@ -28,8 +40,9 @@ from tests.ui.approver.requests import (
     send_token,
     sign_accepted,
 )
-from tests.ui.onlooker import type_twice
+from tests.ui.onlooker import BaseDriver, type_twice
 from tests.ui.stage import Stage, key_dialogs
+from tests.ui.test_content_view import iban
 
 Scene = tuple[str, QWidget]
 LONG_NAME = "a-request-for-one-use-of-the-key-that-signs-releases-in-production.json"
@@ -44,6 +57,84 @@ def every_scene(bare: Stage, size: tuple[int, int] = (1024, 700)) -> Iterator[Sc
     for name, window in _scenes(bare, size):
         assert _stray_windows() - before <= {bare.window, window}, name
         yield name, window
+
+
+def dialogs_opened_by(stage: BaseDriver, *triggers: Callable[[], object]) -> Iterator[Scene]:
+    """Call each trigger, yield the dialog that it opens, and close the dialog."""
+    for trigger in triggers:
+        before = set(stage.dialogs(QDialog))
+        trigger()
+        stage.settle()
+        opened = set(stage.dialogs(QDialog)) - before
+        assert len(opened) == 1, f"{trigger} opened {opened}"
+        (dialog,) = opened
+        yield f"{type(dialog).__name__} {dialog.windowTitle()!r}", dialog
+        if dialog in stage.dialogs(QDialog):
+            dialog.done(QDialog.DialogCode.Rejected)
+        stage.settle()
+
+
+def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
+    """Yield the review of a payment file with findings, its dialogs and its receipt."""
+    stage.lay_keys("user1")
+    stage.open_window(size=size)
+    name = "Placeholder Maschinenbau und Anlagentechnik {} GmbH & Co. KG"
+    rows = [(name.format(n), iban(n), f"{n}2500.00", "EUR", "Invoice") for n in range(1, 9)]
+    earlier = stage.lay(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
+    rows[3] = (rows[3][0], OTHER_IBAN, "9425000.00", "EUR", "Invoice")  # two findings
+    stage.take(lay_payload(stage.stick / "suppliers", "suppliers-2026-12.xml", payments(rows)))
+    review = stage.page.review
+    yield "payments: no history", stage.window
+    yield from dialogs_opened_by(
+        stage, review.content.raw.click, review.content.compare.click, review.card.profile.click
+    )
+    for scene, baseline in dialogs_opened_by(stage, review.load_baseline.click):
+        baseline.add([earlier])
+        stage.settle()
+        yield scene, baseline
+        stage.click(baseline.primary)
+    assert len(review.content.table.rows.marks(3)) > 1
+    yield "payments: two findings in one row", stage.window
+    review.content.table.selectRow(0)
+    yield "payments: selected row", stage.window
+    stage.take(write_request(stage.stick / "request"))
+    signed = stage.approve().signed
+    stage.turn_to(2)
+    yield from dialogs_opened_by(stage, stage.controller.journal.show_pending.click)
+    stage.take(stage.lay(dump(a_receipt(signed.token, signed.sheet)), "receipt.json"))
+    stage.turn_to(0)
+    yield "receipt", stage.window
+    stage.drives = [stage.stick]
+    window, file_name = stage.window, ("officer_of_the_north_east_1", ".pem")
+    yield from dialogs_opened_by(
+        stage,
+        stage.page.read_code,
+        stage.controller.keys.use_card,
+        lambda: SealDialog(window).open(),
+        lambda: RejectionCodeDialog(bytes(range(256)) * 2, window).open(),
+        lambda: WithdrawAcceptanceDialog(LONG_NAME, window).open(),
+        lambda: OldScansDialog([stage.stick / LONG_NAME] * 30, window).open(),
+        lambda: DriveDialog(stage.context, "Save the key", file_name, print, window).open(),
+    )
+
+
+def every_practice_scene(
+    bot: QtBot, folder: Path, size: tuple[int, int], *, is_alone: bool
+) -> Iterator[Scene]:
+    """Yield the practice windows with the first sample."""
+    practice = PracticeWindows(
+        folder, Settings(), lambda: datetime.now(UTC), lambda: Airgap(()), is_alone=is_alone
+    )
+    try:
+        yield "practice: preparing", practice.splash
+        bot.waitUntil(lambda: practice.guide is not None, timeout=60_000)
+        page = practice.guide.approver.controller.approve
+        bot.waitUntil(page.review.isVisible, timeout=60_000)
+        for window in practice.windows:
+            window.resize(*size)
+            yield f"practice: {type(window).__name__}", window
+    finally:
+        practice.close()
 
 
 def _stray_windows() -> set[QWidget]:

@@ -100,3 +100,7 @@ def test_returning_coordinator_skips_the_welcome_page(coordinator_ui):
     assert page.practise.isVisible()
     coordinator_ui.press(page.connect_button)
     assert page.login.user.hasFocus()
+
+
+def test_two_windows_fit_side_by_side_on_laptop(opened):
+    assert opened.window.minimumSizeHint().width() <= 1366 / 2

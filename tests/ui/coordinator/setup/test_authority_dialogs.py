@@ -6,15 +6,10 @@ The root CA and the subordinate CA are on separate computers.
 
 import pytest
 
-from approver_gui.cluster.authority import Subject
-from approver_gui.cluster.issuing import inspect_csr
-from approver_gui.flows.setup.flow import authority_manager
-from approver_gui.keys.store import Protection
 from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportCaCertificateDialog,
     ImportDialog,
     MakeDialog,
-    RequestCertificateDialog,
     RestoreAuthorityDialog,
     SignCaRequestDialog,
 )
@@ -22,8 +17,8 @@ from approver_gui.ui.recovery_code import RecoveryCodeDialog
 from tests.cluster.authority_harness import a_request
 from tests.flows.setup.harness import authority_pair
 from tests.journeys.test_accessibility import unheard
-from tests.journeys.test_small_screen import complaints
 from tests.keys.stand_ins import PASSPHRASE, secret
+from tests.ui.coordinator.setup.scenes import every_ca_dialog, with_three_cas
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.coordinator.setup.two_machines import (
     ask,
@@ -166,18 +161,7 @@ def test_ca_passphrase_is_never_stored(stage, below):
 @pytest.fixture
 def filled(stage):
     """Provide a CA dialog with a root, a subordinate and an uncertified CA."""
-    ca_manager, alone = authority_manager(stage.context.office), Protection.PASSPHRASE_ONLY
-    subject = Subject("An issuing CA with a long name in it", organisation="Example")
-    ca_manager.make("root", secret(), alone, Subject("Root"), bits=2048)
-    for name in ("issuing", "waiting"):
-        path = stage.stick / f"{name}.csr"
-        asked = ca_manager.below.ask(name, secret(), alone, subject, path, bits=2048)
-    key = inspect_csr((stage.stick / "issuing.csr").read_bytes()).key_fingerprint.hex()
-    assert key != asked.key_fingerprint.hex()
-    chain = stage.stick / "issuing.crt"
-    ca_manager.below.certify("root", secret(), stage.stick / "issuing.csr", key, chain)
-    ca_manager.attach("issuing", chain)
-    listed = opened(stage)
+    listed = with_three_cas(stage)
     yield listed
     listed.close()
 
@@ -269,43 +253,6 @@ def test_ca_with_a_damaged_certificate_is_reported(stage, filled):
     assert "Cannot use root.crt" in told(filled.unusable)
 
 
-def dialogs_of(stage, listed):
-    """Yield the CA dialog with each CA selected, then every dialog that it opens."""
-    for name in ("issuing", "root", "waiting"):
-        listed.choose(name)
-        stage.settle()
-        yield f"list, {name}", listed
-    dialogs_by_ca = {
-        "waiting": {
-            listed.complete: ImportCaCertificateDialog,
-            listed.ask: RequestCertificateDialog,
-        },
-        "root": {listed.certify: SignCaRequestDialog, listed.make: MakeDialog},
-    }
-    for name, kinds in dialogs_by_ca.items():
-        listed.choose(name)
-        for button, kind in kinds.items():
-            button.click()
-            dialog = stage.dialog(kind)
-            stage.settle()
-            yield kind.__name__, dialog
-            dialog.close()
-    backup = show_recovery_code(stage, listed, "root", stage.stick / "root.json")
-    yield "recovery code", backup
-    backup.written.setText(backup.code.text()[-5:])
-    stage.confirm(backup)
-    yield "list, backed up", listed
-    open_backup(stage, listed, stage.stick / "root.json")
-    yield "restore", (restore := stage.dialog(RestoreAuthorityDialog))
-    restore.close()
-
-
-@pytest.mark.usefixtures("german")
-def test_ca_dialogs_are_accessible_and_not_clipped_in_german(stage, filled):
-    stage._window.resize(800, 560)
-    filled.resize(800, 520)
-    problems = []
-    for name, window in dialogs_of(stage, filled):
-        problems += [f"{name}: {problem}" for problem in unheard(window)]
-        problems += complaints(name, window)
-    assert problems == []
+def test_ca_dialogs_are_usable_with_a_screen_reader(stage, filled):
+    scenes = every_ca_dialog(stage, filled)
+    assert [f"{name}: {problem}" for name, window in scenes for problem in unheard(window)] == []

@@ -23,9 +23,9 @@ from tests.flows.cluster_harness import after
 from tests.flows.setup.harness import USERS, WISHES
 from tests.hsm.approvers import approved, key_of
 from tests.journeys.test_accessibility import unheard
-from tests.journeys.test_small_screen import complaints
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import told
+from tests.ui.layout_checks import layout_problems
 
 
 @pytest.fixture
@@ -66,7 +66,7 @@ def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
     window, problems = stage.page.window(), []
 
     def press_enter(text: str = "") -> None:
-        problems.extend((*complaints(type(stage.stop).__name__, window), *unheard(window)))
+        problems.extend((*layout_problems(type(stage.stop).__name__, window), *unheard(window)))
         QTest.keyClicks(window.focusWidget(), text)
         QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
         stage.settle()

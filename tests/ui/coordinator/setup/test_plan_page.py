@@ -27,10 +27,9 @@ from approver_gui.ui.worker import workers_of
 from tests.cluster.aws_stand_in import CLUSTER, a_cluster, answer, denial, plane_at, stand_in
 from tests.flows.setup.harness import USERS, SetupHarness, authority_pair
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of, random_plan
-from tests.journeys.test_small_screen import complaints
-from tests.ui.coordinator.test_small_screen import horizontal_overflows
 from tests.ui.dressing import letters
 from tests.ui.findings import texts, told
+from tests.ui.layout_checks import layout_problems
 from tests.ui.onlooker import BaseDriver, type_twice
 
 
@@ -506,8 +505,5 @@ def test_nothing_is_clipped_with_twelve_long_names(
             page.show_draft(replace(draft, where=where))
             for _pass in range(6):
                 QApplication.processEvents()
-            assert [
-                *complaints(where.name, page),
-                *horizontal_overflows(where.name, page),
-            ] == []
+            assert layout_problems(where.name, page) == []
             assert page.size().toTuple() == size

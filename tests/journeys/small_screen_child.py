@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Check every scene on one screen. ``test_small_screen.py`` runs this file with pytest.
+
+A screenshot of each scene that has a problem is saved in the working directory. Set
+``SCENE_SCREENSHOTS`` to save all scenes.
+"""
+
+import importlib
+import os
+import pkgutil
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import closing
+
+import pytest
+from PySide6.QtWidgets import QApplication, QDialog, QMainWindow, QWidget
+
+import approver_gui.ui
+from approver_gui.system import IS_WINDOWS
+from approver_gui.ui.page_stack import TITLE_BAR
+from approver_gui.ui.theme import install_translations
+from tests.journeys.test_accessibility import missed_by_tab
+from tests.ui.dressing import letters
+from tests.ui.layout_checks import layout_problems
+from tests.ui.scenes import Scene, every_payment_scene, every_practice_scene, every_scene
+
+if not IS_WINDOWS:
+    from tests.ui.coordinator import scenes as coordinator
+    from tests.ui.coordinator.setup import scenes as setup
+    from tests.ui.coordinator.setup.stage import SetupStage
+    from tests.ui.coordinator.stage import CoordinatorStage
+
+needs_coordinator = pytest.mark.linux_only("the coordinator requires Linux")
+shown_classes: set[type] = set()
+
+
+@pytest.fixture
+def size(qapp) -> Iterator[tuple[int, int]]:
+    """Apply the language and text size, and provide the size of a maximised window."""
+    install_translations(qapp, os.environ["SCENE_LANGUAGE"])
+    screen = qapp.primaryScreen().size()
+    with letters(qapp, int(os.environ["SCENE_PERCENT"]) / 100):
+        yield screen.width(), screen.height() - TITLE_BAR
+
+
+def check(scenes: Iterable[Scene], size: tuple[int, int]) -> None:
+    report = []
+    for name, window in scenes:
+        problems = layout_problems(name, window)
+        if window.width() > size[0] or window.height() > size[1]:
+            problems.append(f"{name}: is larger than the screen: {window.size().toTuple()}")
+        if problems or "SCENE_SCREENSHOTS" in os.environ:
+            window.grab().save(re.sub(r"\W+", "-", name, flags=re.ASCII)[:80] + ".png")
+        report += problems
+        report += (f"{name}: {problem}" for problem in _keyboard_problems(window))
+        widgets = (window, *window.findChildren(QWidget))
+        shown_classes.update(type(widget) for widget in widgets if widget.isVisible())
+    if report:
+        pytest.fail("\n".join(report), pytrace=False)
+
+
+def _keyboard_problems(window: QWidget) -> Iterator[str]:
+    if isinstance(window, QDialog | QMainWindow):
+        window.activateWindow()
+        QApplication.processEvents()
+        yield from missed_by_tab(window)
+
+
+def test_approver(bare, size):
+    check(every_scene(bare, size), size)
+
+
+def test_payments(bare, size):
+    check(every_payment_scene(bare, size), size)
+
+
+def test_practice(qtbot, tmp_path, size):
+    check(every_practice_scene(qtbot, tmp_path, size, is_alone=IS_WINDOWS), size)
+
+
+@needs_coordinator
+@pytest.mark.parametrize("name", ["every_page", "every_transaction_page", "every_people_dialog"])
+def test_coordinator(qtbot, tmp_path, size, name):
+    knows_clusters = name == "every_people_dialog"
+    with closing(CoordinatorStage(qtbot, tmp_path, knows_clusters=knows_clusters)) as stage:
+        check(getattr(coordinator, name)(stage, size), size)
+
+
+@needs_coordinator
+def test_setup(qtbot, tmp_path, size):
+    with closing(SetupStage(qtbot, tmp_path)) as stage:
+        check(setup.every_setup(stage, size), size)
+
+
+@needs_coordinator
+def test_issuing_cas(qtbot, tmp_path, size):
+    with (
+        closing(SetupStage(qtbot, tmp_path, hsms=None)) as stage,
+        closing(setup.with_three_cas(stage)) as listed,
+    ):
+        listed.parentWidget().resize(*size)
+        check(setup.every_ca_dialog(stage, listed), size)
+
+
+def _screen_classes() -> set[type]:
+    """Return the package's windows, dialogs, pages and views, including their base classes."""
+    classes = set()
+    for module_info in pkgutil.walk_packages(approver_gui.ui.__path__, "approver_gui.ui."):
+        for value in vars(importlib.import_module(module_info.name)).values():
+            is_own = isinstance(value, type) and value.__module__ == module_info.name
+            if is_own and issubclass(value, QWidget):
+                is_page = any(base.__name__.endswith(("Page", "View")) for base in value.mro()[:2])
+                if is_page or issubclass(value, QDialog | QMainWindow):
+                    classes.add(value)
+    return classes
+
+
+@needs_coordinator
+def test_every_page_and_dialog_has_a_scene():
+    shown = {base for kind in shown_classes for base in kind.mro()}
+    missing = sorted(kind.__name__ for kind in _screen_classes() - shown)
+    if missing:
+        pytest.fail(f"Add a scene to one of the scenes.py files for {missing}", pytrace=False)

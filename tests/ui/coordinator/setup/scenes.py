@@ -1,0 +1,151 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Show every page, stop and dialog of the set-up, and the dialogs for issuing CAs."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from approver_gui.cluster.authority import Subject
+from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.issuing import inspect_csr
+from approver_gui.errors import RefusedError
+from approver_gui.flows.setup import by_hand, stops
+from approver_gui.flows.setup.flow import authority_manager
+from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.hsm.host import HostPlan, HostStep
+from approver_gui.keys.store import Protection
+from approver_gui.signing.checks import doubt
+from approver_gui.text import say
+from approver_gui.ui.coordinator.setup import dialogs
+from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
+from approver_gui.ui.coordinator.setup.plan_page import StartDialog
+from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
+from tests.flows.setup.harness import USERS, WISHES
+from tests.keys.stand_ins import PASSPHRASE, secret
+from tests.ui.coordinator.scenes import SUBJECT
+from tests.ui.coordinator.setup.stage import SetupStage
+from tests.ui.coordinator.setup.two_machines import opened
+from tests.ui.scenes import Scene, dialogs_opened_by
+
+CLUSTER = "cluster-2abcdefghij"
+
+
+def every_setup(stage: SetupStage, size: tuple[int, int]) -> Iterator[Scene]:
+    """Show and yield the Plan page, and the Progress page at each stop of a rehearsal."""
+    stage.store_plan()
+    stage.open_window(size=size)
+    window, page = stage.page.window(), stage.page
+    yield "set-up: paused", window
+    stage.click(page.progress.view_plan)
+    yield "set-up: plan", window
+    stage.click(page.plan.back)
+    stage.press()
+    while not isinstance(stop := stage.stop, stops.FinishedStop):
+        yield f"set-up: {type(stop).__name__}", window
+        match stop:
+            case stops.PassphraseStop():
+                stage.type_password(PASSPHRASE)
+            case stops.RecoveryCodeStop(code=code):
+                stage.view.recovery.written.setText(code.reveal().decode()[-5:])
+            case stops.PasswordStop() | stops.VisitStop():
+                stage.type_password()
+            case stops.RegistrationStop(key_fingerprint=None):
+                stage.write_reply()
+                stage.poll()
+                continue
+            case stops.ApprovalsStop(approved=approved):
+                stage.approve(USERS[1 + len(approved)])
+                continue
+            case stops.FailureStop(error=error):
+                raise error
+        stage.press()
+    yield "set-up: finished", window
+    yield from _other_stops(stage)
+    yield from _dialogs(stage)
+
+
+def _other_stops(stage: SetupStage) -> Iterator[Scene]:
+    """Yield the stops that a rehearsal does not reach."""
+    controller, facts, now = stage.page.controller, stage.facts, stage.clock()
+    finished, described = controller.progress, facts.described
+    certificate = replace(facts.signed, subject=SUBJECT, issuer=SUBJECT)
+    text = say("The certificate of the HSM's manufacturer expired on 2026-03-14. " * 2)
+    fetch = by_hand.fetch_certificates(by_hand.AwsLocation("eu-central-1"), CLUSTER)
+    line = "sudo -n /opt/cloudhsm/bin/configure-cli -a 192.0.2.1 --disable-key-availability-check"
+    host = HostPlan(text, "/opt/cloudhsm/etc/customerCA.crt", (HostStep(text, line),), (), (line,))
+    for stop in (
+        stops.FailureStop(SetupStep.USERS, RefusedError(say("Cannot continue"), text, text)),
+        stops.WaitingStop(stops.AwsWork.FIRST_HSM, described, now),
+        stops.EarlierClusterStop(now, (described, described)),
+        stops.FilesStop((f"{CLUSTER}_ClusterCsr.csr",), tuple(Root), fetch),
+        stops.UnknownRootStop(Root.MANUFACTURER, certificate),
+        stops.WarningsStop((doubt("C7", text), doubt("C8", text))),
+        stops.PassphraseStop("ours", SUBJECT, is_new=False, warning=text),
+        stops.BackupStop("ours", SUBJECT, needs_passphrase=True),
+        stops.SignElsewhereStop(certificate, f"{CLUSTER}_CustomerHsmCertificate.crt", "ca.crt"),
+        stops.IssuerStop(),
+        stops.InitialiseStop(CLUSTER, certificate, certificate, is_manual=False),
+        stops.ManualStop(SetupStep.INITIALISE, text, (fetch,)),
+        stops.HostStop(host, text, "192.0.2.1", ("192.0.2.1", "192.0.2.2"), text),
+        stops.RaiseQuorumStop(2, WISHES.admins, (text,)),
+        stops.KeyStop(WISHES.key, (text,)),
+        finished.stop,
+    ):
+        controller.progress = replace(finished, stop=stop)
+        controller.changed.emit()
+        yield f"set-up: {type(stop).__name__} on AWS", stage.page.window()
+
+
+def _dialogs(stage: SetupStage) -> Iterator[Scene]:
+    context, controller, window = stage.context, stage.page.controller, stage.page.window()
+    flow = stage.backstage.refreshed_flow()
+    yield from dialogs_opened_by(
+        stage,
+        lambda: StepsDialog(controller, window).open(),
+        lambda: SetupReportDialog(controller, window).open(),
+        lambda: StartDialog(stage.page.plan.state, context.settings, window).open(),
+        lambda: dialogs.PasteDialog(window).open(),
+        lambda: dialogs.ImportSignedDialog(window).open(),
+        lambda: dialogs.SkipBackupDialog(window).open(),
+        lambda: dialogs.PriceDialog(context, window).open(),
+        lambda: dialogs.TearDownDialog(context.worker, flow, flow.tear_down_plan(), window).open(),
+        window.controller.sign_cluster_csr,
+        stage.page.progress.side.command.click,
+    )
+
+
+def with_three_cas(stage: SetupStage) -> AuthoritiesDialog:
+    """Open the CA dialog with a root, a subordinate and an uncertified CA."""
+    ca_manager, alone = authority_manager(stage.context.office), Protection.PASSPHRASE_ONLY
+    subject = Subject("An issuing CA with a long name in it", organisation="Example")
+    ca_manager.make("root", secret(), alone, Subject("Root"), bits=2048)
+    for name in ("issuing", "waiting"):
+        path = stage.stick / f"{name}.csr"
+        ca_manager.below.ask(name, secret(), alone, subject, path, bits=2048)
+    key = inspect_csr((stage.stick / "issuing.csr").read_bytes()).key_fingerprint.hex()
+    chain = stage.stick / "issuing.crt"
+    ca_manager.below.certify("root", secret(), stage.stick / "issuing.csr", key, chain)
+    ca_manager.attach("issuing", chain)
+    return opened(stage)
+
+
+def every_ca_dialog(stage: SetupStage, listed: AuthoritiesDialog) -> Iterator[Scene]:
+    """Yield the CA dialog with each CA selected, and every dialog that it opens."""
+    for name, buttons in (
+        ("issuing", (listed.bring,)),
+        ("waiting", (listed.complete, listed.ask)),
+        ("root", (listed.certify, listed.make)),
+    ):
+        listed.choose(name)
+        stage.settle()
+        yield f"CAs: {name}", listed
+        yield from dialogs_opened_by(stage, *(button.click for button in buttons))
+    stage.choose(stage.stick / "root.json")
+    for name, backup in dialogs_opened_by(stage, listed.back_up.click):
+        backup.passphrase.setText(PASSPHRASE)
+        stage.confirm(backup)
+        yield name, backup
+        backup.written.setText(backup.code.text()[-5:])
+        stage.confirm(backup)
+    yield "CAs: backed up", listed
+    stage.choose(stage.stick / "root.json")
+    yield from dialogs_opened_by(stage, listed.restore.click)
