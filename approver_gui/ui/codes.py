@@ -57,9 +57,9 @@ from approver_gui.flows.code_exchange import (
 from approver_gui.flows.files import write_file
 from approver_gui.system import IS_LINUX
 from approver_gui.text import say
-from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_new_file
+from approver_gui.ui.dialogs import TaskDialog, ask_new_file
 from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, clear, hbox, reading_order, vbox, widget_of
+from approver_gui.ui.layouts import FlowLayout, clear, reading_order, vbox, widget_of
 from approver_gui.ui.page_stack import maximum_window_size, scaled
 from approver_gui.ui.panels import (
     MessagePanel,
@@ -100,6 +100,7 @@ class CodeView(QWidget):
     """
 
     turned = Signal(int)
+    resized = Signal()
 
     def __init__(self, side: int = USUAL_PX) -> None:
         super().__init__()
@@ -143,6 +144,10 @@ class CodeView(QWidget):
             LEAST_PX, min(scaled(self._side), maximum_window_size(self).height() - AROUND_PX)
         )
         return QSize(side, side)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.resized.emit()
 
     def paintEvent(self, _event: QPaintEvent) -> None:
         if not self.codes:
@@ -225,6 +230,12 @@ class CodePanel(QWidget):
         self.controls = widget_of(vbox(None, self._about, self._small, buttons))
         vbox(self, self.view, self._tiles, self.controls, grows=0)
         self.view.turned.connect(self._mark_tile)
+        self.view.resized.connect(self._update_size_hint)
+
+    def place_in(self, dialog: TaskDialog) -> None:
+        """Put the QR code next to a dialog's content, and the controls below that content."""
+        dialog.put_beside(self.view)
+        dialog.put_below(self)
 
     def show_content(self, content: bytes, largest: int | None = None) -> None:
         """Show content as QR codes, or hide the panel if the content is empty.
@@ -247,10 +258,6 @@ class CodePanel(QWidget):
         if count > 1:
             caption = tr("Cycling through {count} QR codes. Click a number to pause.")
         self._about.show_text(caption.format(count=count))
-        self._update_size_hint()
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
         self._update_size_hint()
 
     def _update_size_hint(self) -> None:
@@ -319,15 +326,18 @@ class CameraView(QWidget):
             painter.drawPixmap(left, top, size.width(), size.height(), self._frame)
 
 
-class RejectionCodeDialog(PlainDialog):
+class RejectionCodeDialog(TaskDialog):
     """A dialog that shows a signed rejection as a QR code."""
 
     def __init__(self, content: bytes, parent: QWidget | None) -> None:
-        super().__init__(tr("Your signed rejection"), parent)
-        intro = tr("Show this QR code to the coordinator. It contains your signed rejection.")
+        super().__init__(tr("Your signed rejection"), "", parent)
+        self.note(
+            tr("Show this QR code to the coordinator. It contains your signed rejection.")
+        )
         self.code = CodePanel("rejection")
-        close = hbox(None, button(tr("Close"), self.reject))
-        vbox(self, Label(intro, wrap=True), self.code, close, spacing=12, margin=24, grows=1)
+        self.code.place_in(self)
+        self.cancel.setText(tr("Close"))
+        self.primary.hide()
         self.code.show_content(content, ANSWER_VERSION)
 
 

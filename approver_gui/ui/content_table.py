@@ -38,8 +38,8 @@ _ROOT = QModelIndex()
 _Role, _Align = Qt.ItemDataRole, Qt.AlignmentFlag
 _PADDING, _ICON_WIDTH, _TICK_WIDTH, _ROW_PADDING = 22, 26, 34, 14
 _ROWS_MEASURED, _FIELDS_IN_CELL = 40, 12
-_LEAST_NAME, _LEAST_OPTIONAL = 110, 130
-"""The minimum widths of the payee and of an optional column, at the default font size."""
+_LEAST_NAME, _LEAST_OPTIONAL, _LEAST_FINDINGS = 110, 130, 170
+"""The minimum widths of the payee, an optional column and the findings, at the default size."""
 _GROUP = re.compile(r"[^,]{1,4},?|,")
 """The pieces into which a word is broken if it is longer than a line."""
 _SortKey = tuple[int, Decimal, str]
@@ -119,6 +119,8 @@ class ContentModel(QAbstractTableModel):
             self.columns = self._payment_columns() if entries.payments else self._file_columns()
         self.text_widths: dict[int, int] = {}  # of a transaction's visible columns, which wrap
         self.is_stacked = False  # whether accounts and last amounts are on a second line
+        self.findings_place: tuple[str, int] | None = None
+        """The kind of the column in which findings wrap, and their width. None if they fit."""
         self._font, self._name_scale = QFont(), 1.0
         self._search_texts: list[str] = []
         self._query, self._only_flagged = "", False
@@ -375,9 +377,23 @@ class ContentModel(QAbstractTableModel):
             last = self.shown(position, column + 1)
             if last != lines[0]:
                 lines.append(tr("usually {amount}").format(amount=last))
-        elif kind == "status" and (day := self._last_paid(row)):
-            lines.append(tr("last paid {day}").format(day=day))
+        elif kind == "status":
+            lines = self.findings(row)
+        if self.findings_place and self.findings_place[0] == kind:
+            metrics = QFontMetrics(self.font_of(row, self.columns[column]))
+            width = self.findings_place[1]
+            wrapped = [
+                line for text in self.findings(row) for line in _wrapped(text, metrics, width)
+            ]
+            return wrapped if kind == "status" else [*lines, *filter(None, wrapped)]
         return lines
+
+    def findings(self, row: int) -> list[str]:
+        """Return a row's findings or change, followed by its last payment date if it has one."""
+        texts = [safe_text(self._status(row))]
+        if day := self._last_paid(row):
+            texts.append(tr("last paid {day}").format(day=day))
+        return texts
 
     def _wrapped_lines(self, position: int, column: int) -> list[str]:
         """Return the wrapped lines of a cell in a transaction's table.
@@ -575,6 +591,7 @@ class ContentTable(QTableView):
             self._fit_transaction(positions)
         else:
             self._fit()
+            self._fit_heights(positions)
 
     def _fit_transaction(self, positions: range) -> None:
         """Set the column widths, and wrap addresses and amounts that do not fit on one line."""
@@ -618,7 +635,7 @@ class ContentTable(QTableView):
         room = self.width() - self.verticalScrollBar().sizeHint().width()
         self._stack("name" in kinds and sum(widths.values()) > room)
         flexible = [at for at in widths if kinds[at] in ("name", "text")]
-        least = scaled(_LEAST_NAME)
+        least, self.rows.findings_place = scaled(_LEAST_NAME), None
         if self.rows.is_stacked:
             name = kinds.index("name")
             least = widths.pop(name + 1) + _PADDING  # the account is bold in a flagged row
@@ -641,6 +658,8 @@ class ContentTable(QTableView):
             scale = min(max(scale, 1 / font_scale()), 1.0)
             self.rows.set_font(self.font(), scale)
             least = int((least - _PADDING) * scale) + _PADDING
+            if "status" in kinds:
+                self._place_findings(widths, kinds.index("status"), room - others, least)
         fixed = sum(width for at, width in widths.items() if at not in flexible)
         shares = share_width([widths[at] for at in flexible], available - fixed)
         for at, share in zip(flexible, shares, strict=True):
@@ -658,6 +677,35 @@ class ContentTable(QTableView):
                 self.setColumnWidth(
                     at, widths[at] + max(spare, 0) // len(growing) * (at in growing)
                 )
+
+    def _place_findings(
+        self, widths: dict[int, int], status: int, room: int, least: int
+    ) -> None:
+        """Wrap findings that do not fit, or move them below the payee if space is very short.
+
+        ``room`` is the width for the payee and the findings, and ``least`` is the payee's share.
+        """
+        left = room - 2 * self.frameWidth() - least
+        if widths[status] <= left:
+            return
+        if left >= scaled(_LEAST_FINDINGS):
+            widths[status] = left
+            self.rows.findings_place = ("status", left - _ICON_WIDTH - _PADDING)
+        else:
+            del widths[status]
+            self.rows.findings_place = ("name", max(left, 0) + least - _PADDING)
+
+    def _fit_heights(self, positions: range) -> None:
+        """Make each of the given rows as tall as its wrapped findings."""
+        model, usual = self.rows, self.verticalHeader().defaultSectionSize()
+        kind = model.findings_place[0] if model.findings_place else ""
+        columns = [at for at, column in enumerate(model.columns) if column.kind == kind]
+        if columns:  # a wrapped row can be taller than the table
+            self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
+        for position in positions:
+            lines = max((len(model.lines(position, at)) for at in columns), default=0)
+            height = self.fontMetrics().lineSpacing() * lines + _ROW_PADDING
+            self.setRowHeight(position, max(height, usual))
 
     def _stack(self, is_stacked: bool) -> None:
         """Give each payment one line, or two in a narrow table."""

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, QSignalBlocker, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QFocusEvent, QPaintEvent, QShowEvent
+from PySide6.QtGui import QEnterEvent, QFocusEvent, QPaintEvent, QShowEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QCheckBox,
@@ -19,7 +19,9 @@ from PySide6.QtWidgets import (
     QRadioButton,
     QSizePolicy,
     QSpinBox,
+    QStyle,
     QStyleOptionButton,
+    QStyleOptionComboBox,
     QWidget,
 )
 
@@ -119,12 +121,14 @@ ROOM = 32
 """The width of a searchable combo box, in characters."""
 LONGEST = 160
 """The maximum characters shown per item, enough for a key's label and reference."""
+_ROUNDING = 4  # Qt's size hint can be a few pixels less than the text needs
 
 
 class ComboBox(QComboBox):
     """A combo box that has an accessible name even if it has no caption.
 
-    The selection is kept when the items are replaced.
+    The selection is kept when the items are replaced. The box is as wide as its longest item.
+    If space is short, a long item is elided and shown in full in the list and the tooltip.
 
     On Linux, Qt gives screen readers the current item instead of the accessible name. It
     reports a name only if a buddy label provides one. See Qt's ``QAccessibleComboBox::text``.
@@ -133,9 +137,11 @@ class ComboBox(QComboBox):
     def __init__(self, name: str = "", items: Sequence[str] = ()) -> None:
         super().__init__()
         self.setAccessibleName(name)
+        self.setSizeAdjustPolicy(self.SizeAdjustPolicy.AdjustToContents)
         self.addItems(items)
         self._values: tuple[object, ...] = ()
         self._hidden_label: Label | None = None
+        self._own_tip = ""
 
     def showEvent(self, event: QShowEvent) -> None:
         """Add a hidden buddy label for screen readers if there is no caption."""
@@ -150,6 +156,42 @@ class ComboBox(QComboBox):
             self._hidden_label.hide()
             self._hidden_label.setParent(parent)
             self._hidden_label.setBuddy(self)
+
+    def sizeHint(self) -> QSize:
+        return super().sizeHint() + QSize(_ROUNDING, 0)
+
+    def minimumSizeHint(self) -> QSize:
+        whole = super().minimumSizeHint() + QSize(_ROUNDING, 0)
+        most = self.fontMetrics().horizontalAdvance("x" * ROOM)
+        return QSize(min(whole.width(), most), whole.height())
+
+    def _text_width(self) -> int:
+        """Return the width that is available for the current item, in pixels."""
+        option = QStyleOptionComboBox()
+        super().initStyleOption(option)
+        kind, part = QStyle.ComplexControl.CC_ComboBox, QStyle.SubControl.SC_ComboBoxEditField
+        return self.style().subControlRect(kind, option, part, self).width()
+
+    def initStyleOption(self, option: QStyleOptionComboBox) -> None:
+        super().initStyleOption(option)
+        metrics, width = self.fontMetrics(), self._text_width()
+        if metrics.horizontalAdvance(option.currentText) > width:
+            middle = Qt.TextElideMode.ElideMiddle
+            option.currentText = metrics.elidedText(option.currentText, middle, width)
+
+    def enterEvent(self, event: QEnterEvent) -> None:
+        super().enterEvent(event)
+        if self.toolTip() == self._own_tip:  # a tooltip that the owner has set is kept
+            text = self.currentText()
+            is_elided = self.fontMetrics().horizontalAdvance(text) > self._text_width()
+            self._own_tip = plain_tip(text) if is_elided else ""
+            self.setToolTip(self._own_tip)
+
+    def showPopup(self) -> None:
+        view = self.view()
+        needed = view.sizeHintForColumn(0) + view.verticalScrollBar().sizeHint().width()
+        view.setMinimumWidth(min(needed, self.screen().availableSize().width()))
+        super().showPopup()
 
     def offer(self, things: Sequence[tuple[object, str]]) -> None:
         offered = tuple(value for value, _name in things)
@@ -197,7 +239,7 @@ class SearchableComboBox(ComboBox):
         self.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
 
     def minimumSizeHint(self) -> QSize:
-        whole = super().minimumSizeHint()
+        whole = self.sizeHint()
         return QSize(whole.width() // 2, whole.height())
 
     def lacks(self, nothing: str) -> str:

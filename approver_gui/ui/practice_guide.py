@@ -16,6 +16,7 @@ from approver_gui.text import Sentence
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.layouts import FlowLayout, vbox
+from approver_gui.ui.page_stack import scaled
 from approver_gui.ui.panels import MessagePanel, Panel, show_bug, show_error
 from approver_gui.ui.practice_lesson import LessonAction, LessonStep, lesson_step
 from approver_gui.ui.theme import apply_style_sheet, tr, translate
@@ -41,7 +42,7 @@ class PracticeSplash(QWidget):
         self.has_failed = False
         title = tr("Preparing practice")
         vbox(self, Label(title, role="headline"), self.step, progress_bar(title), margin=32)
-        self.setMinimumWidth(480)
+        self.setMinimumWidth(scaled(480))
         apply_style_sheet(self)
         self.worker.crashed.connect(lambda bug: self._fail(show_bug(bug, self)))
 

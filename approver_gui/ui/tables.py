@@ -350,6 +350,9 @@ class Table(QTableView, Generic[R]):
         others = [needed[at] for at in visible if at >= self.whole]
         widths = share_width(first, available - scaled(NARROWEST) * len(others))
         widths += share_width(others, available - sum(widths))
+        if not (self._wraps or self.horizontalHeader().isHidden()):
+            least = [self.horizontalHeader().sectionSizeHint(at) for at in visible]
+            widths = _at_least(widths, least, available)
         for at, width in zip(visible, widths, strict=True):
             self.setColumnWidth(at, width)
         self._overflows = sum(widths) > available > 0
@@ -405,6 +408,15 @@ def share_width(needed: Sequence[int], room: int) -> list[int]:
             break
         left -= width
     return [min(width, max(most, scaled(NARROWEST))) for width in needed]
+
+
+def _at_least(widths: Sequence[int], least: Sequence[int], room: int) -> list[int]:
+    """Widen the columns that are below their minimum, at the expense of the other columns."""
+    spare = [max(0, width - minimum) for width, minimum in zip(widths, least, strict=True)]
+    total = sum(spare)
+    kept = min(max(0, room - sum(least)), total)
+    pairs = zip(least, spare, strict=True)
+    return [minimum + extra * kept // max(total, 1) for minimum, extra in pairs]
 
 
 class FindingsTable(Table[Finding]):

@@ -15,6 +15,7 @@ from approver_gui.ui.widgets import Icon, Label, button
 
 CONTENT_WIDTH = 1040
 """The maximum width of a centred page, in pixels at the default font size."""
+_WIDEST_BUTTON = 320
 _NARROWEST_CARD, _LOW_WINDOW = 180, 480
 
 
@@ -55,7 +56,10 @@ class WelcomeCard(Surface):
         last = widget_of(vbox(None, self.link, self.remark))
         last.setMinimumHeight(scaled(36))  # aligns the buttons of neighbouring cards
         last.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
-        parts = (self.icon, self.title, self.text, None, self.button, last)
+        self.button.setMaximumWidth(max(scaled(_WIDEST_BUTTON), self.button.sizeHint().width()))
+        action_row = hbox(None, self.button, None, spacing=0)
+        action_row.setStretch(1, 100)
+        parts = (self.icon, self.title, self.text, None, action_row, last)
         self.inside = vbox(self, *parts, spacing=10, margin=(20, 20, 20, 12))
         self.link.setVisible(bool(link))
         self.remark.setVisible(bool(remark))

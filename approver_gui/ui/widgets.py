@@ -497,6 +497,19 @@ class OneLineLabel(Label):
         return self.fontMetrics().size(Qt.TextFlag.TextSingleLine.value, f"{self.text()} ")
 
 
+def full_width(content: QWidget | QLayout) -> QWidget | QLayout:
+    """Let a form field that contains wrapped text use the whole width of its row.
+
+    Qt calculates the row's height for that width, so a narrower field would be clipped.
+    """
+    wraps = content.wordWrap() if isinstance(content, QLabel) else content.hasHeightForWidth()
+    if wraps and isinstance(content, QWidget):
+        policy = content.sizePolicy()
+        policy.setHorizontalPolicy(QSizePolicy.Policy.Expanding)
+        content.setSizePolicy(policy)
+    return content
+
+
 class FormRows(QFormLayout):
     """A form layout whose captions are vertically aligned with their fields.
 
@@ -532,4 +545,4 @@ class FormRows(QFormLayout):
         label.setBuddy(field)
         most = 2 * label.sizeHint().height()  # limit the height for tall fields such as lists
         label.setMinimumHeight(min(field.sizeHint().height(), most))
-        self.addRow(label, line or field)
+        self.addRow(label, full_width(line or field))

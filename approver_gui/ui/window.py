@@ -40,7 +40,7 @@ from approver_gui.ui.cluster_badge import (
 )
 from approver_gui.ui.context import WindowContext
 from approver_gui.ui.layouts import hbox, vbox
-from approver_gui.ui.page_stack import PageStack, ScrollArea, follow_focus, opening_size
+from approver_gui.ui.page_stack import PageStack, ScrollArea, follow_focus, opening_size, scaled
 from approver_gui.ui.panels import (
     EdgeFrame,
     accept_files,
@@ -50,11 +50,12 @@ from approver_gui.ui.panels import (
     take_copies,
 )
 from approver_gui.ui.theme import apply_style_sheet, colours, set_appearance, set_text_size, tr
-from approver_gui.ui.widgets import FOCUS_LINE, ElidedLabel, Icon, StatusButton
+from approver_gui.ui.widgets import FOCUS_LINE, SMALLEST_PILL, ElidedLabel, Icon, StatusButton
 from approver_gui.ui.worker import workers_of
 
 # --- Tabs ---
 
+_AROUND_TABS = 80  # the margins and the icon in the tabs' row, in pixels
 MOST_KEPT = 360
 """The maximum width, in pixels, that the tab bar reserves in a narrow window."""
 
@@ -193,6 +194,7 @@ class BaseWindow(QMainWindow):
             # Otherwise the shortest widget sets the row height and taller ones are clipped.
             line.setAlignment(part, Qt.AlignmentFlag.AlignVCenter)
         menu_row = hbox(self._menu_bar, self._status, margin=(16, 0, 24, 0), grows=1)
+        self._menu_row, self._tab_row = menu_row, line
         vbox(header, menu_row, line, spacing=0)
         header.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self._stripe = ColourStripe()
@@ -207,6 +209,19 @@ class BaseWindow(QMainWindow):
         app = QApplication.instance()
         if isinstance(app, QApplication):
             app.focusChanged.connect(self._on_focus_changed)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Move the status buttons to the menu row if the tabs need their space."""
+        super().resizeEvent(event)
+        needed = self.tabs.sizeHint().width() + scaled(_AROUND_TABS) + 2 * SMALLEST_PILL
+        row, stretch = (self._tab_row, 100) if needed <= self.width() else (self._menu_row, 0)
+        self._status.setMinimumWidth(scaled(SMALLEST_PILL) if row is self._menu_row else 0)
+        for pill in self.pills:
+            if row.indexOf(pill) < 0:
+                self._menu_row.removeWidget(pill)
+                self._tab_row.removeWidget(pill)
+                row.addWidget(pill, stretch)
+                row.setAlignment(pill, Qt.AlignmentFlag.AlignVCenter)
 
     def menuBar(self) -> QMenuBar:
         return self._menu_bar

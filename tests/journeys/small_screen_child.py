@@ -17,6 +17,8 @@ from PySide6.QtWidgets import QApplication, QDialog, QMainWindow, QWidget
 
 import approver_gui.ui
 from approver_gui.system import IS_WINDOWS
+from approver_gui.ui.blocks import Disclosure
+from approver_gui.ui.codes import CameraView
 from approver_gui.ui.page_stack import TITLE_BAR
 from approver_gui.ui.theme import install_translations
 from tests.journeys.test_accessibility import missed_by_tab
@@ -45,7 +47,7 @@ def size(qapp) -> Iterator[tuple[int, int]]:
 
 def check(scenes: Iterable[Scene], size: tuple[int, int]) -> None:
     report = []
-    for name, window in scenes:
+    for name, window in _with_open_sections(scenes):
         problems = layout_problems(name, window)
         if window.width() > size[0] or window.height() > size[1]:
             problems.append(f"{name}: is larger than the screen: {window.size().toTuple()}")
@@ -57,6 +59,19 @@ def check(scenes: Iterable[Scene], size: tuple[int, int]) -> None:
         shown_classes.update(type(widget) for widget in widgets if widget.isVisible())
     if report:
         pytest.fail("\n".join(report), pytrace=False)
+
+
+def _with_open_sections(scenes: Iterable[Scene]) -> Iterator[Scene]:
+    """Yield each scene, and yield it again with its collapsed sections open."""
+    for name, window in scenes:
+        yield name, window
+        sections = [part for part in window.findChildren(Disclosure) if part.isVisible()]
+        if closed := [section for section in sections if not section.link.isChecked()]:
+            for section in closed:
+                section.set_open(True)
+            yield f"{name}, expanded", window
+            for section in closed:
+                section.set_open(False)
 
 
 def _keyboard_problems(window: QWidget) -> Iterator[str]:
@@ -79,7 +94,9 @@ def test_practice(qtbot, tmp_path, size):
 
 
 @needs_coordinator
-@pytest.mark.parametrize("name", ["every_page", "every_transaction_page", "every_people_dialog"])
+@pytest.mark.parametrize(
+    "name", ["every_page", "every_transaction_page", "every_people_dialog"]
+)
 def test_coordinator(qtbot, tmp_path, size, name):
     knows_clusters = name == "every_people_dialog"
     with closing(CoordinatorStage(qtbot, tmp_path, knows_clusters=knows_clusters)) as stage:
@@ -96,9 +113,8 @@ def test_setup(qtbot, tmp_path, size):
 def test_issuing_cas(qtbot, tmp_path, size):
     with (
         closing(SetupStage(qtbot, tmp_path, hsms=None)) as stage,
-        closing(setup.with_three_cas(stage)) as listed,
+        closing(setup.with_three_cas(stage, size)) as listed,
     ):
-        listed.parentWidget().resize(*size)
         check(setup.every_ca_dialog(stage, listed), size)
 
 
@@ -109,7 +125,9 @@ def _screen_classes() -> set[type]:
         for value in vars(importlib.import_module(module_info.name)).values():
             is_own = isinstance(value, type) and value.__module__ == module_info.name
             if is_own and issubclass(value, QWidget):
-                is_page = any(base.__name__.endswith(("Page", "View")) for base in value.mro()[:2])
+                is_page = any(
+                    base.__name__.endswith(("Page", "View")) for base in value.mro()[:2]
+                )
                 if is_page or issubclass(value, QDialog | QMainWindow):
                     classes.add(value)
     return classes
@@ -117,7 +135,8 @@ def _screen_classes() -> set[type]:
 
 @needs_coordinator
 def test_every_page_and_dialog_has_a_scene():
+    """Only the camera's preview, which has no text and needs a camera, is exempt."""
     shown = {base for kind in shown_classes for base in kind.mro()}
-    missing = sorted(kind.__name__ for kind in _screen_classes() - shown)
+    missing = sorted(kind.__name__ for kind in _screen_classes() - shown - {CameraView})
     if missing:
         pytest.fail(f"Add a scene to one of the scenes.py files for {missing}", pytrace=False)

@@ -39,7 +39,14 @@ def test_every_page_and_dialog_fits_the_screen(tmp_path, width, height, language
         "SCENE_PERCENT": str(percent),
     }
     script = Path(__file__).with_name("small_screen_child.py")
-    options = ["-q", "--tb=short", "--show-capture=no", "-p", "no:cacheprovider", "--basetemp=scenes"]
+    options = [
+        "-q",
+        "--tb=short",
+        "--show-capture=no",
+        "-p",
+        "no:cacheprovider",
+        "--basetemp=scenes",
+    ]
     child = subprocess.run(
         [sys.executable, "-m", "pytest", *options, str(script)],
         cwd=tmp_path,

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import (
     QAbstractSpinBox,
     QApplication,
     QComboBox,
+    QDialog,
     QHeaderView,
     QLabel,
     QLineEdit,
@@ -24,9 +25,11 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from approver_gui.ui.blocks import ComparisonPhrase
 from approver_gui.ui.codes import CodeView
 from approver_gui.ui.content_table import ContentTable
 from approver_gui.ui.page_stack import enclosing_scroll_area, scaled
+from approver_gui.ui.tables import Table
 from approver_gui.ui.widgets import ElidedLabel, StatusButton
 
 PASSES = 10
@@ -40,6 +43,8 @@ CONTROLS = (
     QTabBar,
     CodeView,
 )
+LONGEST_WHOLE, FEWEST_ELIDED = 24, 18
+"""The length of a combo box item that must fit, and the least width for a longer one."""
 MOST_SPARE_PX = 120
 """The width that a button may have in addition to twice its natural width."""
 
@@ -64,8 +69,7 @@ def _problems(window: QWidget) -> Iterator[str]:
 def _clipped(widget: QWidget) -> Iterator[str]:
     match widget:
         case QComboBox():
-            texts = [widget.itemText(at) for at in range(widget.count())]
-            yield from _wider(texts, widget.fontMetrics(), _combo_text_width(widget))
+            yield from _clipped_items(widget)
         case QLineEdit() if widget.isReadOnly() or not widget.text():
             text = widget.text() or widget.placeholderText()
             yield from _wider([text], widget.fontMetrics(), _line_text_width(widget))
@@ -85,7 +89,14 @@ def _clipped(widget: QWidget) -> Iterator[str]:
         case QLabel() | QAbstractButton() if _is_too_small(widget):
             yield f"is clipped at {widget.size().toTuple()}"
     if isinstance(widget, QAbstractScrollArea) and widget.horizontalScrollBar().isVisible():
-        yield f"scrolls sideways by {widget.horizontalScrollBar().maximum()}"
+        if not (isinstance(widget, Table) and _has_wide_headings(widget)):
+            yield f"scrolls sideways by {widget.horizontalScrollBar().maximum()}"
+
+
+def _has_wide_headings(table: Table) -> bool:
+    """Return whether a table's headings are too wide to fit without scrolling."""
+    header = table.horizontalHeader()
+    return sum(map(header.sectionSizeHint, range(header.count()))) > table.viewport().width()
 
 
 def _wider(texts: list[str], metrics: QFontMetrics, width: int) -> Iterator[str]:
@@ -94,11 +105,16 @@ def _wider(texts: list[str], metrics: QFontMetrics, width: int) -> Iterator[str]
             yield f"clips {text!r} by {excess}"
 
 
-def _combo_text_width(combo: QComboBox) -> int:
-    option = QStyleOptionComboBox()
+def _clipped_items(combo: QComboBox) -> Iterator[str]:
+    """Check a combo box's items. Long ones may be elided unless the box is very narrow."""
+    option, metrics = QStyleOptionComboBox(), combo.fontMetrics()
     combo.initStyleOption(option)
     kind, part = QStyle.ComplexControl.CC_ComboBox, QStyle.SubControl.SC_ComboBoxEditField
-    return combo.style().subControlRect(kind, option, part, combo).width()
+    width = combo.style().subControlRect(kind, option, part, combo).width()
+    texts = [combo.itemText(at) for at in range(combo.count())]
+    if width >= metrics.horizontalAdvance("x" * FEWEST_ELIDED):
+        texts = [text for text in texts if len(text) <= LONGEST_WHOLE]
+    yield from _wider(texts, metrics, width)
 
 
 def _line_text_width(field: QLineEdit) -> int:
@@ -142,8 +158,10 @@ def _is_too_small(widget: QLabel | QAbstractButton) -> bool:
 
 def _misplaced(widget: QWidget) -> Iterator[str]:
     """Check that a widget is inside all its ancestors, or can be scrolled into view."""
-    if isinstance(widget, CodeView) and widget.visibleRegion().boundingRect() != widget.rect():
-        yield "cannot be scanned without scrolling"
+    if isinstance(widget, CodeView) and isinstance(window := widget.window(), QDialog):
+        for part in (widget, *window.findChildren(ComparisonPhrase)[:1]):
+            if part.visibleRegion().boundingRect() != part.rect():
+                yield f"needs scrolling to show its {type(part).__name__}"
     area, parent = enclosing_scroll_area(widget), widget
     while not parent.isWindow():
         parent = parent.parentWidget()

@@ -23,7 +23,7 @@ from approver_gui.ui.approver.approve_dialogs import (
 )
 from approver_gui.ui.approver.drive_dialog import DriveDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
-from approver_gui.ui.codes import RejectionCodeDialog
+from approver_gui.ui.codes import RejectionCodeDialog, WholeScreen, encode_grid
 from approver_gui.ui.help import AboutDialog, HelpWindow
 from approver_gui.ui.journal_page import ArchiveJournalDialog, SealDialog
 from approver_gui.ui.practice_app import PracticeWindows
@@ -78,6 +78,13 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     """Yield the review of a payment file with findings, its dialogs and its receipt."""
     stage.lay_keys("user1")
     stage.open_window(size=size)
+    stage.take(write_request(stage.stick / "request"))
+    signed = stage.approve().signed
+    stage.turn_to(2)
+    yield from dialogs_opened_by(stage, stage.controller.journal.show_pending.click)
+    stage.take(stage.lay(dump(a_receipt(signed.token, signed.sheet)), "receipt.json"))
+    stage.turn_to(0)
+    yield "receipt", stage.window
     name = "Placeholder Maschinenbau und Anlagentechnik {} GmbH & Co. KG"
     rows = [(name.format(n), iban(n), f"{n}2500.00", "EUR", "Invoice") for n in range(1, 9)]
     earlier = stage.lay(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
@@ -97,13 +104,19 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     yield "payments: two findings in one row", stage.window
     review.content.table.selectRow(0)
     yield "payments: selected row", stage.window
-    stage.take(write_request(stage.stick / "request"))
-    signed = stage.approve().signed
-    stage.turn_to(2)
-    yield from dialogs_opened_by(stage, stage.controller.journal.show_pending.click)
-    stage.take(stage.lay(dump(a_receipt(signed.token, signed.sheet)), "receipt.json"))
-    stage.turn_to(0)
-    yield "receipt", stage.window
+    stage.click(review.card.details)
+    yield "payments: technical details", stage.window
+    for month, text in enumerate((b"limit = 5000", b"limit = 9000"), 1):
+        stage.take(lay_payload(stage.stick / f"limits-{month}", "limits.txt", text))
+        if month == 1:
+            stage.approve("Confirmed by phone")
+    review.content._chips.buttons()[2].click()
+    yield "text: differences", stage.window
+    whole = WholeScreen([encode_grid("A QR CODE", 1)])
+    whole.resize(*size)
+    whole.show()
+    yield "QR code: full screen", whole
+    whole.close()
     stage.drives = [stage.stick]
     window, file_name = stage.window, ("officer_of_the_north_east_1", ".pem")
     yield from dialogs_opened_by(

@@ -40,8 +40,8 @@ from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.signing_form import OutputChoice
 from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
 from approver_gui.ui.fields import CheckBox, ComboBox
-from approver_gui.ui.layouts import TurningRow, clear, grid, hbox, vbox
-from approver_gui.ui.page_stack import ScrollArea, maximum_window_size, scaled
+from approver_gui.ui.layouts import clear, grid, hbox, vbox
+from approver_gui.ui.page_stack import ScrollArea, font_scale, maximum_window_size, scaled
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.tables import Column, Table
 from approver_gui.ui.theme import fixed_font, tr, translate
@@ -64,14 +64,14 @@ class ReadAloudDialog(PlainDialog):
     def __init__(
         self, ceremony: Ceremony, parent: QWidget | None, parts: Sequence[Ceremony] = ()
     ) -> None:
-        super().__init__(tr("Read aloud"), parent)
-        self.resize(1000, 660)
+        super().__init__(tr("Read aloud"), parent, 1000, 660)
+        self._scale = max(1.0, SCALE / font_scale())  # large text is not enlarged twice
         self._digests = _digests(ceremony, parts)
         names = [name for name, _ in self._digests]
         self.which = ComboBox(tr("Digest to read aloud"), names)
         self.which.currentIndexChanged.connect(self._show)
         self.hex = Label(fixed=True)
-        self.hex.setFont(_large(fixed_font(), SCALE))
+        self.hex.setFont(_large(fixed_font(), self._scale))
         self.hex.setStyleSheet(f"font-size: {self.hex.font().pointSizeF():.1f}pt")
         self._words = grid(16, 8)
         self.in_full = CheckBox(tr("Show all words"))
@@ -101,7 +101,7 @@ class ReadAloudDialog(PlainDialog):
             count = Label(str(number + 1), role="small")
             count.setAlignment(RIGHT | Qt.AlignmentFlag.AlignVCenter)
             label = Label(word)
-            label.setFont(_large(self.font(), SCALE))
+            label.setFont(_large(self.font(), self._scale))
             self._words.addWidget(count, line, 2 * place)
             self._words.addWidget(label, line, 2 * place + 1)
             self._words.setColumnStretch(2 * place + 1, 1)
@@ -384,19 +384,10 @@ class ShowCodeDialog(TaskDialog):
         )
         note = Label(text, role="small", wrap=True)
         self._is_transaction = bool(transaction_of(ceremonies[0].operation))
-        side_panel, compared = QWidget(), ceremonies[:1] if self._is_transaction else ceremonies
+        compared = ceremonies[:1] if self._is_transaction else ceremonies
         comparisons = (part for c in compared for part in _comparison_widgets(c, ceremonies))
-        vbox(
-            side_panel,
-            self.left,
-            self.payload,
-            self.left_out,
-            note,
-            *comparisons,
-            None,
-            spacing=12,
-        )
-        self.body.insertWidget(0, TurningRow(self.code, side_panel), 1)
+        self.put_above(self.left, *comparisons, self.left_out, self.payload, note)
+        self.code.place_in(self)
         self.cancel.setText(tr("Close"))
         self._clock = Timer(self, TICK_MS, self.look)
         self._clock.start()

@@ -522,7 +522,8 @@ class ScrolledView(QWidget):
 
     def lay_out(self, body: QWidget | QLayout, footer: QWidget) -> None:
         names = vbox(None, self.title, self.summary, spacing=0)
-        top = hbox(names, self.operation_id, self.view_content, spacing=GAP, grows=0)
+        side = FlowLayout(self.operation_id, self.view_content, apart=2)
+        top = hbox(names, side, spacing=GAP, grows=0)
         self._inside = vbox(None, top, self.steps, self._hand_over, body, grows=3)
         self._area = ScrollArea(self._inside)
         vbox(self, self._area, footer, spacing=0, grows=0)

@@ -177,7 +177,7 @@ class PreviewPanel(Panel):
         self.sentence = Label(role="strong", wrap=True)
         self.approvers = Label(wrap=True)
         self._cautions = vbox()
-        example = tr("For example: March salaries, requested by accounting")
+        example = tr("For example: March salaries")
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS, placeholderText=example)
         self._why = Label(tr("Reason shown to approvers (optional)"), role="small", wrap=True)
         self._why.setBuddy(self.reason)

@@ -29,7 +29,7 @@ class ReceiptCodeDialog(TaskDialog):
         super().__init__(title, title, parent)
         self.note(tr("Approvers click Scan QR code to match the receipt to their journal."))
         self.code = CodePanel(next(iter(receipts)).removesuffix(".json"), LARGE_PX)
-        self.put_above(self.code)
+        self.code.place_in(self)
         self.code.show_content(parcel)
         self.cancel.setText(tr("Close"))
         self.primary.hide()

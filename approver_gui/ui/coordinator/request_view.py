@@ -30,7 +30,7 @@ from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.fields import NewHsmPasswordField
 from approver_gui.ui.dialogs import TaskDialog
 from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, TurningRow, vbox, widget_of
+from approver_gui.ui.layouts import FlowLayout, vbox, widget_of
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import Label, button, set_property
@@ -243,18 +243,13 @@ class RequestCodeDialog(TaskDialog):
             "Approvers click Scan QR code, or open an image of this screen. Anyone who sees"
             " the QR code can read what will be signed, but cannot use it to approve."
         )
-        side = QWidget()
-        layout = vbox(
-            side, self.payload, self.left_out, Label(text, role="small", wrap=True), spacing=12
-        )
         for name, digest in zip(request.names, digests, strict=True):
             phrase = ComparisonPhrase()
             phrase.show_digest(digest)
-            layout.addWidget(Label(name, wrap=True))
-            layout.addWidget(phrase)
-        layout.addStretch(1)
+            self.put_above(Label(name, wrap=True), phrase)
+        self.put_above(self.left_out, self.payload, Label(text, role="small", wrap=True))
         self.payload.setVisible(request.signs)
-        self.body.insertWidget(0, TurningRow(self.code, side), 1)
+        self.code.place_in(self)
         self.cancel.setText(tr("Close"))
         self._draw()
 

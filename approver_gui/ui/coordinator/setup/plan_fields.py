@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QWheelEvent
-from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QStyleOptionComboBox, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QWidget
 
 from approver_gui.flows.setup.plan_choices import Options
 from approver_gui.ui.blocks import Disclosure, Surface
@@ -14,9 +14,8 @@ from approver_gui.ui.fields import ComboBox
 from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
 from approver_gui.ui.page_stack import scaled
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, with_accessible_name
+from approver_gui.ui.widgets import ElidedLabel, Label, button, with_accessible_name
 
-_LIST_PADDING = 54  # a list's arrow and padding in the style sheet, in pixels
 _SHORT_NAME = 12  # in characters; a longer name is elided if its chip does not fit
 
 
@@ -80,13 +79,12 @@ class ChoiceField(ComboBox):
 
     def __init__(self) -> None:
         super().__init__()
-        self.set_width_in_characters(4)
+        self.set_width_in_characters(5)
         self.setInsertPolicy(ComboBox.InsertPolicy.NoInsert)
 
     def show_choices(self, options: Options, chosen: object) -> None:
         self.offer([(pair, translate(pair[1])) for pair in options.items()])
         self.choose((chosen, options.get(chosen)))
-        self.setToolTip(plain_tip(self.currentText()))
 
     def suggest(self, names: Sequence[str]) -> None:
         """Replace the list of an editable field without changing its text."""
@@ -96,11 +94,6 @@ class ChoiceField(ComboBox):
             self.addItems(names)
             self.setCurrentIndex(self.findText(text))
             self.setEditText(text)
-
-    def initStyleOption(self, option: QStyleOptionComboBox) -> None:
-        super().initStyleOption(option)
-        middle, width = Qt.TextElideMode.ElideMiddle, self.width() - _LIST_PADDING
-        option.currentText = self.fontMetrics().elidedText(option.currentText, middle, width)
 
     def value(self) -> object:
         pair = self.thing()

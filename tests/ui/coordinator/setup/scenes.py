@@ -70,8 +70,12 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
     certificate = replace(facts.signed, subject=SUBJECT, issuer=SUBJECT)
     text = say("The certificate of the HSM's manufacturer expired on 2026-03-14. " * 2)
     fetch = by_hand.fetch_certificates(by_hand.AwsLocation("eu-central-1"), CLUSTER)
-    line = "sudo -n /opt/cloudhsm/bin/configure-cli -a 192.0.2.1 --disable-key-availability-check"
-    host = HostPlan(text, "/opt/cloudhsm/etc/customerCA.crt", (HostStep(text, line),), (), (line,))
+    line = (
+        "sudo -n /opt/cloudhsm/bin/configure-cli -a 192.0.2.1 --disable-key-availability-check"
+    )
+    host = HostPlan(
+        text, "/opt/cloudhsm/etc/customerCA.crt", (HostStep(text, line),), (), (line,)
+    )
     for stop in (
         stops.FailureStop(SetupStep.USERS, RefusedError(say("Cannot continue"), text, text)),
         stops.WaitingStop(stops.AwsWork.FIRST_HSM, described, now),
@@ -107,13 +111,15 @@ def _dialogs(stage: SetupStage) -> Iterator[Scene]:
         lambda: dialogs.ImportSignedDialog(window).open(),
         lambda: dialogs.SkipBackupDialog(window).open(),
         lambda: dialogs.PriceDialog(context, window).open(),
-        lambda: dialogs.TearDownDialog(context.worker, flow, flow.tear_down_plan(), window).open(),
+        lambda: dialogs.TearDownDialog(
+            context.worker, flow, flow.tear_down_plan(), window
+        ).open(),
         window.controller.sign_cluster_csr,
         stage.page.progress.side.command.click,
     )
 
 
-def with_three_cas(stage: SetupStage) -> AuthoritiesDialog:
+def with_three_cas(stage: SetupStage, size: tuple[int, int] = (1024, 700)) -> AuthoritiesDialog:
     """Open the CA dialog with a root, a subordinate and an uncertified CA."""
     ca_manager, alone = authority_manager(stage.context.office), Protection.PASSPHRASE_ONLY
     subject = Subject("An issuing CA with a long name in it", organisation="Example")
@@ -125,7 +131,7 @@ def with_three_cas(stage: SetupStage) -> AuthoritiesDialog:
     chain = stage.stick / "issuing.crt"
     ca_manager.below.certify("root", secret(), stage.stick / "issuing.csr", key, chain)
     ca_manager.attach("issuing", chain)
-    return opened(stage)
+    return opened(stage, size)
 
 
 def every_ca_dialog(stage: SetupStage, listed: AuthoritiesDialog) -> Iterator[Scene]:

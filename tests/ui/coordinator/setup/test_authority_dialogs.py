@@ -255,4 +255,6 @@ def test_ca_with_a_damaged_certificate_is_reported(stage, filled):
 
 def test_ca_dialogs_are_usable_with_a_screen_reader(stage, filled):
     scenes = every_ca_dialog(stage, filled)
-    assert [f"{name}: {problem}" for name, window in scenes for problem in unheard(window)] == []
+    assert [
+        f"{name}: {problem}" for name, window in scenes for problem in unheard(window)
+    ] == []

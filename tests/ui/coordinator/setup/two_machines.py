@@ -15,9 +15,9 @@ from tests.ui.findings import told
 from tests.ui.onlooker import acts_of, type_twice
 
 
-def opened(stage: SetupStage) -> AuthoritiesDialog:
+def opened(stage: SetupStage, size: tuple[int, int] = (1024, 700)) -> AuthoritiesDialog:
     """Open the Issuing CAs dialog from the menu."""
-    controller = stage.open_window()
+    controller = stage.open_window(size=size)
     (entry,) = (
         action
         for action in acts_of(controller.window)
