@@ -274,9 +274,11 @@ def crowd(home: Path) -> None:
     from PySide6.QtCore import Qt
     from PySide6.QtTest import QTest
 
+    from approver_gui import dependencies
     from approver_gui.flows import cluster_connection, rehearsal_cluster
     from approver_gui.flows.cluster_connection import Embedded
     from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
+    from approver_gui.settings import AppFolders
     from approver_gui.signing.messages import Secret
     from approver_gui.ui.coordinator import controller
     from approver_gui.ui.rehearsal.drivers import CoordinatorDriver
@@ -288,6 +290,9 @@ def crowd(home: Path) -> None:
         home,
         open_hsm=lambda connection: CloudhsmCli(cluster_connection.tool(connection)),
         clock=lambda: datetime.now(UTC),
+        setup_ports=lambda: dependencies.setup_ports(
+            AppFolders.under(home), dependencies.real_ports()
+        ),
     )
     pages, password = coordinator.controller, Secret(WORD)
     heart = Heartbeat()
@@ -306,6 +311,11 @@ def crowd(home: Path) -> None:
 
         return apply_filter
 
+    def open_setup() -> None:
+        pages.turn_to(controller.SETUP)
+        stack = pages.setup.stack
+        driver.wait(lambda: stack.currentWidget() is not pages.setup.status, "the Plan page")
+
     actions: tuple[Callable[[], object], ...] = (
         lambda: driver.wait(lambda: pages.preloader.is_finished, "the pages to be built"),
         lambda: coordinator.connect(Embedded(home.parent / "bench.cluster")),
@@ -318,7 +328,8 @@ def crowd(home: Path) -> None:
         find(controller.EVIDENCE, lambda: pages.evidence.done.bar),
         lambda: pages.evidence.turn_to(1),
         find(controller.EVIDENCE, lambda: pages.evidence.journal),
-        lambda: pages.turn_to(controller.SETUP),
+        open_setup,
+        lambda: pages.turn_to(controller.CERTIFICATES),
         pages.new_operation,
         choose_key,
     )

@@ -39,6 +39,7 @@ STEPS = (
     "opening the journal",
     "filtering the journal",
     "opening the Set-up tab",
+    "opening the Certificates tab",
     "starting a new operation",
     "choosing a key",
 )

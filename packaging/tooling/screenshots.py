@@ -15,34 +15,43 @@ from datetime import UTC, date, datetime
 from decimal import Decimal
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QWidget
+from tooling.sample_ca import write_ca_folder
 
+from approver_gui import dependencies
 from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
 from approver_gui.flows.practice.samples import SAMPLES, SampleFile
 from approver_gui.flows.practice.session import PracticeStage
+from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, no_keyring
+from approver_gui.payloads.formats import Purpose
 from approver_gui.settings import AppFolders, Settings
 from approver_gui.translations import resources
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.window import ApproverController, MainWindow
-from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER
+from approver_gui.ui.coordinator.controller import CEREMONY, CERTIFICATES, CLUSTER, SETUP
 from approver_gui.ui.practice_coordinator import ClusterPracticeGuide
+from approver_gui.ui.rehearsal.drivers import CoordinatorDriver
 from approver_gui.ui.rehearsal.window_driver import WindowDriver, dispose, offscreen_app
 from approver_gui.ui.theme import install_translations, set_appearance, set_text_size, translate
 
 PICTURES = Path(__file__).resolve().parents[1] / "pictures"
 README_SIZE = (1120, 700)
 README_SCHEMES = {
-    "welcome": "light",
+    "inbox": "light",
     "review": "light",
     "confirmation": "light",
     "ceremony": "light",
+    "plan": "light",
+    "certificates": "light",
+    "welcome": "dark",
     "operation": "dark",
     "request": "dark",
     "executed": "dark",
@@ -152,6 +161,25 @@ def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
     dispose(window)
 
 
+def show_plan(camera: Camera, folder: Path) -> None:
+    """Show the Plan page for a rehearsal with two admins and three crypto users."""
+    home = folder / "planner"
+    ports = dependencies.setup_ports(AppFolders.under(home), dependencies.real_ports())
+    coordinator = CoordinatorDriver(
+        camera.driver, home, open_hsm=ports.open_hsm, clock=_now, setup_ports=lambda: ports
+    )
+    coordinator.controller.turn_to(SETUP)
+    setup = coordinator.controller.setup
+    camera.driver.wait(lambda: setup.stack.currentWidget() is setup.plan, "the Plan page")
+    camera.driver.settle(coordinator.context)
+    draft = setup.plan.draft.with_person("sam", Role.ADMIN).with_purpose(Purpose.PAYMENTS)
+    for name in ("casey", "alex", "robin"):
+        draft = draft.with_person(name, Role.CRYPTO_USER)
+    setup.plan.show_draft(replace(draft, cluster_file="rehearsal.cluster"))
+    camera.take("plan", coordinator.window)
+    coordinator.close()
+
+
 class CeremonyTour:
     """Both windows, driven from the request to the receipt."""
 
@@ -221,6 +249,12 @@ class CeremonyTour:
         controller, file = self.guide.controller, SAMPLES[0].build(_now().date())
         controller.turn_to(CLUSTER)
         self.camera.take("cluster", self.coordinator)
+        write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
+        controller.turn_to(CERTIFICATES)
+        controller.certificates.open_folder(ca_folder)
+        self._wait(lambda: controller.certificates.ca)
+        controller.certificates.issued.view.choose(0)
+        self.camera.take("certificates", self.coordinator)
         payload = self.session.folder / file.name
         payload.write_bytes(file.data)
         controller.turn_to(CEREMONY)
@@ -289,6 +323,7 @@ def main() -> int:
     camera = Camera(WindowDriver(app), options.out, sizes, schemes, options.only)
     with tempfile.TemporaryDirectory(prefix="approver-screenshots-") as folder:
         show_welcome(camera, Path(folder), settings)
+        show_plan(camera, Path(folder))
         show_ceremony(camera, Path(folder), settings)
     print(f"Screenshots: {options.out or PICTURES}")
     return 0

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 from PySide6.QtCore import Qt
 
@@ -51,6 +51,9 @@ from approver_gui.ui.rehearsal.window_driver import (
     dispose,
     of_kind,
 )
+
+if TYPE_CHECKING:
+    from approver_gui.flows.setup.flow import SetupPorts
 
 T = TypeVar("T")
 SETTINGS = Settings(appearance="light", language="en")
@@ -165,6 +168,7 @@ class CoordinatorDriver:
         *,
         open_hsm: Callable[[Connection], HsmSession],
         clock: Callable[[], datetime],
+        setup_ports: "Callable[[], SetupPorts] | None" = None,
     ) -> None:
         self._driver = hand
         places = AppFolders.under(home)
@@ -178,6 +182,7 @@ class CoordinatorDriver:
             meeting=recognition,
             clock=clock,
             open_hsm=open_hsm,
+            office=setup_ports,
         )
         self.controller = CoordinatorController(self.window, self.context)
         self.context.worker.crashed.connect(hand.bugs.append)
