@@ -9,6 +9,7 @@ import json
 import subprocess
 import time
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import count, islice
 from pathlib import Path
@@ -103,6 +104,13 @@ def _write_tokens(folder: Path, *, has_sheet: bool) -> Iterator[Path]:
 
 
 def _write_sheet(folder: Path, token_digest: bytes, number: int) -> None:
+    sheet, payload = payment_sheet(number, _NOW, "payments.csv")
+    (folder / "token.sheet.json").write_bytes(dump(new(replace(sheet, token=token_digest))))
+    (folder / "payments.csv").write_bytes(payload)
+
+
+def payment_sheet(number: int, made_at: datetime, name: str) -> tuple[OperationRequest, bytes]:
+    """Return a numbered payment's sheet, without a token, and its payload."""
     row = f"Example GmbH;DE02120300000000202051;{1000 + number % 100}.00;Invoice {number}"
     payload = f"name;iban;amount;reference\n{row}\n".encode()
     arguments = {"mechanism": "rsa-pkcs", "hash": "sha256", "sent_as": "data", "salt_bytes": ""}
@@ -113,14 +121,13 @@ def _write_sheet(folder: Path, token_digest: bytes, number: int) -> None:
         operation="sign",
         arguments=tuple(arguments.items()),
         key=SheetKey("0x1", "payments"),
-        payload=SheetPayload("payments.csv", len(payload), hashlib.sha256(payload).digest()),
-        token=token_digest,
+        payload=SheetPayload(name, len(payload), hashlib.sha256(payload).digest()),
+        token=b"",
         requester="user1",
         requester_role="crypto-user",
         reason="Supplier payment",
         needed=2,
-        made_at=_NOW,
-        valid_until=_NOW + timedelta(minutes=10),
+        made_at=made_at,
+        valid_until=made_at + timedelta(minutes=10),
     )
-    (folder / "token.sheet.json").write_bytes(dump(new(sheet)))
-    (folder / "payments.csv").write_bytes(payload)
+    return sheet, payload

@@ -166,6 +166,52 @@ def payments(home: Path) -> None:
     _end(*stalls)
 
 
+def inbox(home: Path) -> None:
+    """Connect a drive, and report the time to list it and the longest GUI stall of each step.
+
+    The drive is in the parent folder of ``home``.
+    """
+    import shutil
+    from datetime import UTC, datetime
+
+    from bench.inbox import DRIVE, OPERATIONS, write_operation
+    from PySide6.QtCore import QDeadlineTimer
+    from tooling.sample_approval import Rehearsal
+
+    from approver_gui.ui.approver.request_finder import POLL_MS
+    from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
+
+    driver, drive = WindowDriver(offscreen_app(), patience_ms=600_000), home.with_name(DRIVE)
+    home.mkdir()
+    new_folder = write_operation(home, OPERATIONS, datetime.now(UTC))
+    rehearsal = Rehearsal(driver.app, home, lambda: datetime.now(UTC))
+    rehearsal.make_key()
+    driver.wait(lambda: rehearsal.controller.preloader.is_finished, "the views to be built")
+    requests, heart, stalls = rehearsal.controller.approve.blank.requests, Heartbeat(), []
+
+    def finish_step() -> None:
+        driver.look()
+        stalls.append(heart.longest_ms)
+        heart.begin()
+
+    begun = time.perf_counter()
+    rehearsal.controller.context.drives = lambda: (drive,)
+    driver.wait(lambda: len(requests.listed) == OPERATIONS, "every operation")
+    listed_ms = (time.perf_counter() - begun) * 1000
+    finish_step()
+    driver.wait(QDeadlineTimer(3 * POLL_MS).hasExpired, "three polls")
+    finish_step()
+    added = new_folder.rename(drive / new_folder.name)
+    driver.wait(lambda: len(requests.listed) > OPERATIONS, "the new operation")
+    finish_step()
+    for link in (requests.more_open, requests.more_done):
+        if link.isVisible():
+            link.click()
+    finish_step()
+    shutil.rmtree(added)
+    _end(listed_ms, *stalls)
+
+
 def coins(home: Path) -> None:
     """Time opening, signing and saving a transaction, and report the number of its tokens.
 
@@ -516,6 +562,8 @@ if __name__ == "__main__":
             stall(Path(folder))
         case "payments":
             payments(Path(folder))
+        case "inbox":
+            inbox(Path(folder))
         case "coins":
             coins(Path(folder))
         case "log":

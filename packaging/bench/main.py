@@ -23,6 +23,7 @@ from bench.coins import measure_coins
 from bench.crl import measure_crl
 from bench.crowd import crowd
 from bench.figures import best_times, busy_cores, child, say
+from bench.inbox import measure_inbox
 from bench.journal import journals, write_journal
 from bench.merging import merging, stall
 from bench.payments import measure_payments
@@ -54,6 +55,7 @@ def main() -> int:
     parts = {
         "start": _window_starts,
         "approval": _journey,
+        "inbox": measure_inbox,
         "signing": _signing,
         "payments": measure_payments,
         "year": measure_year,

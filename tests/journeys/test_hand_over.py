@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A payment from its request to its matched receipt, with two approvers and one folder.
+
+The journeys count the clicks on all three computers; see ``window_user``.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton, QFileDialog, QLineEdit
+
+from tests.flows.cluster_harness import USERS, word
+from tests.journeys.coordinator.conftest import approver
+from tests.journeys.setup_driver import words_in
+from tests.journeys.window_user import Effort, WindowUser
+from tests.keys.stand_ins import PASSPHRASE
+from tests.payloads.real_life import SUPPLIERS, payments
+from tests.ui.coordinator.stage import CoordinatorStage
+from tests.ui.stage import Stage
+
+__all__ = ["approver"]
+
+REQUESTER, *APPROVERS = USERS
+
+
+class PaymentJourney:
+    """A coordinator and two approvers who have never used their windows.
+
+    ``place`` is a folder that all three can reach, until :meth:`use_drive` is called.
+    """
+
+    def __init__(self, stage: CoordinatorStage, computers: dict[str, Stage]) -> None:
+        self.stage, self.computers, self.effort = stage, computers, Effort()
+        self.place, self._is_drive = stage.folder / "APPROVALS", False
+        self.place.mkdir()
+        self._drives: list[Path] = []
+        stage.context.drives = lambda: tuple(self._drives)
+        self.user = WindowUser(stage, self.effort, by_keyboard=False)
+
+    def use_drive(self) -> None:
+        """Make ``place`` a USB drive, which is connected to one computer at a time."""
+        self._is_drive, self._drives = True, [self.place]
+
+    def log_in(self) -> None:
+        self.stage.open_window(self.stage.a_connection())
+        self.user.select("User", REQUESTER)
+        self.user.type("Password", word(REQUESTER).reveal().decode(), enter=True)
+
+    def send_request(self, name: str, payload: bytes) -> None:
+        (path := self.stage.folder / name).write_bytes(payload)
+        self.user.select("Key", "release-key")
+        self.user.click_and_choose("Choose files", path)
+        self.user.click("Send for review")
+        self.operation_id = self.user.read(r"^ID (\w{8})$")[1]
+
+    def choose_folder(self) -> None:
+        self.user.click("Copy to USB drive")
+        self.user.click_and_choose("Choose a folder|Another folder", self.place)
+        self.user.click("Copy the request to")
+        self.user.click("Close")
+        for name in APPROVERS:
+            with self.visit(name) as person:
+                person.click_and_choose("Choose drive or folder", self.place)
+
+    @contextmanager
+    def without_file_dialogs(self) -> Iterator[None]:
+        """Cancel any file dialog on any computer, and then fail."""
+        dialogs = self.stage.when_modal(QFileDialog, QFileDialog.reject)
+        try:
+            yield
+        finally:
+            assert not dialogs, "A file dialog opened"
+
+    @contextmanager
+    def visit(self, name: str) -> Iterator[WindowUser]:
+        """Go to an approver's computer, with the drive if there is one."""
+        computer = self.computers[name]
+        person = WindowUser(computer, self.effort, by_keyboard=False)
+        computer.drives, self._drives = self._drives, []
+        yield person
+        computer.drives, self._drives = [], computer.drives
+        if self._is_drive:
+            person.read("No drive or folder yet")
+
+    def accept(self, name: str) -> None:
+        words = words_in(self.user)
+        with self.visit(name) as person:
+            person.read(rf"^{self.operation_id} .*\n(.*\n)?To review$")
+            person.click("Review")
+            person.find(QAbstractButton, "Accept")
+            assert words_in(person) == words != ()
+            person.click("Accept")
+            if person.controls(QLineEdit, "HSM user name"):
+                person.type("HSM user name", name)
+            person.type("Passphrase for key", PASSPHRASE)
+            person.click("Accept")
+            self._finish(person, "Request accepted", "To confirm")
+
+    def confirm(self, name: str) -> None:
+        words = words_in(self.user)
+        with self.visit(name) as person:
+            person.click("Confirm")
+            person.type("Passphrase", PASSPHRASE)
+            assert words_in(person) == words != ()
+            person.click("Approve")
+            self._finish(person, "Approval saved", "Waiting for receipt")
+
+    def _finish(self, person: WindowUser, headline: str, state: str) -> None:
+        person.read(headline)
+        person.read(f"^Operation {self.operation_id}$")
+        person.read(f"saved (on the USB drive|in the folder).*{self.place.name}")
+        person.click("Done")
+        person.read("^Reply ready to return$" if self._is_drive else f"^{state}$")
+
+    def complete(self) -> None:
+        """Collect the reviews and approvals, sign, and wait for each approver's match."""
+        for name in APPROVERS:
+            self.accept(name)
+        self.user.read("2 of 2")
+        self.user.click("Request token")
+        self.user.read(f"Saved in .*{self.operation_id} and checked")
+        for name in APPROVERS:
+            self.confirm(name)
+        self.user.click("Sign with release-key")
+        self.user.read("Signed and verified")
+        self.user.read(f"The receipt is saved in .*{self.operation_id}")
+        for name in APPROVERS:
+            with self.visit(name) as person:
+                person.read(f"^{self.operation_id} .*the receipt matches.*\nDone$")
+            assert self.computers[name].acts().count("receipt_matched") == 1
+
+    def files(self) -> set[str]:
+        """Return the names in the only folder, with the operation's ID replaced."""
+        (folder,) = self.place.iterdir()
+        names = (path.name for path in (folder, *folder.iterdir()))
+        return {name.replace(self.operation_id, "ID") for name in names}
+
+
+@pytest.fixture
+def payment(qtbot, tmp_path, approver) -> Iterator[PaymentJourney]:
+    stage = CoordinatorStage(qtbot, tmp_path, knows_clusters=False)
+    yield PaymentJourney(stage, {name: approver(name, stage.clock) for name in APPROVERS})
+    stage.close()
+
+
+FILES = {
+    *("key-usage-suppliers-ID", "suppliers.xml", "ID.request.json", "ID.receipt.json"),
+    *("ID-token-1.json", "ID-token-1.sheet.json"),
+    *(f"ID.{name}.signed.request.json" for name in APPROVERS),
+    *(f"ID-token-1.{name}.signed{kind}.json" for name in APPROVERS for kind in ("", ".sheet")),
+}
+
+
+def test_payment_needs_no_file_dialog_after_the_folder_is_chosen(payment):
+    payment.log_in()
+    payment.send_request("suppliers.xml", payments(SUPPLIERS))
+    payment.choose_folder()
+    with payment.without_file_dialogs():
+        payment.complete()
+
+    assert payment.files() == FILES
+    assert len(payment.effort.clicks) == 0, payment.effort
+
+
+def test_payment_on_a_usb_drive_needs_a_file_dialog_only_for_its_payload(payment):
+    payment.use_drive()
+    payment.log_in()
+    payment.send_request("suppliers.xml", payments(SUPPLIERS))
+    with payment.without_file_dialogs():
+        payment.user.click("Copy to APPROVALS")
+        payment.complete()
+
+    assert payment.files() == FILES
+    assert len(payment.effort.clicks) == 0, payment.effort
