@@ -22,6 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from live.key_steps import (
     PASSPHRASE,
+    OPERATION_FOLDER,
     approve_token,
     back_up_key,
     create_key,
@@ -295,7 +296,8 @@ def approve(
             answer(machine, ceremony)
             print(f"{name}: approved after {machine.age_s - begun:.0f} s", flush=True)
             sign_outside(ceremony, OTHER_USER)
-            copy_from(ceremony.tokens, "*.signed*.json", ceremony.home / "answers")
+            replies = f"{OPERATION_FOLDER}/*.signed*.json"
+            copy_from(ceremony.tokens, replies, ceremony.home / "answers")
             if waiting.wait(300):
                 raise SetUpError(
                     "The cluster did not execute the operation.", "See the output above."
@@ -311,7 +313,10 @@ def approve(
 def answer(machine: VirtualMachine, ceremony: Ceremony) -> None:
     """Insert the token's drive, review and approve the token, and release the drive."""
     token_files = [path for path in ceremony.home.glob("token*") if path.is_file()]
-    copy_to(ceremony.tokens, *token_files, ceremony.home / first_ceremony.PAYLOAD_NAME)
+    (folder := ceremony.home / OPERATION_FOLDER).mkdir(exist_ok=True)
+    for path in (*token_files, ceremony.home / first_ceremony.PAYLOAD_NAME):
+        shutil.copy(path, folder)
+    copy_to(ceremony.tokens, folder)
     machine.put_in(ceremony.tokens)
     approve_token(machine, LIVE_USER)
     if not is_answered(ceremony):
@@ -328,7 +333,7 @@ def answer(machine: VirtualMachine, ceremony: Ceremony) -> None:
 
 def is_answered(ceremony: Ceremony) -> bool:
     """Return whether the signed file is on the drive."""
-    argv = ["mdir", "-b", "-i", str(ceremony.tokens), "::"]
+    argv = ["mdir", "-b", "-i", str(ceremony.tokens), f"::{OPERATION_FOLDER}"]
     return ENDING in subprocess.run(argv, capture_output=True, text=True, check=False).stdout
 
 

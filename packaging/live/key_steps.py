@@ -12,6 +12,7 @@ from approver_gui.keys.sealed import GROUP_CHARACTERS, is_code
 from approver_gui.signing.messages import Secret
 
 PASSPHRASE = "k7mq-x2vd-9hrt-e4wb"  # noqa: S105  # protects test keys only
+OPERATION_FOLDER = "key-usage-payment-0042-b055a37e"  # the token's folder on its drive
 
 
 def create_key(machine: VirtualMachine, name: str) -> None:
@@ -60,7 +61,7 @@ def confirm_key_loss(machine: VirtualMachine) -> None:
 def approve_token(machine: VirtualMachine, username: str) -> None:
     """Review and approve the token on a drive that has just been inserted."""
     machine.wait_for_change("stick-noticed")
-    machine.press(*["tab"] * 3, "ret")  # open the requests on the drive
+    machine.press("tab", "ret")  # move from the drive's banner to the inbox's first row
     machine.wait_for_change("token")
     machine.press(*["shift-tab"] * 6, "ret")  # press the last button, which approves
     machine.wait_for_change("dialog")

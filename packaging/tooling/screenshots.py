@@ -52,6 +52,7 @@ README_SCHEMES = {
     "plan": "light",
     "certificates": "light",
     "welcome": "dark",
+    "approved": "dark",
     "operation": "dark",
     "request": "dark",
     "executed": "dark",

@@ -89,7 +89,7 @@ class OffscreenMachine:
         is_shown: Callable[[], object] = {
             "keys": lambda: not stage.dialogs(TaskDialog),
             "key-in-memory": lambda: "No backup yet" in told(stage.window),
-            "stick-noticed": lambda: page.blank.requests.rows,
+            "stick-noticed": lambda: page.finder.drives,
             "token": page.review.isVisible,
             "saved": lambda: isinstance(page.state, TokenSaved),
             "menu": QApplication.activePopupWidget,
@@ -101,6 +101,8 @@ class OffscreenMachine:
 
         stage.bot.waitUntil(check)
         stage.settle()
+        # A virtual machine that is idle counts as ready, so the row must not need another poll.
+        assert screen != "stick-noticed" or page.blank.requests.rows
 
     def find_in_memory(self, _marker: bytes, _margin: int) -> set[bytes]:
         return {self.stage.dialog(BackupDialog).code.text().encode("utf-16-le")}
@@ -131,11 +133,12 @@ def boot(bare, monkeypatch) -> Iterator[Callable[..., OffscreenMachine]]:
 
 
 def lay_token(drive: Path) -> None:
-    """Write the boot test's payload, with a token and a sheet for signing it."""
+    """Write the boot test's operation folder, with its payload, token and sheet."""
+    (folder := drive / key_steps.OPERATION_FOLDER).mkdir()
     token = key_token()
     payload = SheetPayload(PAYLOAD_NAME, len(PAYLOAD), sha256(PAYLOAD).digest())
-    lay(drive, token, replace(a_sheet(token), payload=payload), payload=None, name="token")
-    (drive / PAYLOAD_NAME).write_bytes(PAYLOAD)
+    lay(folder, token, replace(a_sheet(token), payload=payload), payload=None, name="token")
+    (folder / PAYLOAD_NAME).write_bytes(PAYLOAD)
 
 
 def test_first_key_is_created_backed_up_and_exported(bare, boot):
@@ -169,7 +172,8 @@ def test_token_on_an_inserted_drive_is_approved(bare, boot, size):
     lay_token(bare.stick)
     bare.drives.append(bare.stick)
     key_steps.approve_token(machine, USER)
-    assert bare.page.state.path.name.endswith(f".{USER}.signed.json")
+    reply = bare.stick / key_steps.OPERATION_FOLDER / f"token.{USER}.signed.json"
+    assert bare.page.state.path == reply
     key_steps.open_eject_menu(machine)
     assert bare.window.menus[0].activeAction().text() == "Ejec&t drive"
     while menu := QApplication.activePopupWidget():
