@@ -4,18 +4,18 @@
 An approval includes reading, checking, signing, journalling, writing and reading back.
 """
 
-import hashlib
 import json
 import subprocess
 import time
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from itertools import count, islice
 from pathlib import Path
 from statistics import median
 
 from bench.figures import say
+from tooling.sample_operation import signing_sheet, supplier_payment
 from tooling.sample_transaction import write_token
 
 from approver_gui.flows.approving.flow import ApproveFlow
@@ -25,7 +25,6 @@ from approver_gui.settings import AppFolders
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.operation_file import dump, new
-from approver_gui.tokens.sheet import OperationRequest, SheetCluster, SheetKey, SheetPayload
 
 TOKENS, EARLIER, SAMPLES = 200, 2_000, 11
 _NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
@@ -104,30 +103,7 @@ def _write_tokens(folder: Path, *, has_sheet: bool) -> Iterator[Path]:
 
 
 def _write_sheet(folder: Path, token_digest: bytes, number: int) -> None:
-    sheet, payload = payment_sheet(number, _NOW, "payments.csv")
+    payload = supplier_payment(number)
+    sheet = signing_sheet("payments.csv", payload, _NOW)
     (folder / "token.sheet.json").write_bytes(dump(new(replace(sheet, token=token_digest))))
     (folder / "payments.csv").write_bytes(payload)
-
-
-def payment_sheet(number: int, made_at: datetime, name: str) -> tuple[OperationRequest, bytes]:
-    """Return a numbered payment's sheet, without a token, and its payload."""
-    row = f"Example GmbH;DE02120300000000202051;{1000 + number % 100}.00;Invoice {number}"
-    payload = f"name;iban;amount;reference\n{row}\n".encode()
-    arguments = {"mechanism": "rsa-pkcs", "hash": "sha256", "sent_as": "data", "salt_bytes": ""}
-    sheet = OperationRequest(
-        work=f"{number:032x}",
-        cluster=SheetCluster("Bench"),
-        service="key-usage",
-        operation="sign",
-        arguments=tuple(arguments.items()),
-        key=SheetKey("0x1", "payments"),
-        payload=SheetPayload(name, len(payload), hashlib.sha256(payload).digest()),
-        token=b"",
-        requester="user1",
-        requester_role="crypto-user",
-        reason="Supplier payment",
-        needed=2,
-        made_at=made_at,
-        valid_until=made_at + timedelta(minutes=10),
-    )
-    return sheet, payload

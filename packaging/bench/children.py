@@ -174,7 +174,7 @@ def inbox(home: Path) -> None:
     import shutil
     from datetime import UTC, datetime
 
-    from bench.inbox import DRIVE, OPERATIONS, write_operation
+    from bench.inbox import DRIVE, OPERATIONS, write_payment
     from PySide6.QtCore import QDeadlineTimer
     from tooling.sample_approval import Rehearsal
 
@@ -183,7 +183,7 @@ def inbox(home: Path) -> None:
 
     driver, drive = WindowDriver(offscreen_app(), patience_ms=600_000), home.with_name(DRIVE)
     home.mkdir()
-    new_folder = write_operation(home, OPERATIONS, datetime.now(UTC))
+    new_folder = write_payment(home, OPERATIONS, datetime.now(UTC))
     rehearsal = Rehearsal(driver.app, home, lambda: datetime.now(UTC))
     rehearsal.make_key()
     driver.wait(lambda: rehearsal.controller.preloader.is_finished, "the views to be built")

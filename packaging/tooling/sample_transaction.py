@@ -93,10 +93,11 @@ def _write(folder: Path, name: str, payload: bytes, network: str) -> Path:
     return folder / "1.json"
 
 
-def write_token(path: Path, nonce: bytes, now: datetime) -> bytes:
-    """Write user1's token for using the key 0x1, and return its digest."""
+def write_token(path: Path, nonce: bytes, now: datetime, requester: str = "user1") -> bytes:
+    """Write a token for using the key 0x1, and return its digest."""
     # One HSM record: version, service (key usage), HSM, key, nonce, requester, time, reserved.
-    record = struct.pack(">HHIQ16s32sQQ", 1, 5, 1, 1, nonce, b"user1", int(now.timestamp()), 0)
+    name, issued = requester.encode(), int(now.timestamp())
+    record = struct.pack(">HHIQ16s32sQQ", 1, 5, 1, 1, nonce, name, issued, 0)
     digest = hashlib.sha256(record).digest()
     token = {
         "version": "2.0",

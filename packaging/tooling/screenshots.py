@@ -11,7 +11,7 @@ import sys
 import tempfile
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -20,18 +20,21 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QWidget
 from tooling.sample_ca import write_ca_folder
+from tooling.sample_operation import add_token, supplier_payment, write_operation
 
 from approver_gui import dependencies
 from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
 from approver_gui.flows.practice.samples import SAMPLES, SampleFile
-from approver_gui.flows.practice.session import PracticeStage
+from approver_gui.flows.practice.session import REQUESTER, PracticeStage
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.payloads.formats import Purpose
 from approver_gui.settings import AppFolders, Settings
+from approver_gui.signing.approval import Decision
+from approver_gui.tokens.voters import CRYPTO_USER
 from approver_gui.translations import resources
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
@@ -196,6 +199,7 @@ class CeremonyTour:
             journal=user.journal,
             clock=_now,
         )
+        self.context = context
         self.approver, controller = _open_approver(context, user.journal)
         self.page, self.passphrase = controller.approve, user.passphrase().reveal().decode()
         self.guide = LockedKeyGuide(session, self.approver, context, settings)
@@ -246,6 +250,31 @@ class CeremonyTour:
         self.camera.take("executed", self.coordinator)
         self.camera.take("receipt", self.approver)
 
+    def show_inbox(self) -> None:
+        """Add a drive with operations at the other stages to the finished one."""
+        drive, now = self.session.folder / "media" / "APPROVALS", _now().replace(microsecond=0)
+        payloads = (
+            (f"suppliers-{now:%Y-%m}.csv", supplier_payment(1)),
+            (f"expenses-{now:%Y-%m}.csv", supplier_payment(2)),
+            ("Certificate for Example Issuing CA.der", SAMPLES[4].build(now.date()).data),
+            ("release-2.4.1.sha256", SAMPLES[1].build(now.date()).data),
+        )
+        accepted, _new, _certificate, approved = (
+            write_operation(drive, name, data, now - timedelta(days=days), REQUESTER)
+            for days, (name, data) in enumerate(payloads)
+        )
+        user, flow = self.session.user, self.session.user.flow
+        decision = Decision(user.name, user.name, CRYPTO_USER, NOTE)
+        for path in (add_token(approved, now), accepted):
+            opened = flow.open(path)
+            signed = flow.approve(opened, decision, user.passphrase(), keep_unlocked=False)
+            flow.save(signed, flow.propose_path(opened, user.name))
+        add_token(accepted, now)
+        self.context.drives = lambda: (drive,)
+        self._click(self.page.receipt.next)
+        self._wait(lambda: len(self.page.blank.requests.rows) > len(payloads))
+        self.camera.take("inbox", self.approver)
+
     def show_other_pages(self) -> None:
         controller, file = self.guide.controller, SAMPLES[0].build(_now().date())
         controller.turn_to(CLUSTER)
@@ -291,6 +320,7 @@ def show_ceremony(camera: Camera, folder: Path, settings: Settings) -> None:
             tour.review()
             tour.confirm()
             tour.execute()
+            tour.show_inbox()
             tour.show_other_pages()
         finally:
             tour.close()

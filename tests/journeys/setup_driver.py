@@ -254,7 +254,9 @@ class SetupJourney:
         words = words_in(approver)
         approver.click("Done")
         computer.drives = []
-        approver.wait(lambda: "No drive or folder" in approver.text, "that the drive was removed")
+        approver.wait(
+            lambda: "No drive or folder" in approver.text, "that the drive was removed"
+        )
         return words
 
     # --- Inspection ---

@@ -50,7 +50,10 @@ def test_inbox_lists_each_operation_of_a_flat_drive_once(computer):
 
 
 def test_token_on_a_flat_drive_is_confirmed_after_a_review_in_the_earlier_version(computer):
-    user, before = WindowUser(computer, Effort(), by_keyboard=False), set(computer.stick.iterdir())
+    user, before = (
+        WindowUser(computer, Effort(), by_keyboard=False),
+        set(computer.stick.iterdir()),
+    )
     user.click("Confirm march")
     user.type("Passphrase", PASSPHRASE)
     if user.controls(QLineEdit, "HSM user name"):

@@ -138,6 +138,7 @@ def lay_token(drive: Path) -> None:
     token = key_token()
     payload = SheetPayload(PAYLOAD_NAME, len(PAYLOAD), sha256(PAYLOAD).digest())
     lay(folder, token, replace(a_sheet(token), payload=payload), payload=None, name="token")
+    (folder / "token.token.json").rename(folder / "token.json")
     (folder / PAYLOAD_NAME).write_bytes(PAYLOAD)
 
 
