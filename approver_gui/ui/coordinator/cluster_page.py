@@ -148,12 +148,9 @@ def keys_of(page: "ClusterPage") -> TitledTable[Key]:
         verdict = page.seen.verdicts.get(key.reference)
         return QIcon() if verdict in (None, Verdict.GOOD) else mark(verdict)
 
-    def both_halves(cell: Callable[[Key], str]) -> Callable[[Key], str]:
-        def text(key: Key) -> str:
-            public = page.seen.public_halves.get(key.reference, key)
-            return " / ".join(dict.fromkeys((cell(key), cell(public))))
-
-        return text
+    def label(key: Key) -> str:
+        public = page.seen.public_halves.get(key.reference, key)
+        return " / ".join(filter(None, dict.fromkeys((key.label, public.label))))
 
     def kind(key: Key) -> str:
         is_pair = key.reference in page.seen.public_halves
@@ -163,10 +160,8 @@ def keys_of(page: "ClusterPage") -> TitledTable[Key]:
     return TitledTable(
         tr("Keys"),
         (
-            Column(tr("Label"), both_halves(lambda key: key.label)),
-            Column(
-                tr("Key"), both_halves(lambda key: _short(key.reference)), font=fixed_font()
-            ),
+            Column(tr("Label"), label),
+            Column(tr("Key"), lambda key: _short(key.reference), font=fixed_font()),
             Column(tr("Kind"), kind),
             Column(tr("Approvals"), _unless_inconsistent(quorum, *QUORUM_FIELDS), icon=risk),
             Column(

@@ -151,9 +151,7 @@ def test_missing_details_of_key_usage_tokens_are_taken_from_the_key_list(coordin
     assert "Valid tokens requested since that refresh: 2" in told(page)
     assert not page.drill.isEnabled()
     coordinator_ui.press(page.refresh)
-    key = next(
-        row[1].split(" / ")[0] for row in rows(page.keys.model) if row[0] == "release-key"
-    )
+    key = next(row[1] for row in rows(page.keys.model) if row[0] == "release-key")
     known = ["key-usage", key, "user1", "2", "2", "at most 10:00", "not reported"]
     assert rows(page.tokens.model) == [known]
 
@@ -285,8 +283,8 @@ def test_key_pair_has_one_row_and_unmatched_halves_keep_theirs(coordinator_ui, p
     coordinator_ui.log_in()
     shown = rows(page.keys.model)
     assert [row[:3] for row in shown if "pair" in row[2]] == [
-        ["a / a-pub", "0x1 / 0x2", "rsa key pair"],
-        ["c", "0x5 / 0x6", "rsa key pair"],
+        ["a / a-pub", "0x1", "rsa key pair"],
+        ["c", "0x5", "rsa key pair"],
     ]
     assert len(shown) == 9
 

@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QFileDialog, QLabel
 from approver_gui.flows.cluster_connection import Local
 from approver_gui.flows.evidence.report import Report, Section
 from approver_gui.hsm.requests import Sign
+from approver_gui.journal import Act
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say
 from approver_gui.ui.coordinator.evidence_page import (
@@ -79,6 +80,20 @@ def test_executed_operation_is_listed_with_its_report(coordinator_ui, page):
     coordinator_ui.settle()
     page.done.table.selectRow(page.done.rows.rowCount() - 1)
     assert "embedded cluster" in paper(page)  # the cluster at the time of the ceremony
+
+
+@pytest.mark.parametrize(
+    ("cluster_id", "is_rehearsal"),
+    [("cluster-embedded-abcdefgh", True), ("cluster-abc234", False)],
+)
+def test_only_rehearsal_has_its_notice_after_a_restart(
+    coordinator_ui, cluster_id, is_rehearsal
+):
+    coordinator_ui.journal.record(Act.OPERATION_FIXED, cluster=cluster_id, operation="sign")
+    page = coordinator_ui.show(EvidencePage(coordinator_ui.restart().context))
+    coordinator_ui.bot.waitUntil(lambda: cluster_id in paper(page))
+    assert ("for rehearsals, not an HSM" in paper(page)) is is_rehearsal
+    page.finish()
 
 
 def test_selected_ceremony_stays_selected_when_another_starts(coordinator_ui, page):
