@@ -58,8 +58,10 @@ def _quorum(name: str, people: str, put: DraftSetter | None = None) -> DraftChoi
         able = len(getattr(draft, people))
         labels: dict[int, Sentence | str] = {}
         for needed in sorted({*quorum_choices(able), getattr(draft, name)}):
-            label = say("{needed} of {able}").put(needed=needed, able=able)
-            labels[needed] = label if able else str(needed)
+            label = say("{needed} of {able}")
+            if needed > able:
+                label = say("{needed} (only {able} available)")
+            labels[needed] = label.put(needed=needed, able=able) if able else str(needed)
         return labels | {0: say("None")}
 
     return _choice(name, options, put)
