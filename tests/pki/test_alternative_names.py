@@ -56,7 +56,11 @@ def test_requested_name_cannot_turn_into_other_names():
 
 
 def test_order_puts_each_type_of_name_in_the_certificate(tmp_path):
-    names = {"ip_addresses": ["192.0.2.1"], "email_addresses": ["a@b.example"], "uris": ["urn:a"]}
+    names = {
+        "ip_addresses": ["192.0.2.1"],
+        "email_addresses": ["a@b.example"],
+        "uris": ["urn:a"],
+    }
     certificate = SoftwareCa(tmp_path).issue("leaf.pem", LEAF | {"dns_names": None} | names)
     assert list(extension(certificate, x509.SubjectAlternativeName)) == [
         x509.IPAddress(ip_address("192.0.2.1")),
