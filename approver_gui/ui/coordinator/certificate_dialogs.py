@@ -208,8 +208,8 @@ class IssueCertificateDialog(OrderDialog):
         self.ca_warning.tell(text if is_ca else "")
         for row in (self.ca_warning, self.domains):
             self.form.setRowVisible(row, is_ca)
-        for row in (self.names, self._names_hint):
-            self.form.setRowVisible(row, not is_ca)
+        self.form.setRowVisible(self.names, not is_ca)
+        self.form.setRowVisible(self._names_hint, not is_ca)
         self._suggest_names(replace=self.names.toPlainText() == self._suggested)
 
     def _suggest_names(self, *, replace: bool) -> None:

@@ -273,6 +273,7 @@ def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
         assert form.order_warnings.isVisible() == (path == order)
 
 
+VERIFY_SERVER = "verify -x509_strict -no_check_time -purpose sslserver -CAfile ca/root.pem"
 REQUESTED = (
     "DNS:pay.example.com,DNS:*.api.example.com,IP:192.0.2.7,IP:2001:db8::7,"
     "email:ops@example.com,URI:spiffe://example.com/pay"
@@ -292,7 +293,7 @@ def open_csr(operator: Operator, name: str, names: str) -> IssueCertificateDialo
 
 
 def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator, tmp_path):
-    stage, folder = operator.stage, tmp_path / "ca"
+    folder = tmp_path / "ca"
     folder.mkdir()
     create_root(operator, folder)
     for name, names in (
@@ -308,7 +309,13 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
         assert f"Certificate for {name}.example.com" in told(operator.page.request_view)
         operator.approve_and_execute()
 
-    page = operator.certificates()
+    view_certificate(operator, folder)
+    export_certificate(operator, folder)
+    revoke_two_certificates(operator, folder)
+
+
+def view_certificate(operator: Operator, folder: Path) -> None:
+    stage, page, tmp_path = operator.stage, operator.certificates(), folder.parent
     (folder / "pay-example-com.pem").rename(folder / "renamed.pem")
     operator.press(page.refresh)
     page.issued.search.setText("192.0.2.7")
@@ -316,8 +323,8 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
     assert page.card.title.text().replace("\u200b", "") == "pay.example.com"
     # This roster does not state the quorum, so the receipt cannot prove that it was met.
     assert page.card.approvers.value.text() == "user2, user3. The receipt has a warning."
-    (handed_over,) = tmp_path.rglob("key-usage-certificate-for-pay-example-com-*")
-    assert page.card.receipt.text() == f"Receipt for {handed_over.name[-8:]}"
+    (sent,) = {p.name for p in tmp_path.rglob("key-usage-certificate-for-pay-example-com-*")}
+    assert page.card.receipt.text() == f"Receipt for {sent[-8:]}"
     operator.press(page.card.receipt)
     assert "Verdict: Stop" not in told(stage.dialog(ReceiptDialog))
     operator.press(stage.dialog(ReceiptDialog).cancel)
@@ -327,6 +334,9 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
     assert any("spiffe://example.com/pay" in value for value in values)
     operator.press(stage.dialog(CertificateDialog).cancel)
 
+
+def export_certificate(operator: Operator, folder: Path) -> None:
+    stage, page, tmp_path = operator.stage, operator.certificates(), folder.parent
     exports = ("pay.pem", "chain.pem", "pay.cer")
     for action, name in zip(page.card.formats.actions(), exports, strict=True):
         stage.choose(tmp_path / name)
@@ -337,16 +347,18 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
     assert (tmp_path / "chain.pem").read_text() == pem + (folder / "root.pem").read_text()
     operator.press(page.card.copy)
     assert QApplication.clipboard().text() == pem
-    verify = "verify -x509_strict -no_check_time -purpose sslserver -CAfile ca/root.pem"
     for identity in (
         *("-verify_hostname eu.api.example.com", "-verify_ip 192.0.2.7"),
         *("-verify_ip 2001:db8::7", "-verify_email ops@example.com"),
     ):
-        assert operator.openssl(f"{verify} {identity} pay.pem") == "pay.pem: OK\n"
+        assert operator.openssl(f"{VERIFY_SERVER} {identity} pay.pem") == "pay.pem: OK\n"
     extensions = operator.openssl("x509 -in pay.pem -noout -text")
     assert "URI:spiffe://example.com/pay" in extensions
     assert "CA:FALSE" in extensions
 
+
+def revoke_two_certificates(operator: Operator, folder: Path) -> None:
+    stage, page = operator.stage, operator.certificates()
     page.issued.search.clear()
     operator.settle()
     names = [row.name for row in page.issued.view.rows.rows]
@@ -362,7 +374,7 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
     operator.submit(dialog)
     assert "Under review: CRL 1" in told(operator.certificates())
     operator.approve_and_execute()
-    verify += " -crl_check -CRLfile ca/crl-1.crl"
+    verify = f"{VERIFY_SERVER} -crl_check -CRLfile ca/crl-1.crl"
     for path in ("pay.pem", "ca/mail-example-com.pem"):
         assert "certificate revoked" in operator.openssl(f"{verify} {path}")
     assert operator.openssl(f"{verify} ca/shop-example-com.pem").endswith(": OK\n")
