@@ -11,6 +11,7 @@ from functools import lru_cache
 
 from approver_gui.flows.files import portable_file_name
 from approver_gui.payloads.preview import PayloadPreview
+from approver_gui.payloads.readers import build_preview
 from approver_gui.text import Sentence, say
 
 _CERTIFICATE, _CRL = say("Certificate for {name}"), say("CRL {number}")
@@ -48,8 +49,6 @@ def _is_der_sequence(untrusted: bytes) -> bool:
 
 @lru_cache(maxsize=16)
 def _decoded_title(untrusted: bytes) -> Sentence | None:
-    from approver_gui.payloads.readers import build_preview  # noqa: PLC0415  # slow
-
     return draft_title(build_preview(untrusted))
 
 

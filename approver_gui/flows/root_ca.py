@@ -122,6 +122,16 @@ class IssuedRow:
         return self.details.common_name or first or self.subject
 
     @property
+    def full_status(self) -> Sentence:
+        """The status with the expiry date or the reason for the revocation."""
+        if self.verdict is Verdict.GOOD:
+            return say("Valid until {day}").put(day=day_of(self.expiry))
+        if self.is_permanently_revoked:
+            reason = REASONS.get(self.reason, self.reason)
+            return say("{what} ({detail})").put(what=self.status, detail=reason)
+        return self.status
+
+    @property
     def is_permanently_revoked(self) -> bool:
         return self.is_revoked and self.reason not in ("certificateHold", "removeFromCRL")
 

@@ -335,7 +335,8 @@ class PublishCrlDialog(OrderDialog):
         if earlier := {row.reason for row in self._revoked if row.is_revoked}:
             self.note(
                 tr(
-                    "An entry that is already in the CRL gets the new reason and keeps its date."
+                    "An entry that is already in the CRL gets the new reason and keeps its"
+                    " date."
                 )
             )
             del reasons["unspecified"]  # a change should not lose information by default

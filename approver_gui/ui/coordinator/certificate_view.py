@@ -217,14 +217,8 @@ class CertificateCard(Surface):
             return
         (row,), self._pem = rows, details.pem
         start, end = root_ca.day_of(details.valid_from), root_ca.day_of(row.expiry)
-        status = translate(row.status)
-        if row.verdict is Verdict.GOOD:
-            status = tr("Valid until {day}").format(day=end)
-        elif row.is_permanently_revoked:
-            reason = root_ca.REASONS.get(row.reason)
-            status += f" \u00b7 {translate(reason) if reason else row.reason}"
         self.title.show_text(row.name)
-        self.status.show_status(row.verdict.value, status)
+        self.status.show_status(row.verdict.value, translate(row.full_status))
         names = [name.removeprefix("DNS:") for name in details.names[:_MOST_NAMES]]
         if rest := len(details.names) - len(names):
             names.append(tr("and {count} more").format(count=rest))
