@@ -107,7 +107,7 @@ class OutcomeView(ScrolledView):
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
         super().show_hand_over(op_id, state)
         name = button_words(state.receipt_drive, DRIVE_CHARACTERS)
-        self.save_here.setText(tr("Save to {drive}").format(drive=name))
+        self.save_here.setText(tr("Save result to {drive}").format(drive=name))
         self.save_here.setVisible(bool(name))
         set_property(self.save, "role", "" if name else "primary")
 

@@ -268,6 +268,7 @@ class CeremonyPage(FileDropPage):
             (view.like, self._on_sign_more),
             (view.away, self._on_close),
             (view.save, self._on_save_batch),
+            (view.save_here, self._on_save_transaction_here),
             (view.receipt_code, self._on_receipt_code),
             (view.report, self._on_transaction_report),
             (view.view_content, self._on_view_content),
@@ -746,6 +747,12 @@ class CeremonyPage(FileDropPage):
             self._saver.save_transaction(status, self._on_saved)
         elif status:
             SaveBatchDialog(self._context, status, self.watch, self._on_saved, self).open()
+
+    def _on_save_transaction_here(self) -> None:
+        if status := self._batch_status():
+            self._saver.save_transaction(
+                status, self._on_saved, self.hand_over.receipt_folder()
+            )
 
     def _on_saved(self, batch: Batch) -> None:
         self._set_state(self.board.with_batch(batch))

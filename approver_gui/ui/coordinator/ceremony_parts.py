@@ -231,6 +231,7 @@ class HandOverState:
 
     destination: str = ""  # the name of the drive or folder, or "" if it must be chosen
     message: Sentence | None = None
+    is_due: bool = False  # whether the message asks for a copy that has not been made
     needs_receipt: bool = False  # whether a receipt is not in the operation's folder yet
     receipt_drive: str = ""  # the name of the drive or folder that has the receipts
 
@@ -551,7 +552,7 @@ class ScrolledView(QWidget):
         """Show the operation's ID and where its files are. Call it before showing the steps."""
         self.operation_id.tell(tr("ID {id}").format(id=op_id) if op_id else "")
         self.steps.needs_receipt = state.needs_receipt
-        mark = "clock" if state.needs_receipt else "good"
+        mark = "clock" if state.is_due else "good"
         self.whereabouts.show_status(mark, translate(state.message))
         name = button_words(state.destination, DRIVE_CHARACTERS)
         text = tr("Save receipt to {drive}") if name else tr("Save receipt...")

@@ -79,8 +79,13 @@ class ResultSaver:
 
         self.context.worker.run(step, done, self.fail)
 
-    def save_transaction(self, status: BatchStatus, saved: Callable[[Batch], None]) -> None:
-        """Save a signed transaction as one file, and its receipts next to it."""
+    def save_transaction(
+        self, status: BatchStatus, saved: Callable[[Batch], None], chosen: Path | None = None
+    ) -> None:
+        """Save a signed transaction as one file, and its receipts next to it.
+
+        If the folder ``chosen`` is given, it has the receipts, and no name is asked for.
+        """
         first, context = status.batch.items[0], self.context
         executions = [entry.deed for entry in status.places if entry.deed]
         items = tuple(replace(item, saved=None) for item in status.batch.items)
@@ -91,11 +96,19 @@ class ResultSaver:
             signed = finished_transaction(first.wish, executions)
             stem = Path(portable_file_name(first.wish.payload.name)).stem
             ending = signed.ending if signed else ""
-            return free_name(folder, stem.removesuffix(".unsigned"), ending)
+            return free_name(chosen or folder, stem.removesuffix(".unsigned"), ending)
 
         def ask(proposed: Path) -> None:
-            if path := ask_new_file(self.parent, tr("Save the result"), str(proposed)):
-                job = partial(save_transaction, batch, executions, path.parent, name=path.name)
+            title = tr("Save the result")
+            if path := proposed if chosen else ask_new_file(self.parent, title, str(proposed)):
+                job = partial(
+                    save_transaction,
+                    batch,
+                    executions,
+                    path.parent,
+                    name=path.name,
+                    with_receipts=not chosen,
+                )
                 context.worker.run(
                     partial(job, journal=context.journal, made=context.made), done, self.fail
                 )

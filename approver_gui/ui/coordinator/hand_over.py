@@ -124,7 +124,15 @@ class HandOver(QObject):
         ) and requests.ready < requests.needed:
             waiting = [target_id]
         if waiting and all(key in self._copied for key in waiting):
-            return shown(self._saved_words(self._copied[waiting[0]]))
+            return shown(
+                self._saved_words(self._copied[waiting[0]], 0 if requests else len(waiting))
+            )
+        last = next(filter(None, (watch.found.last.get(c.operation_id) for c in group)), None)
+        absent = watch.name_of(last.parent) if last and not self._folders(group) else ""
+        if waiting and absent:
+            return shown(
+                say("Connect {drive} to copy the token.").put(drive=absent), is_due=True
+            )
         if not (executed := _executed(group)):
             return shown()
         if not self._unsaved(group):
@@ -136,16 +144,20 @@ class HandOver(QObject):
             drive = watch.name_of(folder.parent)
             return shown(message.put(folder=folder.name, drive=drive), receipt_drive=drive)
         message = say("The receipt has not been saved for the approvers yet.")
-        last = next(filter(None, (watch.found.last.get(c.operation_id) for c in group)), None)
-        if last and not self._folders(group):
+        if absent:
             message = say(
                 "Connect {drive} to save the receipt for the approvers, or save it to another"
                 " drive or folder."
-            ).put(drive=watch.name_of(last.parent))
-        return shown(message, needs_receipt=True)
+            ).put(drive=absent)
+        return shown(message, is_due=True, needs_receipt=True)
 
-    def _saved_words(self, folder: Path) -> Sentence:
-        message = say("Saved in {folder} and checked. Take {drive} to the approvers.")
+    def _saved_words(self, folder: Path, tokens: int) -> Sentence:
+        """Describe a copy of this many tokens or, if there are none, of a request."""
+        message = (
+            say("The request is saved in {folder}. Take {drive} to the approvers."),
+            say("The token is saved in {folder}. Take {drive} to the approvers."),
+            say("The tokens are saved in {folder}. Take {drive} to the approvers."),
+        )[min(tokens, 2)]
         return message.put(folder=folder.name, drive=self._watch.name_of(folder.parent))
 
     # --- Actions ---
@@ -235,7 +247,7 @@ class HandOver(QObject):
         is_watched: bool = True,
     ) -> None:
         folder = self._copied[group_id] = files[0][0].parent
-        self._on_written(group_id, files, message or self._saved_words(folder), is_watched)
+        self._on_written(group_id, files, message or self._saved_words(folder, 0), is_watched)
 
     def _send_tokens(
         self, target_id: str, group: _Group, root: Path, *, is_chosen: bool
@@ -244,7 +256,7 @@ class HandOver(QObject):
         job = partial(send_tokens, group, root, self._context.journal, with_payloads=is_chosen)
 
         def done(files: Sequence[HandedOutToken]) -> None:
-            message = self._saved_words(files[0].path.parent)
+            message = self._saved_words(files[0].path.parent, len(files))
             self._on_handed_out(target_id, files, message, is_chosen)
 
         self._context.worker.run(job, done, self.failed.emit)

@@ -22,12 +22,14 @@ from approver_gui.text import safe_text, say
 from approver_gui.ui.blocks import ComparisonPhrase, StatusLine, Surface
 from approver_gui.ui.coordinator.ceremony_dialogs import CopyDialog, HandedOut
 from approver_gui.ui.coordinator.ceremony_parts import (
+    DRIVE_CHARACTERS,
     ApproverCards,
     ApproverLine,
     CeremonyStep,
     CeremonyViewState,
     DropBox,
     Footer,
+    HandOverState,
     LiveView,
     ScrolledView,
 )
@@ -44,7 +46,7 @@ from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.layouts import FlowLayout, hbox, marked, vbox, widget_of
 from approver_gui.ui.panels import MessagePanel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Icon, Label, button, set_property
+from approver_gui.ui.widgets import Icon, Label, button, button_words, set_property
 
 _MARKS = ("stop", "doubt", "waiting", "clock", "good")
 """The marks of an approver's row, most important first."""
@@ -164,7 +166,11 @@ class TransactionOutcomeView(ScrolledView):
             " Approver GUI does not broadcast it."
         )
         self.next_step = Label(text, wrap=True, focus=True)
-        saving = vbox(None, FlowLayout(self.save), self.notice, self.next_step, spacing=12)
+        self.save_here = button("")
+        self.save_here.hide()
+        saving = vbox(
+            None, FlowLayout(self.save, self.save_here), self.notice, self.next_step, spacing=12
+        )
         self._saving, self.bar = widget_of(saving), Footer()
         self.report, self.away = button(tr("Report...")), button(tr("Remove from list"))
         self.login = button(tr("Log in again..."), role="primary")
@@ -178,6 +184,12 @@ class TransactionOutcomeView(ScrolledView):
         parts = (marked(self._mark, self.headline), self.by, self.objections, self.panel)
         vbox(result, *parts, self._saving, spacing=12, margin=24)
         self.lay_out(vbox(None, result, self.log, self.details, None), self.bar)
+
+    def show_hand_over(self, op_id: str, state: HandOverState) -> None:
+        super().show_hand_over(op_id, state)
+        name = button_words(state.receipt_drive, DRIVE_CHARACTERS)
+        self.save_here.setText(tr("Save result to {drive}").format(drive=name))
+        self.save_here.setVisible(bool(name))
 
     def show_scene(self, status: BatchStatus, state: CeremonyViewState, _now: datetime) -> None:
         batch, count = status.batch, len(status.places)

@@ -124,6 +124,19 @@ def test_receipt_is_saved_to_another_drive_only_on_request(window):
     assert page.outcome.steps.marks[-1] == "good"
 
 
+def test_reissued_token_is_copied_when_the_drive_returns(window):
+    (first, folder), stick, page = copy_token(window), window.stage.stick, window.page
+    away = stick.rename(stick.with_name("away"))
+    window.do(lambda flow: flow.forget(first.id))
+    window.press(page.outcome.again)
+    poll(window)
+    assert "Connect stick to copy the token" in told(page.view.whereabouts)
+    away.rename(stick)
+    poll(window)
+    assert f"{first.operation_id}-token-2.json" in names_in(folder)
+    assert "The token is saved" in told(page.view.whereabouts)
+
+
 def test_replies_are_collected_from_a_second_drive(window):
     ceremony, folder = copy_token(window)
     second = window.stage.folder / "second"

@@ -234,6 +234,11 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
         window.settle()
     assert window.view.counted.text() == "1 of 2 approvals"
     assert not window.view.problems.isVisible()
+    window.add(*window.signed_files("user3", parts))
+    window.press(window.view.act)
+    window.press(window.page.transaction_outcome.save_here)
+    assert len(list(folder.glob("*.receipt.json"))) == 3
+    assert window.page.board.batch.items[0].saved.parent == folder
 
 
 def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_reply(window):
