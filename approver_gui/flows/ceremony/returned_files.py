@@ -19,7 +19,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import islice
+from itertools import chain, islice
 from pathlib import Path
 from typing import NamedTuple
 
@@ -56,7 +56,7 @@ from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, is_r
 
 _REPLY_ENDINGS = (REQUEST_ENDING, ".rejected.json")
 _REJECTION_NAME = re.compile(r"\.rejected\b.*\.json$", re.IGNORECASE)
-_MOST_SUBFOLDERS = 200
+_MOST_SUBFOLDERS, _NEWEST_FOLDERS = 200, 10
 
 
 class ReturnedFile(NamedTuple):
@@ -278,8 +278,13 @@ def record_rejections(
 def record_rejections_in(
     store: RejectionStore, folders: Sequence[Path], roster: Roster
 ) -> None:
-    """Record the rejections in these folders and in the batch folders inside them."""
-    for folder in dict.fromkeys(with_batch_folders(folders)):
+    """Record the rejections in these folders and in the operations' folders inside them.
+
+    Only the newest of those are read completely, because a drive may have thousands.
+    """
+    record_named_rejections(store, (), with_batch_folders(folders), roster)
+    newest = (with_batch_folders((folder,))[: 1 + _NEWEST_FOLDERS] for folder in folders)
+    for folder in dict.fromkeys(chain.from_iterable(newest)):
         scan = scan_folder(FolderContent(folder, wanted=FileKinds.REPLIES), read_all=True)
         record_rejections(store, ((path.name, data) for path, data in scan.fresh), roster)
 
