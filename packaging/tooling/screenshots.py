@@ -55,7 +55,7 @@ README_SCHEMES = {
     "plan": "light",
     "certificates": "light",
     "welcome": "dark",
-    "approved": "dark",
+    "quorum": "dark",
     "operation": "dark",
     "request": "dark",
     "executed": "dark",

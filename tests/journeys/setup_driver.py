@@ -246,7 +246,8 @@ class SetupJourney:
         if is_repeated:
             approver.type("Reason for approving", "The set-up replaced the first token")
         approver.type("Passphrase for key", PASSPHRASE)
-        approver.type("HSM user name", name)
+        if approver.controls(QLineEdit, "HSM user name"):  # only for a key's first signature
+            approver.type("HSM user name", name)
         if approver.controls(QComboBox, "HSM user role"):
             approver.select("HSM user role", "admin" if name in self.admins else "crypto-user")
         approver.click("Approve with (warning using )?key")
