@@ -33,7 +33,7 @@ ABOVE_ONE = {"most", "limit", "least", "wanted", "words", "value", "needed", "mi
 BOUND = re.compile(
     r"(more than|at most|at least|first|last|limit of|to|within) $", re.IGNORECASE
 )
-EXCEEDS_LIMIT = re.compile(r"(at most|only|limit is) \{(most|limit|least)\}|too large")
+EXCEEDS_LIMIT = re.compile(r"(at most|only|newest|limit is) \{(most|limit|least)\}|too large")
 CHOOSES_NUMBER = re.compile(r"(==|!=|>|<=) 1\b|(<|>=) 2\b|is_alone|is_batch|\bsingular\b")
 NEVER_ONE = (
     *("Expires in {count} days", "{count} certificates selected"),

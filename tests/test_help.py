@@ -166,7 +166,8 @@ def quoted(page: str) -> set[str]:
     text = (PAGES / page).read_text("utf-8")
     text = re.sub(r"^    .*$|`[^`]*`", "", text, flags=re.MULTILINE)
     labels = re.findall(r"(?<![*\w])\*([^*\s][^*]*?)\*(?![*\w])", text)
-    return {" ".join(label.split()) for label in labels}
+    # test_named_controls.py checks that the item of a path is in that menu.
+    return {part for label in labels for part in " ".join(label.split()).split(" > ")}
 
 
 @pytest.mark.parametrize("page", ENGLISH)
