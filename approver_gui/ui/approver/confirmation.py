@@ -72,7 +72,9 @@ class ConfirmedToken(QWidget):
             layout.addWidget(headline)
             headline.show_overview(overview(opened.enclosed))
         else:
-            title = Label(translate(opened.question), role="strong", wrap=True, focus=True)
+            title = Label(
+                translate(opened.window_question), role="strong", wrap=True, focus=True
+            )
             reviewed = tr("Reviewed at {time}").format(time=local_time(review.at))
             summary = vbox(None, title, Label(reviewed, role="small", wrap=True), spacing=0)
             layout.addWidget(Rule())

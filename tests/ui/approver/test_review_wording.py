@@ -84,3 +84,9 @@ def test_changed_digest_alone_is_not_counted_as_a_difference(show, harness, seco
     view = review(show, harness, harness.flow.open(send_request(harness, second)))
     assert view.content.changes.isVisible()
     assert view.content.changes.text().startswith(label)
+
+
+def test_window_quotes_the_start_of_a_text_and_commands_keep_their_wording(harness):
+    opened = harness.flow.open(send_request(harness, b"Go.\n"))
+    assert ', a text file that starts with "Go.", with ' in str(opened.window_question)
+    assert ", text starting with: Go., with " in str(opened.question)
