@@ -520,10 +520,13 @@ class DetailedTable(QSplitter):
         self.addWidget(table)
         table.draw_as_card()
         self.setMinimumHeight(scaled(sizes[1]))
-        # The detail pane's preferred size must not make the whole page scroll.
-        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
         table.on_row_changed(self._show)
         table.rows.modelReset.connect(self._hide)
+
+    def sizeHint(self) -> QSize:
+        """Prefer the minimum height, so that the detail pane does not make the page scroll."""
+        return QSize(super().sizeHint().width(), self.minimumHeight())
 
     def _made(self) -> QPlainTextEdit:
         detail = text_view(self._name)

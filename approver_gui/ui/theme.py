@@ -45,6 +45,7 @@ LEAST_POINTS = 10.5
 
 Windows reports a smaller font than its own applications use.
 """
+LEAST_CONTROL_PX = 20
 SCALED_PIXELS = (5, 6, 12, 14)
 """The pixel sizes in the style sheet that scale with the font."""
 _FUSION, _IS_FUSION = "Fusion", "approver_fusion"
@@ -218,6 +219,8 @@ def _style_sheet(scheme: Colours, body: float) -> str:
         # Windows has no font called "monospace", so Qt would pick an arbitrary one.
         "fixed_family": _fixed_family() if IS_WINDOWS else "monospace",
         **{f"pixels_{size}": f"{scaled(size)}px" for size in SCALED_PIXELS},
+        # A minimum below the text's height would let layouts clip the text. -1 sets none.
+        "least_height": f"{LEAST_CONTROL_PX}px" if scaled(17) < LEAST_CONTROL_PX else "-1px",
         # Qt draws square corners if the radius exceeds half the box's size.
         "round": f"{scaled(14) // 2 + 1}px",
     }

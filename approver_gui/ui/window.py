@@ -178,7 +178,7 @@ class BaseWindow(QMainWindow):
         self.resize(opening_size(self, WIDTH, HEIGHT))
         self.pills = (StatusButton(), StatusButton())
         self._menu_bar, self._status = QMenuBar(nativeMenuBar=False), MenuRowStatus()
-        self._menu_bar.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
+        self._menu_bar.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
         self.menus = [self.menuBar().addMenu(menu_title) for menu_title in menus]
         self.tabs = Tabs(title, tabs)
         self.tabs.asked.connect(self.page_asked)

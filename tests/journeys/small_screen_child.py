@@ -78,6 +78,8 @@ def _keyboard_problems(window: QWidget) -> Iterator[str]:
     if isinstance(window, QDialog | QMainWindow):
         window.activateWindow()
         QApplication.processEvents()
+        if window.focusWidget() is None:
+            window.focusNextChild()
         yield from missed_by_tab(window)
 
 

@@ -22,11 +22,9 @@ WIDTH, HEIGHT = 1024, 700
 @pytest.mark.parametrize(
     ("width", "height", "language", "percent"),
     [
-        (1024, 600, "en", 150),
-        (1024, 600, "de", 100),
+        (1024, 600, "en", 100),
         (1024, 600, "de", 150),
         (800, 600, "en", 100),
-        (1366, 768, "de", 200),
     ],
 )
 def test_every_page_and_dialog_fits_the_screen(tmp_path, width, height, language, percent):

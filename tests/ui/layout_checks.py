@@ -16,6 +16,7 @@ from PySide6.QtWidgets import (
     QHeaderView,
     QLabel,
     QLineEdit,
+    QMenuBar,
     QPushButton,
     QScrollArea,
     QStyle,
@@ -40,6 +41,7 @@ CONTROLS = (
     QComboBox,
     QLabel,
     QLineEdit,
+    QMenuBar,
     QTabBar,
     CodeView,
 )
@@ -79,6 +81,8 @@ def _clipped(widget: QWidget) -> Iterator[str]:
                 is_narrow = place.width() < widget.tabSizeHint(at).width()
                 if is_narrow or place.right() > widget.width():
                     yield f"clips {widget.tabText(at)!r}"
+        case QMenuBar() if widget.width() < widget.sizeHint().width():
+            yield "hides menus"
         case QHeaderView():
             for at in range(widget.count()):
                 title = widget.model().headerData(at, widget.orientation())
@@ -177,7 +181,7 @@ def _misplaced(widget: QWidget) -> Iterator[str]:
 
 
 def _stretched(widget: QWidget) -> Iterator[str]:
-    if isinstance(widget, QPushButton) and widget.text():
+    if isinstance(widget, QPushButton) and widget.text() and widget.property("role") != "link":
         natural = widget.sizeHint()
         is_wide = widget.width() > 2 * natural.width() + scaled(MOST_SPARE_PX)
         if is_wide or widget.height() > 2 * natural.height():

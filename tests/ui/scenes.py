@@ -13,6 +13,7 @@ from approver_gui.airgap import Airgap
 from approver_gui.flows.key_management import FirstSteps
 from approver_gui.flows.receipt import dump
 from approver_gui.settings import Settings
+from approver_gui.text import say
 from approver_gui.ui.approver.approve_dialogs import (
     ApproveDialog,
     BytesDialog,
@@ -22,11 +23,13 @@ from approver_gui.ui.approver.approve_dialogs import (
     WithdrawAcceptanceDialog,
 )
 from approver_gui.ui.approver.drive_dialog import DriveDialog
+from approver_gui.ui.approver.inbox_dialogs import UnlistedFilesDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.codes import RejectionCodeDialog, WholeScreen, encode_grid
 from approver_gui.ui.help import AboutDialog, HelpWindow
 from approver_gui.ui.journal_page import ArchiveJournalDialog, SealDialog
 from approver_gui.ui.practice_app import PracticeWindows
+from approver_gui.ui.practice_guide import PracticeEndDialog
 from approver_gui.ui.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
 from tests.flows.approving.operation import SALARIES, lay, lay_payload
@@ -36,6 +39,7 @@ from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.approver.requests import (
     accept_for_later,
     confirm,
+    poll,
     send_request,
     send_token,
     sign_accepted,
@@ -118,10 +122,16 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     yield "QR code: full screen", whole
     whole.close()
     stage.drives = [stage.stick]
+    stage.click(stage.page.queue.back)
+    poll(stage)
+    yield "inbox: drive", stage.window
     window, file_name = stage.window, ("officer_of_the_north_east_1", ".pem")
     yield from dialogs_opened_by(
         stage,
         stage.page.read_code,
+        lambda: stage.page._show_operation(stage.page.finder.inbox.rows[0]),
+        lambda: UnlistedFilesDialog([say("This file is damaged.")] * 40, window).open(),
+        lambda: PracticeEndDialog("", window).open(),
         stage.controller.keys.use_card,
         lambda: SealDialog(window).open(),
         lambda: RejectionCodeDialog(bytes(range(256)) * 2, window).open(),

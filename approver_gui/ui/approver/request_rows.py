@@ -16,7 +16,7 @@ from approver_gui.ui.page_stack import scaled
 from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import ElidedLabel, Label, shortened
 
-FEWEST_LETTERS = 12
+FEWEST_LETTERS = 16
 _STEP_MARKS = {NextStep.REVIEW: "clock", NextStep.CONFIRM: "good", NextStep.TOKEN: "waiting"}
 _OUTCOME_MARKS = {
     FileOutcome.APPROVED: "good",
@@ -65,7 +65,7 @@ class FileQueue(QWidget):
         self.line.setMaximumWidth(scaled(460))
         self.line.activated.connect(lambda at: self.chosen.emit(self.line.itemData(at)))
         self.read_code = icon_button("qr", tr("Scan QR code..."), role="link")
-        self.operation_id = Label(role="muted")
+        self.operation_id = Label(role="muted", wrap=True)
         parts = self.back, self.operation_id, self.line, self._count, self.read_code
         row = hbox(*parts, spacing=12, margin=(20, 4, 20, 0))
         row.setStretch(2, 3)

@@ -164,4 +164,8 @@ class StartView(QWidget):
 
     def _order_tabs(self) -> None:
         if not self._needs_key:
-            set_tab_order(list(reading_order(self._content)))
+            # Tab enters the view at its focus proxy and would skip any earlier widget.
+            others = [part for part in reading_order(self._content) if part is not self.choose]
+            set_tab_order(
+                [self.choose, *sorted(others, key=lambda part: part is self.read_code)]
+            )

@@ -89,7 +89,7 @@ class CertificateList(Surface):
         vbox(
             self,
             vbox(None, top, self._nothing, margin=(12, 10, 12, 4)),
-            self.view,
+            hbox(self.view),  # a layout keeps the minimum height despite the size policy
             Rule(),
             hbox(*footer, self.export, margin=(GAP, 2, 8, 2), grows=0),
             spacing=0,
@@ -169,9 +169,7 @@ class CertificateCard(Surface):
         self.fingerprint = Label(fixed=True)
         caption = Label(tr("SHA-256 fingerprint"), role="small")
         digest = vbox(None, caption, self.fingerprint, spacing=1)
-        more = Disclosure(
-            tr("Serial number and fingerprint"), vbox(None, self.serial, digest, self.file)
-        )
+        more = Disclosure(tr("Technical details"), vbox(None, self.serial, digest, self.file))
         links = vbox(None, hbox(self.view, None), hbox(self.receipt, None), more, spacing=0)
         facts = (self.subject, self.names, self.kind, self.validity, self.approvers)
         self._one = widget_of(vbox(None, *facts, None, links))
@@ -232,7 +230,7 @@ class CertificateCard(Surface):
         ):
             field.value.show_text(value)
             field.setVisible(bool(value))
-        self.fingerprint.show_text(grouped_hex(hashlib.sha256(details.der).digest()))
+        self.fingerprint.show_text(grouped_hex(hashlib.sha256(details.der).digest(), 4))
 
     def show_receipt(self, receipt: CertificateReceipt | None, absence: str) -> None:
         """Show a receipt's verified approvers, or ``absence`` if there is no receipt."""
