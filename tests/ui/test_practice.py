@@ -237,7 +237,9 @@ def test_request_and_reply_are_carried_on_the_practice_drive(request, mode):
     player.reach(PracticeStage.CARRY_REQUEST)
     assert not player.guide.approver.controller.context.drives()
     player.take_step(LessonAction.CARRY_REQUEST)
-    player.wait(lambda: any(row.is_open for row in player.page.finder.files))
+    player.wait(
+        lambda: any(row.file and row.needs_approver for row in player.page.finder.inbox.rows)
+    )
     player.take_step(LessonAction.OPEN)
     player.take_step(LessonAction.WORDS_MATCH)
     assert player.shown_words() == player.guide.progress.words

@@ -29,6 +29,7 @@ from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
+from approver_gui.tokens.statements import as_title
 
 if TYPE_CHECKING:
     from approver_gui.flows.approving.inbox_scan import InboxFiles, ReceiptOnDrive
@@ -61,13 +62,14 @@ class InboxNote(Enum):
     UNSIGNED = say("accepted, not signed yet")
     UNREADABLE = say("the file cannot be read")
     ACCEPTED = say("you accepted the request {when}")
-    NO_TOKEN = say("you accepted the request {when}, and its token has not arrived")
+    NO_TOKEN = say("accepted {when}; waiting for the token")
     TOKEN_EXPIRED = say("the token expired {when}; ask for a new one")
     RETURN = say("eject the drive {drive} and return it to the coordinator")
     NO_RECEIPT = say("you approved it {when}; ask the coordinator for the receipt")
     SOME_RECEIPTS = say("tokens that you approved without a receipt: {count}")
     NO_SHEET = say("you approved it {when} without a sheet, so no receipt can match")
     CHECKING = say("checking the receipt")
+    UNCHECKED = say("the receipt could not be checked")
     MISMATCH = say("the receipt does not match what you approved")
     UNPROVEN = say("the receipt does not prove how your approval was used")
     MATCHED = say("the receipt matches the approval that you gave {when}")
@@ -132,7 +134,7 @@ def build_inbox(
     records: OperationRecords,
     now: datetime,
     *,
-    verdicts: Mapping["ReceiptOnDrive", Verdict],
+    verdicts: Mapping["ReceiptOnDrive", Verdict | None],
     replies: Mapping[str, str],
 ) -> Inbox:
     """Combine the files on drives, the opened files and the journal.
@@ -142,7 +144,7 @@ def build_inbox(
         queued: The files that the approver has opened individually.
         records: The journal's records.
         now: The current time.
-        verdicts: The results of :func:`check_receipt`.
+        verdicts: The results of :func:`check_receipt`, or None if it failed.
         replies: The name of the drive with an unreturned reply, by request or token digest.
     """
     builder = _InboxBuilder(records, now, files.receipts, verdicts, replies)
@@ -174,6 +176,7 @@ def _position(row: InboxRow) -> tuple[object, ...]:
         row.deadline is not None and row.state is InboxState.REPLY,
         row.deadline or _NEVER,
         time if row.note is InboxNote.OPEN else -time,
+        row.key,
     )
 
 
@@ -185,7 +188,7 @@ class _InboxBuilder:
         records: OperationRecords,
         now: datetime,
         receipts: Sequence["ReceiptOnDrive"],
-        verdicts: Mapping["ReceiptOnDrive", Verdict],
+        verdicts: Mapping["ReceiptOnDrive", Verdict | None],
         replies: Mapping[str, str],
     ) -> None:
         self._records, self._now = records, now
@@ -355,12 +358,15 @@ class _InboxBuilder:
             for receipt in self._receipts.get(digest, ()):
                 verdict = self._verdicts.get(receipt)
                 # The receipt that matched is not verified again, but a second one is.
-                if verdict is None and (not is_matched or len(self._receipts[digest]) > 1):
-                    self.unchecked.append(receipt)
+                if receipt not in self._verdicts:
+                    if not is_matched or len(self._receipts[digest]) > 1:
+                        self.unchecked.append(receipt)
                 elif verdict is Verdict.STOP:
                     row = replace(base, note=InboxNote.MISMATCH, receipt=receipt.path)
                 elif verdict is Verdict.DOUBT and not (is_seen or row):
                     row = replace(base, note=InboxNote.UNPROVEN, receipt=receipt.path)
+                elif verdict is None and not (is_seen or row):
+                    row = replace(base, note=InboxNote.UNCHECKED, receipt=receipt.path)
         return row and replace(row, state=InboxState.REVIEW)
 
     def _decided_row(self, base: InboxRow, operation: _ListedOperation) -> InboxRow:
@@ -375,11 +381,19 @@ class _InboxBuilder:
             return replace(row, note=InboxNote.NO_TOKEN, at=review.at)
         if operation.approvals:
             return self._approved_row(base, operation.approvals)
+        return self._unapproved_row(base, files, receipts)
+
+    def _unapproved_row(
+        self,
+        base: InboxRow,
+        files: Sequence[ListedRequest],
+        receipts: Sequence["ReceiptOnDrive"],
+    ) -> InboxRow:
         decision = next(filter(None, map(self._decision, reversed(files))), None)
         if decision and decision.act == Act.TOKEN_REJECTED:
             return replace(base, note=InboxNote.REJECTED, at=decision.at)
         if receipts:
-            at = min(tokens[-1].expires or self._now, self._now)
+            at = min(files[-1].expires or self._now, self._now)
             return replace(base, note=InboxNote.OTHERS, receipt=receipts[-1].path, at=at)
         if decision and decision.act == Act.ACCEPTANCE_WITHDRAWN:
             return replace(base, note=InboxNote.WITHDRAWN, at=decision.at)
@@ -446,7 +460,7 @@ def _base_row(key: tuple[str, str], operation: _ListedOperation) -> InboxRow:
             return row
     entry = entries[-1]
     name = entry.text("payload_name")
-    title = payload_title(name, None) if name else entry.text("operation").removesuffix("?")
+    title = payload_title(name, None) if name else as_title(entry.text("operation"))
     sender = ", ".join(values_of(entry.facts.get("requester")))
     return replace(row, name=title or say("Token without a sheet"), sender=sender)
 

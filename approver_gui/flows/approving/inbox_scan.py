@@ -32,7 +32,7 @@ from approver_gui.signing.token_file import (
 )
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, rejection, request_file
-from approver_gui.tokens.codec import parse
+from approver_gui.tokens.codec import Token, parse
 from approver_gui.tokens.content import content_digest
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest
@@ -182,6 +182,10 @@ def _parse(
         return error if _is_expected(path, untrusted) and ".sheet." in path.name else None
     except ApproverError as error:
         return error if _is_expected(path, untrusted) else None
+    return _token_copy(path, token)
+
+
+def _token_copy(path: Path, token: Token) -> _TokenCopy | None:
     if isinstance(token, LoginToken):
         return None
     if isinstance(token, RegistrationToken):

@@ -243,7 +243,7 @@ class OperationRecords:
         return tuple(filter(None, (self.of(it).awaiting_token(now) for it in contents)))
 
     def pending(self) -> tuple[PendingApproval, ...]:
-        """Return the approvals that have no matching receipt and are not closed, oldest first."""
+        """Return the approvals with no matching receipt, unless closed, oldest first."""
         items, ends = tuple(self._pending.values()), (Act.RECEIPT_MATCHED, Act.APPROVAL_CLOSED)
         return tuple(it for it in items if not self.about_token(it.digest, *ends))
 

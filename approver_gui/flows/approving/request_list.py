@@ -5,7 +5,7 @@ The list affects only the order of the files. It runs no checks and writes nothi
 journal, and a file in the collapsed section for expired and used requests can still be opened.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -186,13 +186,30 @@ def list_chosen(
     Raises RefusedError if there are none, or more than fit in the queue. A transaction counts
     as one file.
     """
-    files = with_folders(with_batch_folders(chosen), registrations=True)
+    places = with_batch_folders(chosen)
+    if len(places) > MAX_CHOSEN:
+        raise too_many_files(len(places))
+    files = with_folders(places, registrations=True, receipts=True)
     if len(files) > MAX_CHOSEN:  # refused without reading the sheets or the journal
         raise too_many_files(len(files))
     rows = list_files(files, journal, now)
+    if any(row.digest for row in rows):  # Receipts in a folder must not delay its tokens.
+        found = [row for row in rows if not row.digest and row.path not in chosen]
+        awaited = (row for row in found if row.path and _is_awaited(row.path, journal))
+        rows = (*(row for row in rows if row not in found), *awaited)
     if len(rows) > MAX_FILES:
         raise too_many_files(len(rows))
     return rows
+
+
+def _is_awaited(path: Path, journal: Journal) -> bool:
+    """Return whether a receipt is for a pending approval, or has an error to report."""
+    from approver_gui.flows import receipt  # noqa: PLC0415  # slow to import
+
+    with suppress(ApproverError):
+        digest = receipt.parse(read_file(path, receipt.MAX_FILE_BYTES)).token.digest.hex()
+        return any(item.digest == digest for item in records_of(journal).pending())
+    return True
 
 
 def joined_transactions(

@@ -125,7 +125,9 @@ def too_many_files(count: int) -> RefusedError:
 MAX_NAMES = 2_000  # only this many files of a folder are examined; real batches are smaller
 
 
-def with_folders(chosen: Sequence[Path], *, registrations: bool = False) -> tuple[Path, ...]:
+def with_folders(
+    chosen: Sequence[Path], *, registrations: bool = False, receipts: bool = False
+) -> tuple[Path, ...]:
     """Return the chosen paths, with each folder replaced by the token files in it.
 
     Approvers save signed files in the same folder as the tokens. If several files contain the
@@ -133,10 +135,12 @@ def with_folders(chosen: Sequence[Path], *, registrations: bool = False) -> tupl
     its receipts are returned. Raises RefusedError if there are neither.
 
     If ``registrations`` is true, unsigned registration tokens are included. They must never be
-    signed as part of a batch.
+    signed as part of a batch. If ``receipts`` is true, receipts follow a folder's tokens.
     """
     inside = (
-        _tokens_in(path, registrations=registrations) if path.is_dir() else (path,)
+        _tokens_in(path, registrations=registrations, has_receipts=receipts)
+        if path.is_dir()
+        else (path,)
         for path in chosen
     )
     paths = tuple(dict.fromkeys(chain.from_iterable(inside)))
@@ -173,7 +177,7 @@ def with_batch_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
     return tuple(paths)
 
 
-def _tokens_in(folder: Path, *, registrations: bool) -> tuple[Path, ...]:
+def _tokens_in(folder: Path, *, registrations: bool, has_receipts: bool) -> tuple[Path, ...]:
     try:
         files = sorted(path for path in folder.iterdir() if path.is_file())[:MAX_NAMES]
     except OSError as error:
@@ -202,4 +206,5 @@ def _tokens_in(folder: Path, *, registrations: bool) -> tuple[Path, ...]:
                     best.setdefault(comparison_digest(token), (0, path))
             case _:
                 continue
-    return tuple(sorted(path for _signed, path in best.values()) or receipts)
+    tokens = sorted(path for _signed, path in best.values())
+    return (*tokens, *(receipts if has_receipts or not tokens else ()))

@@ -37,7 +37,7 @@ from approver_gui.ui.worker import Timer
 MAX_ROWS = 20
 """The number of open rows that are shown at first, and that each link adds."""
 WAITING_ROWS, DONE_ROWS = 5, 1
-ROWS_PER_STEP = 5
+ROWS_PER_STEP = 4
 """The number of rows created before the window handles its other events."""
 _STATE_WIDTH, _BUTTON_WIDTH, _CLOCK_WIDTH, _NARROWEST = 200, 140, 90, 720
 _LOOKS = {
@@ -53,7 +53,7 @@ def _look(row: InboxRow) -> tuple[str, str]:
     """Return the icon and the colour of a row's state."""
     if row.note in (InboxNote.MISMATCH, InboxNote.UNREADABLE):
         return "stop", "stop"
-    if row.note in (InboxNote.UNPROVEN, InboxNote.UNSIGNED):
+    if row.note in (InboxNote.UNPROVEN, InboxNote.UNCHECKED, InboxNote.UNSIGNED):
         return "doubt", "doubt"
     if row.acceptance:
         return "clock", "muted"
@@ -240,7 +240,7 @@ class RequestList(QWidget):
         missing = {row.key for row in [r for r in wanted if r.key not in old][ROWS_PER_STEP:]}
         rows = [row for row in wanted if row.key not in missing]
         focus = self.window().focusWidget()
-        self.rows = [old.pop(row.key, None) or self._create(row) for row in rows]
+        self.rows = [old.pop(row.key) if row.key in old else self._create(row) for row in rows]
         self._placed = [(row.needs_approver, row.key) for row in rows]
         lost_focus = any(focus and widget.isAncestorOf(focus) for widget in old.values())
         for widget in old.values():

@@ -59,7 +59,7 @@ class RequestFinder(QObject):
         self._worker.crashed.connect(context.worker.crashed)
         self._scanner: InboxScanner | None = None  # used only by the worker
         self._search: BackgroundSearch[_Found | None] | None = None
-        self._verdicts: dict[ReceiptOnDrive, Verdict] = {}
+        self._verdicts: dict[ReceiptOnDrive, Verdict | None] = {}
         self._is_checking = False
         self._connected: tuple[Path, ...] = ()
         self._folder = context.settings.inbox_folder
@@ -83,6 +83,13 @@ class RequestFinder(QObject):
         """Start or stop polling. Drives are always followed, so that no removal is missed."""
         self._poll_timer.turn(on=on)
 
+    def after_scan(self, act: Callable[[], None]) -> None:
+        """Stop polling, and call ``act`` when no file or folder is open any more."""
+        self.watch(on=False)
+        if self._search:
+            self._search.stop()
+        self._worker.run(tuple, lambda _none: act(), self._context.trouble.emit)
+
     def note_reply(self, digests: Sequence[str], path: Path, show: Callable[[], None]) -> None:
         """Remember a saved reply until its drive is removed, if it is on a removable drive."""
         for drive in filter(path.is_relative_to, self._context.drives()):
@@ -102,6 +109,8 @@ class RequestFinder(QObject):
         if (connected, replies) == (self._connected, self.replies):
             return
         self._connected, self.replies, self.drives = connected, replies, {}
+        # A check that failed because its drive was removed is repeated.
+        self._verdicts = {k: v for k, v in self._verdicts.items() if v is not None}
         for drive in connected:
             with suppress(OSError):  # The drive is failing or belongs to another account.
                 if (drive / KEYS_ON_STICK).is_dir():
@@ -134,7 +143,7 @@ class RequestFinder(QObject):
             return inbox, unrecorded_files(received)
 
         def steps() -> Iterator[_Found | None]:
-            from approver_gui.flows.approving.inbox_scan import InboxScanner
+            from approver_gui.flows.approving.inbox_scan import InboxScanner  # noqa: PLC0415
 
             self._scanner = scanner = self._scanner or InboxScanner()
             if is_stale:
@@ -176,10 +185,10 @@ class RequestFinder(QObject):
             return
         self._is_checking, context = True, self._context
 
-        def check() -> dict["ReceiptOnDrive", Verdict]:
-            keys, verdicts = context.care.inventory().cards, {}
+        def check() -> dict["ReceiptOnDrive", Verdict | None]:
+            keys = context.care.inventory().cards
+            verdicts: dict[ReceiptOnDrive, Verdict | None] = dict.fromkeys(receipts)
             for receipt in receipts:
-                verdicts[receipt] = Verdict.DOUBT
                 with suppress(ApproverError):  # Its row then asks to open it, which shows why.
                     verdicts[receipt] = check_receipt(
                         receipt, context.journal, keys, self._received
@@ -188,11 +197,11 @@ class RequestFinder(QObject):
 
         def failed(error: ApproverError) -> None:
             context.trouble.emit(error)
-            self._take_verdicts(dict.fromkeys(receipts, Verdict.DOUBT))
+            self._take_verdicts(dict.fromkeys(receipts))
 
         context.worker.run(check, self._take_verdicts, failed)
 
-    def _take_verdicts(self, verdicts: dict["ReceiptOnDrive", Verdict]) -> None:
+    def _take_verdicts(self, verdicts: dict["ReceiptOnDrive", Verdict | None]) -> None:
         self._is_checking = False
         self._verdicts |= verdicts
         self._check_receipts()

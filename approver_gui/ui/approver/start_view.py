@@ -4,11 +4,11 @@
 from collections.abc import Sequence
 from datetime import datetime
 from functools import cached_property
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from approver_gui.text import Sentence
 from approver_gui.ui.approver.drive_notices import StickNotice
 from approver_gui.ui.approver.inbox_view import RequestList
 from approver_gui.ui.approver.request_finder import RequestFinder
@@ -27,6 +27,9 @@ from approver_gui.ui.theme import colours, tr, translate
 from approver_gui.ui.welcome import WelcomeCard, WelcomeView, centred, practice_card, practise
 from approver_gui.ui.widgets import Icon, Label, button
 
+if TYPE_CHECKING:
+    from approver_gui.text import Sentence
+
 MAX_PROBLEMS = 3  # The others are shown on request.
 _WIDTH = 960
 
@@ -43,7 +46,7 @@ class StartView(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._needs_key = self._has_places = False
-        self._problems: list[Sentence] = []
+        self._problems: Sequence[Sentence] = ()
         self.headline = Label(tr("Requests"), role="headline")
         self.read_code = icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit)
         self.drives, self.requests = StickNotice(), RequestList()
@@ -115,16 +118,18 @@ class StartView(QWidget):
         return self.welcome.cards[0].button
 
     def show_inbox(self, finder: RequestFinder, now: datetime, *, may_hold: bool) -> None:
-        """Show the finder's inbox. With ``may_hold``, no button under the pointer is moved."""
+        """Show the inbox. With ``may_hold``, no button under the pointer is moved."""
         self.requests.show_rows(finder.inbox.rows, now, may_hold=may_hold and self.isVisible())
         status = tr("Reading...") if finder.is_reading else ""
+        if finder.inbox.problems and not status:
+            status = tr("Some files are not listed. See the warning below.")
         if self.requests.is_held:
             status = tr("The list has changed. Move the pointer off the button to update it.")
         folder = None if finder.folder in finder.drives else finder.folder
         self.drives.show_places(tuple(finder.drives.values()), folder, status)
         self._has_places = bool(finder.drives or folder)
         self.drives.setVisible(self._has_places or not self._needs_key)
-        self._problems = list(finder.inbox.problems)
+        self._problems = finder.inbox.problems
         self.problems.tell("\n".join(map(translate, self._problems[:MAX_PROBLEMS])))
         self.list_problems.setVisible(len(self._problems) > MAX_PROBLEMS)
         message = tr("Unencrypted files from earlier QR code scans on this computer: {count}")
@@ -138,7 +143,7 @@ class StartView(QWidget):
             self.setFocus()
 
     def _list_problems(self) -> None:
-        from approver_gui.ui.approver.inbox_dialogs import UnlistedFilesDialog
+        from approver_gui.ui.approver.inbox_dialogs import UnlistedFilesDialog  # noqa: PLC0415
 
         UnlistedFilesDialog(self._problems, self).open()
 

@@ -219,3 +219,14 @@ def test_new_request_for_an_operation_that_was_approved_earlier_is_listed(inbox)
     inbox.clock.move(days=1)
     send_request(inbox, "a")
     assert states(inbox)[0] == "To review"
+
+
+def test_opening_a_folder_opens_an_awaited_receipt_next_to_its_token(approver):
+    folder = approver.stick / "key-usage-payment-0123abcd"
+    approver.take(write_request(folder))
+    signed = approver.approve().signed
+    (folder / "r.json").write_bytes(dump(a_receipt(signed.token, signed.sheet)))
+    approver.take(approver.stick)
+    assert approver.page.match.is_match
+    approver.take(approver.stick)
+    assert approver.page.match is None
