@@ -27,6 +27,8 @@ class OperationDialog(TaskDialog):
         state = f"{translate(row.state.value)}: {note_of(row, now)}."
         self.note(f"{shown_id(row.operation_id)} \u00b7 {state}")
         self.show_file = button(tr("Show receipt") if row.receipt else tr("Show token"))
+        if row.sender:
+            self.note(tr("Requested by {sender} (unverified).").format(sender=row.sender))
         if row.pending:
             self.note(translate(PENDING_LIMIT))
         else:

@@ -125,7 +125,8 @@ class ListedRequestRow(QWidget):
             return
         self._shown, name = (row, note, is_primary), shown_name(row.name)
         sender = tr("from {sender}").format(sender=row.sender) if row.sender else ""
-        facts = row.operation_id, sender if row.state is not InboxState.REPLY else "", note
+        is_open = row.state in (InboxState.REVIEW, InboxState.CONFIRM)
+        facts = row.operation_id, sender if is_open else "", note
         detail = " \u00b7 ".join(filter(None, facts))
         self.name.show_text(safe_text(name))
         self.detail.show_text(safe_text(detail, 2 * len(detail)))

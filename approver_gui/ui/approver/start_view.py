@@ -96,9 +96,7 @@ class StartView(QWidget):
         request = WelcomeCard(
             "usb",
             tr("I have a request"),
-            tr(
-                "Open it from a USB drive, a folder or a QR code. You can read it without a key."
-            ),
+            tr("Open it from a drive, a folder or a QR code. You can read it without a key."),
             tr("Choose drive or folder..."),
             tr("Scan QR code..."),
         )

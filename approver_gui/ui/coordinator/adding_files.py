@@ -363,7 +363,7 @@ def candidate_files(folder: Path) -> Iterator[Path]:
     """
     with suppress(OSError):  # the drive may have been removed
         places = with_batch_folders((folder,))
-        for path in sorted(path for place in places for path in place.iterdir())[:MAX_FILES]:
+        for path in [path for place in places for path in sorted(place.iterdir())][:MAX_FILES]:
             is_hidden = path.name.startswith(".")
             if not is_hidden and path.is_file() and path.stat().st_size <= MAX_FILE_BYTES:
                 yield path
