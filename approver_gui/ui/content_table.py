@@ -389,7 +389,7 @@ class ContentModel(QAbstractTableModel):
         return lines
 
     def findings(self, row: int) -> list[str]:
-        """Return a row's findings or change, followed by its last payment date if it has one."""
+        """Return a row's findings or change, and its last payment date if it has one."""
         texts = [safe_text(self._status(row))]
         if day := self._last_paid(row):
             texts.append(tr("last paid {day}").format(day=day))
@@ -683,7 +683,7 @@ class ContentTable(QTableView):
     ) -> None:
         """Wrap findings that do not fit, or move them below the payee if space is very short.
 
-        ``room`` is the width for the payee and the findings, and ``least`` is the payee's share.
+        ``room`` is the width for both columns, and ``least`` is the payee's minimum.
         """
         left = room - 2 * self.frameWidth() - least
         if widths[status] <= left:

@@ -63,7 +63,8 @@ def layout_problems(name: str, window: QWidget) -> list[str]:
 def _problems(window: QWidget) -> Iterator[str]:
     for widget in window.findChildren(QWidget):
         if isinstance(widget, CONTROLS) and widget.isVisible() and widget.window() is window:
-            for problem in (*_clipped(widget), *_misplaced(widget), *_stretched(widget)):
+            checks = (_clipped, _scrolls_sideways, _misplaced, _stretched)
+            for problem in (problem for check in checks for problem in check(widget)):
                 text = widget.text() if hasattr(widget, "text") else widget.accessibleName()
                 yield f"{type(widget).__name__} {text[:60]!r} {problem}"
 
@@ -92,9 +93,13 @@ def _clipped(widget: QWidget) -> Iterator[str]:
             yield from _clipped_cells(widget)
         case QLabel() | QAbstractButton() if _is_too_small(widget):
             yield f"is clipped at {widget.size().toTuple()}"
+
+
+def _scrolls_sideways(widget: QWidget) -> Iterator[str]:
+    if isinstance(widget, Table) and _has_wide_headings(widget):
+        return
     if isinstance(widget, QAbstractScrollArea) and widget.horizontalScrollBar().isVisible():
-        if not (isinstance(widget, Table) and _has_wide_headings(widget)):
-            yield f"scrolls sideways by {widget.horizontalScrollBar().maximum()}"
+        yield f"scrolls sideways by {widget.horizontalScrollBar().maximum()}"
 
 
 def _has_wide_headings(table: Table) -> bool:

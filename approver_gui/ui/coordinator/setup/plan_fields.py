@@ -79,7 +79,7 @@ class ChoiceField(ComboBox):
 
     def __init__(self) -> None:
         super().__init__()
-        self.set_width_in_characters(5)
+        self.set_width_in_characters(6)
         self.setInsertPolicy(ComboBox.InsertPolicy.NoInsert)
 
     def show_choices(self, options: Options, chosen: object) -> None:

@@ -193,7 +193,7 @@ class SideCard(Surface):
 
     def _show_command(self) -> None:
         self._controller.pause()
-        dialog = PlainDialog(tr("Continue on the command line"), self, 640, 240)
+        dialog = PlainDialog(tr("Continue on the command line"), self, 640, 320)
         text = tr(
             "The plan is saved and the set-up is paused. This command continues at the same"
             " step. You can return to this window when it has ended."
@@ -205,9 +205,9 @@ class SideCard(Surface):
         vbox(
             dialog,
             Label(text, wrap=True),
-            lines,
-            None,
+            ScrollArea(vbox(None, lines, None)),
             hbox(None, close),
+            grows=1,
             margin=20,
             spacing=12,
         )
