@@ -5,6 +5,7 @@ The first copy needs a click. After that, new tokens and the receipts are writte
 operation's folder whenever it is available.
 """
 
+import os
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
@@ -39,6 +40,7 @@ from approver_gui.ui.theme import tr
 
 SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 _Group = Sequence[Ceremony]  # the ceremonies that share a folder
+_Copy = tuple[str, bool]  # an automatic copy: the ceremony ID, and whether it is the receipt
 
 
 class HandOver(QObject):
@@ -61,8 +63,7 @@ class HandOver(QObject):
         self._dialog: SendDialog | None = None
         self._copied: dict[str, Path] = {}  # folders by ceremony ID or request group ID
         self._receipts: dict[str, Path] = {}  # folders by ceremony ID
-        # Each automatic copy is tried once: the ceremony ID, and whether it is the receipt.
-        self._tried: set[tuple[str, bool]] = set()
+        self._tried: set[_Copy] = set()  # Each is tried once whenever its folder appears.
         watch.looked.connect(self._write_due_files)
 
     # --- State ---
@@ -217,10 +218,12 @@ class HandOver(QObject):
     # --- Writing ---
 
     def _write_due_files(self) -> None:
-        if not self._watch.found.present:
+        if not (self._watch.found.present or self._tried):
             return
         for target_id, group in self._groups():
-            if target_id in self._state().stepping or not (folders := self._folders(group)):
+            if not (folders := self._folders(group)):
+                self._tried -= {(c.id, kind) for c in group for kind in (False, True)}
+            if not folders or target_id in self._state().stepping:
                 continue
             # A batch's file that has never been copied needs its payload, and so a click.
             live = [c for c in group if c.is_live and c.id not in self._copied]
@@ -229,11 +232,25 @@ class HandOver(QObject):
             receipts = {(ceremony.id, True) for ceremony in self._unsaved(group)}
             tokens, receipts = tokens - self._tried, receipts - self._tried
             self._tried |= tokens | receipts
-            for root in dict.fromkeys(folder.parent for folder in folders):
-                if tokens:
-                    self._send_tokens(target_id, group, root, is_chosen=False)
-                if receipts:
-                    self._save_receipts(target_id, group, root)
+            for folder in folders if tokens or receipts else ():
+                # The drive may have been removed or exchanged since the last scan.
+                self._context.worker.run(
+                    partial(os.path.isdir, folder),
+                    partial(self._write_to, folder, target_id, group, tokens | receipts),
+                    self.failed.emit,
+                )
+
+    def _write_to(
+        self, folder: Path, target_id: str, group: _Group, due: set[_Copy], is_there: bool
+    ) -> None:
+        if not is_there:
+            self._tried -= due
+            self._watch.look_again()
+            return
+        if not all(is_receipt for _id, is_receipt in due):
+            self._send_tokens(target_id, group, folder.parent, is_chosen=False)
+        if any(is_receipt for _id, is_receipt in due):
+            self._save_receipts(target_id, group, folder.parent)
 
     def _write_requests(self, group: RequestGroup, root: Path) -> WrittenFiles:
         context = self._context

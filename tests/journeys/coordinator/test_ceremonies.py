@@ -64,7 +64,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     table.page.outcome.save.click()
     table.settle()
     assert base64.b64decode(saved.read_bytes()) == table.ending.receipt.forms.raw
-    assert stage.acts()[-3:] == ["execution_done", "signature_saved", "receipt_saved"]
+    assert stage.acts()[-4:-1] == ["execution_done", "receipt_saved", "signature_saved"]
     assert not stage.state.live()
     stage.turn_to(3)
     stage.controller.evidence.check_receipt(stage.folder / f"{NAME}.receipt.json")
@@ -99,8 +99,8 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
     assert asked.payload == DOCUMENT
     shown = [page.deeds.list.item(at).text() for at in range(page.deeds.list.count())]
     assert shown == [
-        "payment-0043.json\n1 of 2 approved, 10:00 left",
-        "payment-0042.json\ndone",
+        f"payment-0043.json\n1 of 2 approved, 10:00 left\n{second.operation_id}",
+        f"payment-0042.json\ndone\n{first.operation_id}",
     ]
     page.outcome.new.click()
     assert table.wishes.isVisible()
@@ -131,7 +131,7 @@ def test_signed_rejection_shows_reason_on_approver_card(table, approver):
     dialog.reason.setText("the amount is wrong")
     dialog.primary.click()
     user2.settle()
-    assert "contains your signed reason" in told(user2.page.trouble)
+    assert "Return your signed reason" in told(user2.page.trouble)
     table.look()
     assert {"Rejected", "the amount is wrong"} <= set(table.seat("user2").splitlines())
     assert_not_executable(table)
