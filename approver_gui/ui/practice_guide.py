@@ -108,14 +108,16 @@ class PracticeEndDialog(TaskDialog):
             " register the key with your coordinator."
         )
         coordinator = tr(
-            "Set up a cluster. On Linux, run approver-gui --coordinator and choose 'Set up a"
+            "Set up a cluster. Open the coordinator's window on Linux and choose 'Set up a"
             " new cluster'. You can rehearse the set-up without an AWS account."
         )
+        coordinator += "\n\napprover-gui --coordinator"
         self.put_above(
             MessagePanel("next", tr("If you approve requests"), approver),
             MessagePanel("next", tr("If you coordinate"), coordinator),
         )
-        self.note(f"{tr('The practice keys and files will be deleted.')} {left_out}".strip())
+        deleted = tr("The practice keys and files will be deleted.")
+        self.note(f"{deleted} {left_out}".strip())
         self.cancel.setText(tr("Keep practising"))
 
     def act(self) -> None:
@@ -149,6 +151,7 @@ class PracticeGuide(QObject):
     def take_over_main_buttons(self) -> None:
         """Make the main button of the approver's result views continue the lesson."""
         page = self._approving.approve
+        page.blank.practice.hide()
         self._main_buttons = page.done.next, page.receipt.next
         for main in self._main_buttons:
             main.clicked.disconnect()
@@ -245,6 +248,8 @@ class PracticeGuide(QObject):
         if self.arrangement:
             self.arrangement.turn_to(window)
             self._render()
+        else:
+            bring_forward(window)
 
     def ask_to_end(self, window: QWidget) -> None:
         """Suggest the next steps, and close the practice windows if the user agrees."""
@@ -336,3 +341,8 @@ class PracticeGuide(QObject):
                 control.setEnabled(not self._is_acting)
         for main in self._main_buttons:
             main.setText(step.action.label())
+
+
+def bring_forward(window: QWidget) -> None:
+    window.raise_()
+    window.activateWindow()

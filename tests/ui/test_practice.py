@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QRect, Qt
+from PySide6.QtGui import QCloseEvent
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import detect_airgap
@@ -237,10 +238,11 @@ def test_request_and_reply_are_carried_on_the_practice_drive(request, mode):
     player.reach(PracticeStage.CARRY_REQUEST)
     assert not player.guide.approver.controller.context.drives()
     player.take_step(LessonAction.CARRY_REQUEST)
-    player.wait(
-        lambda: any(row.file and row.needs_approver for row in player.page.finder.inbox.rows)
+    player.wait(lambda: any(row.open.isVisible() for row in player.page.blank.requests.rows))
+    assert player.guide.step.action is LessonAction.OPEN
+    player.click(
+        next(r.open for r in player.page.blank.requests.rows if "SHA256" in r.name.text())
     )
-    player.take_step(LessonAction.OPEN)
     player.take_step(LessonAction.WORDS_MATCH)
     assert player.shown_words() == player.guide.progress.words
     player.accept()
@@ -261,7 +263,10 @@ def test_request_and_reply_are_carried_on_the_practice_drive(request, mode):
 
 def test_ending_practice_suggests_the_next_steps(alone):
     alone.click(alone.banner.end)
+    alone.click(alone.dialog().cancel)
+    QApplication.sendEvent(alone.guide.approver.windowHandle(), QCloseEvent())  # the title bar
     dialog = alone.dialog()
+    assert alone.guide.approver.isVisible()
     assert isinstance(dialog, PracticeEndDialog)
     with alone.qtbot.waitSignal(alone.practice.closed):
         alone.click(dialog.primary)
@@ -386,8 +391,9 @@ def test_transaction_is_signed_by_the_wallet_key_and_its_receipt_matches(both):
 _RUN_UNTIL_OPEN = """
 import os, sys
 from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QApplication, QMainWindow
+from PySide6.QtWidgets import QApplication, QLabel, QMainWindow
 from approver_gui import dependencies, launcher, no_network
+from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.settings import AppFolders
 
 if sys.argv[1] == "1":
@@ -396,7 +402,11 @@ if sys.argv[1] == "1":
 
 def shown(window):
     def close():
+        if not isinstance(window.controller.approve.state, TokenOpened):
+            return
         windows = [w for w in QApplication.topLevelWidgets() if isinstance(w, QMainWindow)]
+        notes = " ".join(label.text() for label in window.findChildren(QLabel))
+        assert ("needs pycryptodome" in notes) == (sys.argv[1] == "1")
         print(len(windows), no_network.is_given_up(), "approver_gui.coins" in sys.modules)
         QTimer.singleShot(0, window.close)
 

@@ -263,7 +263,7 @@ SAMPLES = (
         say("Checksums for a security update of Example App"),
         _update,
         say(
-            "The request was replaced on its way to you. Every check passed, and only the"
+            "The request was replaced on its way to you. No check can detect this. Only the"
             " words showed that it was not the coordinator's request."
         ),
         is_tampered=True,
