@@ -34,6 +34,7 @@ from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import ClusterRecognition
 from approver_gui.flows.cluster_state import KeyName
 from approver_gui.flows.files import read_file
+from approver_gui.flows.operation_names import receipt_name, token_name
 from approver_gui.flows.practice.samples import SampleFile
 from approver_gui.flows.practice.session import (
     COLLEAGUE,
@@ -317,7 +318,7 @@ class ClusterPracticeSession(PracticeSession):
                     self._flow.add(ceremony.id, replies)
             elif ceremony.id not in self._receipts and receipts.receipt_of(ceremony):
                 self._receipts.add(ceremony.id)
-                path = self.exchange / f"{ceremony.id[:8]}-{receipts.propose_name(ceremony)}"
+                path = self._folder_for(ceremony.id) / receipt_name(ceremony.operation_id)
                 receipts.save(ceremony, path, self._journal)
                 self._delivered.append(path)
 
@@ -344,11 +345,16 @@ class ClusterPracticeSession(PracticeSession):
         return path
 
     def _send_token(self, ceremony: Ceremony) -> None:
-        folder = self._sent[ceremony.id] = self.exchange / f"token-{ceremony.id[:8]}"
-        folder.mkdir(exist_ok=True)
+        folder = self._sent[ceremony.id] = self._folder_for(ceremony.id)
+        name = token_name(ceremony.operation_id, ceremony.token_number)
         attached = sheets.attached_files(ceremony)
         token = sheets.write_token_files(
-            ceremony.original, folder, self._journal, ceremony.id, together=attached
+            ceremony.original,
+            folder,
+            self._journal,
+            ceremony.id,
+            together=attached,
+            proposed=name,
         )
         self._reply(self._colleagues[0], token.path)
         is_current = (current := self.ceremony) and current.id == ceremony.id

@@ -26,6 +26,7 @@ from approver_gui.flows.operation_names import (
     labelled_id,
     operation_id,
     request_name,
+    token_name,
 )
 from approver_gui.flows.practice.drive import PracticeDrive
 from approver_gui.flows.practice.samples import (
@@ -253,7 +254,7 @@ class PracticeSession:
         data = _RECORD.pack(1, code, 1, handle, nonce, REQUESTER.encode(), issued_s, 0)
         digest = hashlib.sha256(data).digest()
         sheet = replace(self._sheet, token=digest, made_at=now, valid_until=now + TOKEN_LIFE)
-        path = self._folder_for(sheet.work) / f"token-{digest.hex()[:8]}.json"
+        path = self._folder_for(sheet.work) / token_name(labelled_id(self._request_path), 1)
         write_file(sheet_path_for(path), operation_file.dump(operation_file.new(sheet)))
         write_file(path, _token_file(data, digest, handle))
         self._has_token = True
