@@ -27,7 +27,7 @@ LIVE_MENU_ITEMS = {"&File": ("Ejec&t drive", "S&witch off")}
 """The menu items that exist only on the live system."""
 FOREIGN = (
     *("Start menu", "Credential Manager", "Safely Remove Hardware", "More info"),
-    *("Installed apps", "Open with", "Enter", "F1", "Ctrl", "Tab", "Esc", "Space"),
+    *("Installed apps", "Open in Approver GUI", "Enter", "F1", "Ctrl", "Tab", "Esc", "Space"),
     *("Approver GUI", "AWS", "CMS", "Ed25519", "Ethereum", "OpenSSL", "QR", "RSA"),
     *("SHA-", "SSH", "UTC", "UTF-8", "Windows"),
 )
