@@ -250,7 +250,9 @@ def _stamps(folder: Path, most_names: int) -> tuple[Mapping[str, _Stamp], bool]:
             if entry.name.startswith((".", "~")) or entry.name.lower().endswith(_TEMPORARY):
                 continue
             with suppress(OSError):  # the entry was removed or is damaged
-                status = os.lstat(entry.path)  # On Windows, ``entry.stat`` has no inode.
+                status = entry.stat(follow_symlinks=False)
+                if not status.st_ino:  # On Windows, only ``lstat`` agrees with ``fstat``.
+                    status = os.lstat(entry.path)
                 if stat.S_ISREG(status.st_mode):
                     stamps[entry.name] = _stamp(status)
     return stamps, False

@@ -176,6 +176,7 @@ def _position(row: InboxRow) -> tuple[object, ...]:
         row.deadline is not None and row.state is InboxState.REPLY,
         row.deadline or _NEVER,
         time if row.note is InboxNote.OPEN else -time,
+        str(row.file.path) if row.file else "",
         row.key,
     )
 
