@@ -530,6 +530,15 @@ class FormRows(QFormLayout):
         self.setSpacing(12)
         self.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.ExpandingFieldsGrow)
 
+    def setGeometry(self, rect: QRect) -> None:
+        """Make Qt recalculate the row heights by first asking about another width.
+
+        Otherwise it can reuse the heights for its preferred width, which clips wrapped text.
+        """
+        if self.hasHeightForWidth() and rect.width() != (preferred := self.sizeHint().width()):
+            self.heightForWidth(max(rect.width(), preferred) + 1)
+        super().setGeometry(rect)
+
     def add(self, caption: str, field: W, line: QLayout | None = None) -> W:
         self.captioned(caption, with_accessible_name(field, caption), line)
         if isinstance(field, QLineEdit):
