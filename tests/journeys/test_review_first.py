@@ -363,7 +363,7 @@ def test_rejection_that_cannot_be_saved_still_reaches_the_coordinator(coordinato
     else:
         person.stage.choose(other / "rejected.json")
         person.press(offered(bar, "Save the signed file..."))
-        assert "Give rejected.json to the coordinator" in told(bar)
+        assert "Return your signed reason to the coordinator" in told(bar)
         drop_on(coordinator.page, other)
         coordinator.settle()
     assert_rejected(coordinator)
