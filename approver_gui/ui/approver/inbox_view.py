@@ -238,7 +238,9 @@ class RequestList(QWidget):
     def _place(self, wanted: Sequence[InboxRow]) -> list[InboxRow]:
         """Create, order and remove row widgets, and return the rows that now have one."""
         old = {widget.row.key: widget for widget in self.rows}
-        missing = {row.key for row in [r for r in wanted if r.key not in old][ROWS_PER_STEP:]}
+        # Each step also lays out the existing rows, so a long list grows in smaller steps.
+        step = ROWS_PER_STEP if len(wanted) <= 2 * ROWS_PER_STEP else 1
+        missing = {row.key for row in [r for r in wanted if r.key not in old][step:]}
         rows = [row for row in wanted if row.key not in missing]
         focus = self.window().focusWidget()
         self.rows = [old.pop(row.key) if row.key in old else self._create(row) for row in rows]

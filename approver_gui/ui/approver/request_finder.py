@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.approving.inbox_scan import InboxScanner, ReceiptOnDrive
 
 DRIVES_MS, POLL_MS = 500, 1500
-PARTIAL_S = 0.5  # the interval at which a long scan shows what it has found so far
+PARTIAL_S = 0.5  # the time after which a long scan first shows what it has found so far
 RECEIPTS_PER_JOB = 10  # few enough that a signature waiting for the same worker is not delayed
 _Found = tuple[Inbox, tuple[Path, ...]]
 
@@ -148,13 +148,13 @@ class RequestFinder(QObject):
             self._scanner = scanner = self._scanner or InboxScanner()
             if is_stale:
                 yield build(scanner)
-            has_news, due = False, time.monotonic() + PARTIAL_S
+            has_news, start, due_s = False, time.monotonic(), PARTIAL_S
             for is_changed in scanner.scan(places, received):
                 has_news |= is_changed
                 yield None
-                if has_news and time.monotonic() > due:
+                if has_news and time.monotonic() - start > due_s:
                     yield build(scanner)
-                    has_news, due = False, time.monotonic() + PARTIAL_S
+                    has_news, due_s = False, 4 * (time.monotonic() - start)
             if has_news:
                 yield build(scanner)
 
