@@ -193,7 +193,7 @@ class PlanForm(QWidget):
         return draft
 
     def _host_fields(self) -> QWidget:
-        fixed, automatic = partial(self._lock, Topic.WHERE), tr("In Approver GUI's data folder")
+        fixed, automatic = partial(self._lock, Topic.WHERE), tr("Default")
         profile = FieldCell(tr("AWS profile"), self._text("profile", tr("Default")))
         subnets = self._text("subnets", "subnet-0a1b2c3d, subnet-4e5f6a7b")
         ask_cluster = partial(ask_new_file, name="rehearsal.cluster")
