@@ -21,8 +21,8 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from live.key_steps import (
-    PASSPHRASE,
     OPERATION_FOLDER,
+    PASSPHRASE,
     approve_token,
     back_up_key,
     create_key,
