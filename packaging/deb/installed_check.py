@@ -232,7 +232,7 @@ def rehearse() -> str:
 def approver_pages() -> str:
     """Open every page of the approver's window, without and with a token."""
     rehearsal = _rehearsal_folder()
-    files = (rehearsal / "STICK1").glob("key-usage-*.json")
+    files = (rehearsal / "STICK1").glob("key-usage-*/*-token-1.json")
     # neither a signed file nor a sheet
     (token,) = (path for path in files if path.suffixes == [".json"])
     empty = _open_pages("approver")

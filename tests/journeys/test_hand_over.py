@@ -6,7 +6,6 @@ The journeys count the clicks on all three computers; see ``window_user``.
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QFileDialog
@@ -35,7 +34,7 @@ class PaymentJourney:
         self.stage, self.computers, self.effort = stage, computers, Effort()
         self.place, self._is_drive = stage.folder / "APPROVALS", False
         self.place.mkdir()
-        self._drives: list[Path] = []
+        self._drives = []  # connected to the coordinator's computer
         stage.context.drives = lambda: tuple(self._drives)
         self.user = WindowUser(stage, self.effort, by_keyboard=False)
 

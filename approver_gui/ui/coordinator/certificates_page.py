@@ -24,6 +24,7 @@ from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview
 from approver_gui.pki.ca_folder import CertificateDetails, details_of
 from approver_gui.signing.checks import Verdict
+from approver_gui.text import safe_text
 from approver_gui.ui.blocks import GAP, PAGE_MARGIN, SIDE_SHARE, SIDE_WIDTH, Surface
 from approver_gui.ui.coordinator.certificate_dialogs import (
     CreateRootDialog,
@@ -43,7 +44,7 @@ from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
 from approver_gui.ui.page_stack import ScrollArea, scaled
 from approver_gui.ui.panels import MessageBar, MessagePanel
 from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import ElidedLabel, Label, button, set_property
+from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, set_property
 from approver_gui.ui.window import Page
 
 
@@ -332,7 +333,8 @@ class CertificatesPage(Page):
         if ca and ca.root:
             self._render_root(ca, details_of(ca.root.certificate).common_name or ca.subject)
             self._render_crl(ca)
-            self._path.show_text(tr("Saved in the folder {path}").format(path=ca.path))
+            self._path.show_text(tr("Saved in the folder {path}").format(path=ca.path.name))
+            self._path.setToolTip(plain_tip(safe_text(str(ca.path))))
             self.card.setVisible(bool(ca.issued))
             before = self._shown
             self.issued.show_rows(ca.issued)
