@@ -17,6 +17,7 @@ from approver_gui.ui.theme import tr, translate
 from approver_gui.ui.widgets import ElidedLabel, Label, button, with_accessible_name
 
 _SHORT_NAME = 12  # in characters; a longer name is elided if its chip does not fit
+_NARROWEST_FIELD = 140  # fits a short choice such as "2 (minimum)"
 
 
 class FieldCell(QWidget):
@@ -27,6 +28,7 @@ class FieldCell(QWidget):
         label = Label(caption, role="small", wrap=True)
         label.setBuddy(with_accessible_name(field, caption))
         field.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        field.setMinimumWidth(scaled(_NARROWEST_FIELD))
         vbox(self, None, label, hbox(field, *buttons, grows=0), spacing=2)
 
 
