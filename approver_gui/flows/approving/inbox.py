@@ -111,7 +111,7 @@ class Inbox:
 
     rows: tuple[InboxRow, ...] = ()
     problems: tuple[Sentence, ...] = ()
-    unchecked: tuple["ReceiptOnDrive", ...] = ()  # receipts for approvals without a match
+    unchecked: tuple["ReceiptOnDrive", ...] = ()  # the receipts to check next
     ids: Mapping[str, str] = field(default_factory=dict)  # by request or token digest
     valid_until: datetime = _NEVER  # when the next request or token expires
 
@@ -158,7 +158,7 @@ def build_inbox(
     return Inbox(
         tuple(rows),
         problems,
-        tuple(builder.unchecked),
+        tuple(builder.unchecked or builder.to_recheck),
         {digest: key[1] for digest, key in builder.keys.items()},
         min((time for time in times if time and time > now), default=_NEVER),
     )
@@ -201,6 +201,7 @@ class _InboxBuilder:
         self.operations: dict[tuple[str, str], _ListedOperation] = {}
         self.keys: dict[str, tuple[str, str]] = {}  # by request or token digest
         self.unchecked: list[ReceiptOnDrive] = []
+        self.to_recheck: list[ReceiptOnDrive] = []  # for approvals that already have a match
         self._first_ids: dict[str, str] = {}  # by content digest, for files without a label
 
     # --- Grouping ---
@@ -358,10 +359,9 @@ class _InboxBuilder:
             )
             for receipt in self._receipts.get(digest, ()):
                 verdict = self._verdicts.get(receipt)
-                # The receipt that matched is not verified again, but a second one is.
+                # A matched receipt is verified again, because its file may have been replaced.
                 if receipt not in self._verdicts:
-                    if not is_matched or len(self._receipts[digest]) > 1:
-                        self.unchecked.append(receipt)
+                    (self.to_recheck if is_matched else self.unchecked).append(receipt)
                 elif verdict is Verdict.STOP:
                     row = replace(base, note=InboxNote.MISMATCH, receipt=receipt.path)
                 elif verdict is Verdict.DOUBT and not (is_seen or row):

@@ -10,6 +10,7 @@ import os
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from itertools import islice
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, OtherFileError
@@ -22,8 +23,8 @@ from approver_gui.flows.approving.request_list import (
 )
 from approver_gui.flows.approving.token_queue import MAX_OPERATION_FOLDERS, operation_folders
 from approver_gui.flows.files import portable_file_name, read_file
-from approver_gui.flows.operation_names import folder_id
-from approver_gui.flows.watched_folder import FolderContent, FolderState, scan_folder
+from approver_gui.flows.operation_names import folder_id, labelled_id
+from approver_gui.flows.watched_folder import MAX_NAMES, FolderContent, FolderState, scan_folder
 from approver_gui.signing.token_file import (
     MAX_FILE_BYTES,
     LoginToken,
@@ -42,6 +43,7 @@ FOLDERS_PER_SCAN = 25
 
 A folder whose time has changed is always read, but FAT drives do not always update that time.
 """
+_MAX_OTHER_FOLDERS = _MAX_OTHER_NAMES = 200  # limits on looking for renamed folders
 _NAME_MARKS = ("token", "key-usage", "registration", ".request.", ".sheet.", ".receipt.")
 _CONTENT_MARKS = (b'"approval_data"', b'"payloadType"')
 _UNREADABLE = say("{file} is not listed. {title}. {detail}")
@@ -81,6 +83,7 @@ class _ScannedFolder:
     watch: FolderContent
     changed_ns: int = -1
     parsed: dict[str, tuple[tuple[int, ...], _Parsed]] = field(default_factory=dict)
+    links: tuple[str, ...] = ()
     files: InboxFiles = InboxFiles()
 
 
@@ -113,6 +116,7 @@ class InboxScanner:
         always, older, problems = [*places, *scans], dict[Path, int](), []
         for place in places:
             folders = operation_folders(place)
+            problems += _renamed_folders(place, places)
             always += (path for path, _time in folders[:FOLDERS_PER_SCAN])
             older.update(folders[FOLDERS_PER_SCAN:MAX_OPERATION_FOLDERS])
             if len(folders) > MAX_OPERATION_FOLDERS:
@@ -155,11 +159,48 @@ class InboxScanner:
         for name, stamp in watch.oversized.items():
             if name not in parsed and name.lower().endswith(".json"):
                 parsed[name], is_changed = (stamp, _large_file(path / name, stamp)), True
+        links = _links_in(path)
+        is_changed, folder.links = is_changed or links != folder.links, links
         # Set last, so that the files are read again if the scan is abandoned at a ``yield``.
         folder.watch, folder.parsed, folder.changed_ns = watch, parsed, changed_ns
         if is_changed := is_changed or watch.state is not before.state:
             folder.files = _listing(folder, is_place=is_place)
         yield is_changed
+
+
+def _entries(folder: Path, most: int) -> list["os.DirEntry[str]"]:
+    """Return a folder's visible entries, or an empty list if it cannot be read."""
+    with suppress(OSError, ValueError), os.scandir(folder) as entries:
+        return [it for it in islice(entries, most) if not it.name.startswith((".", "~"))]
+    return []
+
+
+def _links_in(folder: Path) -> tuple[str, ...]:
+    """Return the names of the links that are named like an operation's folder or file."""
+    names = []
+    for entry in _entries(folder, MAX_NAMES):
+        with suppress(OSError):  # It was removed after it was listed.
+            if entry.is_symlink() and (folder_id(entry.name) or _is_expected(Path(entry), b"")):
+                names.append(entry.name)
+    return tuple(sorted(names))
+
+
+def _renamed_folders(place: Path, places: Sequence[Path]) -> Iterator[Sentence]:
+    """Yield a message for each folder that has an operation's files but not such a name."""
+    others = []
+    for entry in _entries(place, MAX_NAMES):
+        with suppress(OSError):  # It was removed after it was listed.
+            if entry.is_dir(follow_symlinks=False) and not folder_id(entry.name):
+                others.append(Path(entry))
+    for folder in sorted(others)[:_MAX_OTHER_FOLDERS]:
+        files = () if folder in places else _entries(folder, _MAX_OTHER_NAMES)
+        names = (file.name for file in files if any(mark in file.name for mark in _NAME_MARKS))
+        if any(labelled_id(folder / name) for name in names):
+            message = say(
+                "The folder {name} is not listed because it is not named like an operation's"
+                " folder. Restore its original name, or choose it as the folder."
+            )
+            yield message.put(name=folder.name)
 
 
 def _parse(
@@ -260,6 +301,10 @@ def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
                 "{name} is an operation sheet, but its token is not in the same folder."
             )
             problems.append(message.put(name=file))
+    for name in folder.links:
+        message = say("{name} is not listed because it is a link. Copy the original instead.")
+        file = name if is_place else f"{folder.watch.name}{os.sep}{name}"
+        problems.append(message.put(name=file))
     if folder.watch.state is not FolderState.WATCHED:
         problems.append(folder.watch.words())
     receipts = (item for item in items.values() if isinstance(item, ReceiptOnDrive))

@@ -182,7 +182,36 @@ def test_oversized_file_and_missing_folder_are_reported(inbox):
 def test_linked_folder_is_not_followed(inbox):
     elsewhere = send_operation(inbox, "a").rename(inbox.folder / "elsewhere")
     (inbox.stick / folder_name("key-usage", "a", "0123abcd")).symlink_to(elsewhere)
+    (inbox.stick / "b.request.json").symlink_to(next(elsewhere.glob("*.json")))
+    (inbox.stick / "photos").symlink_to(elsewhere)
     assert states(inbox) == []
+    problems = [str(problem) for problem in inbox.page.finder.inbox.problems]
+    assert [problem.split(" is not listed because it is a link")[0] for problem in problems] == [
+        "b.request.json",
+        "key-usage-a-0123abcd",
+    ]
+
+
+def test_renamed_operation_folder_is_reported_and_an_unrelated_folder_is_not(inbox):
+    folder, problems = send_operation(inbox, "a"), inbox.page.blank.problems
+    (inbox.stick / "exports").mkdir()
+    inbox.lay(b"{}", "exports/20261201.json")
+    inbox.lay(b"{}", "exports/20261201.backup.json")
+    renamed = folder.rename(f"{folder} - Copy")
+    assert states(inbox) == []
+    assert f"The folder {renamed.name} is not listed" in told(problems)
+    renamed.rename(folder)
+    assert (states(inbox), problems.isVisible()) == (["To review"], False)
+
+
+def test_matched_receipt_that_is_replaced_is_checked_again(inbox):
+    receipt = approve_from_inbox(inbox)
+    inbox.lay(dump(receipt), "r.json")
+    assert states(inbox) == ["Done"]
+    inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
+    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    inbox.lay(dump(receipt), "r.json")
+    assert (states(inbox), inbox.acts().count("receipt_matched")) == (["Done"], 1)
 
 
 def test_polling_keeps_the_focus_and_does_not_move_a_button_under_the_pointer(inbox):
