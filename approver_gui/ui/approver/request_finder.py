@@ -61,6 +61,7 @@ class RequestFinder(QObject):
         self._search: BackgroundSearch[_Found | None] | None = None
         self._verdicts: dict[ReceiptOnDrive, Verdict | None] = {}
         self._is_checking = False
+        self._journal_size = 0  # in bytes, when the inbox was last rebuilt
         self._connected: tuple[Path, ...] = ()
         self._folder = context.settings.inbox_folder
         self.drives: dict[Path, str] = {}  # the names of the drives that are read
@@ -119,15 +120,23 @@ class RequestFinder(QObject):
         self.search(is_requested=False)
 
     def poll(self) -> None:
-        """Look for changed files and expired rows, unless a search is still running."""
+        """Look for changed files, decisions and expired rows, unless a search is running."""
         is_stale = self._context.clock() >= self.inbox.valid_until
+        is_stale |= self._journal_size != self._measure_journal()  # Another process may write.
         if not self._worker.is_busy and (self.drives or self.folder or is_stale):
             self.search(is_requested=False, is_stale=is_stale)
+
+    def _measure_journal(self) -> int:
+        with suppress(OSError):
+            return self._context.journal.path.stat().st_size
+        return 0
 
     def search(self, *, is_requested: bool = True, is_stale: bool = True) -> None:
         """Scan the places. If ``is_stale``, first rebuild the inbox from the known files."""
         if self._search:
             self._search.stop()
+        if is_stale:
+            self._journal_size = self._measure_journal()
         context, now, received = self._context, self._context.clock(), self._received
         places = tuple(dict.fromkeys(filter(None, (self.folder, *self.drives))))
         queued, verdicts = tuple(self._queued()), dict(self._verdicts)

@@ -7,6 +7,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMessageBox
 
+from approver_gui.flows.approving.inbox import close_without_receipt
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.operation_names import folder_name
 from approver_gui.flows.receipt import dump
@@ -128,6 +129,13 @@ def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked
     assert not records_of(inbox.book).pending()
     inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     assert states(inbox) == ["To review"]
+
+
+def test_decision_in_another_process_updates_the_row(inbox):
+    receipt = approve_from_inbox(inbox)
+    assert states(inbox) == ["Waiting for receipt"]
+    close_without_receipt([receipt.token.digest.hex()], inbox.book)
+    assert states(inbox) == ["Done"]
 
 
 def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
