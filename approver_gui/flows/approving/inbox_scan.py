@@ -113,7 +113,7 @@ class InboxScanner:
         scans: list[Path] = []
         with suppress(OSError):
             scans = sorted(filter(Path.is_dir, received.iterdir()), reverse=True)[:MAX_SCANS]
-        always, older, problems = [*places, *scans], dict[Path, int](), []
+        always, older, problems = [*places, *scans], dict[Path, int](), list[Sentence]()
         for place in places:
             folders = operation_folders(place)
             problems += _renamed_folders(place, places)

@@ -194,7 +194,9 @@ def test_linked_folder_is_not_followed(inbox):
     (inbox.stick / "photos").symlink_to(elsewhere)
     assert states(inbox) == []
     problems = [str(problem) for problem in inbox.page.finder.inbox.problems]
-    assert [problem.split(" is not listed because it is a link")[0] for problem in problems] == [
+    assert [
+        problem.split(" is not listed because it is a link")[0] for problem in problems
+    ] == [
         "b.request.json",
         "key-usage-a-0123abcd",
     ]
