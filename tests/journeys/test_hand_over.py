@@ -118,7 +118,7 @@ class PaymentJourney:
             self.accept(name)
         self.user.read("2 of 2")
         self.user.click("Request token")
-        self.user.read(f"Saved in .*{self.operation_id} and checked")
+        self.user.read(f"The token is saved in .*{self.operation_id}")
         for name in APPROVERS:
             self.confirm(name)
         self.user.click("Sign with release-key")
