@@ -79,6 +79,12 @@ def test_unknown_file_is_not_identified():
         assert identify_file(data) is None
 
 
+def test_receipt_is_identified_if_its_format_is_the_last_key():
+    fields = {"token": json.loads(a_file()), "sheet": "A" * 100_000}
+    data = json.dumps({**fields, "format": "approver-gui/receipt/1"}).encode()
+    assert identify_file(data).kind is FileKind.RECEIPT
+
+
 def test_damaged_token_is_not_reported_as_other_file_type():
     with pytest.raises(TokenFileError) as caught:
         parse(a_file()[:-20])
