@@ -65,6 +65,7 @@ def test_output_folder_contains_all_ceremony_files(rehearsed):
     assert {"coordinator-1-of-2-light.png", "coordinator-done-light.png"} <= screenshots
     signed = [name for name in names if name.endswith(".signed.json")]
     assert len(signed) == 7  # four registrations, three approvals
+    assert sum(name.startswith("key-usage-0x") for name in signed) == 3
     merged = json.loads((out / "merged.json").read_text())
     assert [approval["username"] for approval in merged["signatures"]] == ["user2", "user3"]
     assert "embedded cluster (for rehearsals, not an HSM)" in (out / "report.html").read_text()
