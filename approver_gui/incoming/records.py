@@ -147,8 +147,16 @@ def exactly(kind: type[V], value: object) -> V:
     Subclasses do not match, so a bool is not accepted as an int.
     """
     if type(value) is not kind:
-        raise RecordError(_WANTED.get(kind, MISWRITTEN).put(value=str(value)))
+        raise RecordError(_WANTED.get(kind) or _describe_invalid(value))
     return value
+
+
+def _describe_invalid(value: object) -> Sentence:
+    """Return a message for an invalid value, in the terms of JSON instead of Python."""
+    if value is None:
+        return say("the value must not be null")
+    text = json.dumps(value) if isinstance(value, bool) else str(value)
+    return MISWRITTEN.put(value=text)
 
 
 def require_fields(untrusted: Fields, names: set[str]) -> None:
@@ -279,7 +287,7 @@ def _read_enum(kind: type[Enum], untrusted: object) -> object:
     try:
         return kind(untrusted)
     except ValueError as error:
-        raise RecordError(MISWRITTEN.put(value=str(untrusted))) from error
+        raise RecordError(_describe_invalid(untrusted)) from error
 
 
 def _read_text(parse: Callable[[str], object], fault: Sentence, untrusted: object) -> object:

@@ -82,6 +82,9 @@ def test_each_field_type_has_expected_json_form():
         ("data", "AAF=", "data", "the value is not valid base64"),  # non-zero trailing bits
         ("colours", ["blue"], "colours[0]", "blue has an invalid format"),
         ("sizes", {"door": "wide"}, "sizes.door", "wide has an invalid format"),
+        ("colours", [None], "colours[0]", "the value must not be null"),
+        ("sizes", {"door": None}, "sizes.door", "the value must not be null"),
+        ("sizes", {"door": True}, "sizes.door", "true has an invalid format"),
         ("is_old", 1, "is_old", "expected true or false"),
         ("garden", 1, "", "the field garden is unknown"),
     ],

@@ -14,7 +14,7 @@ from enum import Enum
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from approver_gui.errors import ApproverError
+from approver_gui.errors import ApproverError, JournalError
 from approver_gui.flows.approving.record import (
     AcceptedRequest,
     OperationRecords,
@@ -149,7 +149,7 @@ def build_inbox(
     """
     builder = _InboxBuilder(records, now, files.receipts, verdicts, replies)
     rows = builder.add_files(files.rows, queued)
-    problems = (*files.problems, *builder.add_journal())
+    problems = (*files.problems, *builder.add_journal(), *builder.unrelated_receipts())
     for key, operation in builder.operations.items():
         rows += builder.rows_of(key, operation)
     rows.sort(key=_position)
@@ -268,6 +268,17 @@ class _InboxBuilder:
             )
             return [message.put(count=count)]
         return []
+
+    def unrelated_receipts(self) -> Iterator[Sentence]:
+        """Yield a message for each receipt that belongs to no row and is not in the journal."""
+        message = say(
+            "The receipt {file} is not listed because its token was not found and this journal"
+            " has no approval of it. To check it, open it from the File menu."
+        )
+        events = Act.TOKEN_SIGNED, Act.RECEIPT_NOTED
+        for digest, receipts in self._receipts.items():
+            if digest not in self.keys and not self._records.about_token(digest, *events):
+                yield message.put(file=str(receipts[0].path))
 
     def _approvals_of(self, digest: str) -> list[Entry]:
         return self._records.about_token(digest, Act.TOKEN_SIGNED)
@@ -410,6 +421,11 @@ class _InboxBuilder:
         row = replace(base, at=latest.at, receipt=receipts[-1].path if receipts else None)
         matched = [it for digest in approvals for it in about(digest, Act.RECEIPT_MATCHED)]
         if pending := tuple(digest for digest in approvals if digest in self._pending):
+            if stops := [
+                it for digest in pending for it in about(digest, Act.RECEIPT_MISMATCHED)
+            ]:
+                row = replace(row, state=InboxState.REVIEW, at=stops[-1].at, pending=pending)
+                return replace(row, note=InboxNote.MISMATCH)
             note = InboxNote.NO_RECEIPT if latest.text("sheet") else InboxNote.NO_SHEET
             if any(receipt in self.unchecked[-len(receipts) :] for receipt in receipts):
                 note = InboxNote.CHECKING
@@ -432,7 +448,7 @@ class _InboxBuilder:
         is_over = self._now >= (latest.expires or _NEVER)
         if is_over or latest.digest in self._receipts or row.note is InboxNote.WITHDRAWN:
             return row
-        if row.note in (InboxNote.MATCHED, InboxNote.CLOSED):
+        if row.note in (InboxNote.MATCHED, InboxNote.CLOSED, InboxNote.MISMATCH):
             return row
         return replace(
             row,
@@ -472,7 +488,7 @@ def _base_row(key: tuple[str, str], operation: _ListedOperation) -> InboxRow:
 def check_receipt(
     receipt: "ReceiptOnDrive", journal: Journal, keys: Sequence[KeyInfo], received: Path
 ) -> Verdict:
-    """Compare a receipt with the journal, and record it only if it matches.
+    """Compare a receipt with the journal, and record a match or the first stop.
 
     If the result is a warning, the payload in the same folder is tried, because some mechanisms
     need it. Raises ApproverError if the receipt or the journal cannot be read or written.
@@ -484,8 +500,15 @@ def check_receipt(
         with suppress(ApproverError):  # The payload is missing, or it is another file.
             payload = receipt.path.with_name(receipt.payload_name)
             match = receipt_matching.match_receipt(receipt.path, journal, keys, payload)
+    if match.verdict is Verdict.STOP:
+        # The stop must be displayed even if it cannot be recorded.
+        with suppress(JournalError), journal.deciding():
+            event, digest = Act.RECEIPT_MISMATCHED, receipt.digest
+            if not records_of(journal).about_token(digest, event):
+                journal.record(event, file=str(receipt.path), digests=(digest,))
+        return Verdict.STOP
     if not match.is_match:
-        return Verdict.STOP if match.verdict is Verdict.STOP else Verdict.DOUBT
+        return Verdict.DOUBT
     if error := receipt_matching.record_match(match, journal, received).journal_error:
         raise error
     return Verdict.GOOD

@@ -98,7 +98,7 @@ class ReceiptMatch:
         """A message that states whether the receipt is recorded in the journal."""
         if self.verdict is Verdict.STOP:
             return say(
-                "The receipt was not recorded in the journal. Keep this file, and inform the"
+                "The receipt was not recorded as a match. Keep this file, and inform the"
                 " other approvers and the person responsible for the key."
             )
         if self.recorded_at is None:

@@ -205,6 +205,7 @@ class OperationRecords:
     ACTS: ClassVar[Collection[str]] = (
         *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN, Act.TOKEN_REJECTED),
         *(Act.TOKEN_SIGNED, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED, Act.APPROVAL_CLOSED),
+        Act.RECEIPT_MISMATCHED,
     )
 
     def __init__(self) -> None:

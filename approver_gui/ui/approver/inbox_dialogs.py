@@ -6,7 +6,7 @@ from datetime import datetime
 
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.flows.approving.inbox import InboxRow
+from approver_gui.flows.approving.inbox import InboxNote, InboxRow
 from approver_gui.flows.approving.record import PENDING_LIMIT
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.inbox_view import note_of
@@ -29,7 +29,14 @@ class OperationDialog(TaskDialog):
         self.show_file = button(tr("Show receipt") if row.receipt else tr("Show token"))
         if row.sender:
             self.note(tr("Requested by {sender} (unverified).").format(sender=row.sender))
-        if row.pending:
+        if row.note is InboxNote.MISMATCH:
+            text = tr(
+                "The mismatching receipt is no longer available, but the Journal tab shows when"
+                " it was found. Inform the other approvers and the person responsible for the"
+                " key."
+            )
+            self.note(text)
+        elif row.pending:
             self.note(translate(PENDING_LIMIT))
         else:
             self.note(tr("Its files are not available. The Journal tab has the full record."))

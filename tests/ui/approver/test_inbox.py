@@ -7,8 +7,8 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMessageBox
 
-from approver_gui.flows.approving.inbox import close_without_receipt
-from approver_gui.flows.approving.record import records_of
+from approver_gui.flows.approving.inbox import build_inbox, close_without_receipt
+from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.operation_names import folder_name
 from approver_gui.flows.receipt import dump
 from approver_gui.flows.watched_folder import PATIENCE_LOOKS
@@ -115,6 +115,38 @@ def test_mismatching_receipt_returns_the_row_to_review_with_a_stop(inbox, has_ma
     assert ("receipt_matched" in inbox.acts()) is has_match
     inbox.click(first(inbox).open)
     assert inbox.page.receipt.headline.text() == "This receipt does not match what you approved"
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_stop_remains_after_the_mismatching_receipt_is_removed(inbox, is_closed):
+    receipt = approve_from_inbox(inbox)
+    forged = dump(a_receipt(receipt.token, receipt.sheet, b"900000"))
+    paths = [inbox.lay(forged, name) for name in ("r.json", "copy.json")]
+    assert states(inbox) == ["To review"]
+    for path in paths:
+        path.unlink()
+    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    assert inbox.acts().count("receipt_mismatched") == 1
+    inbox.click(first(inbox).open)
+    dialog = inbox.dialog(OperationDialog)
+    assert "mismatching receipt is no longer available" in told(dialog)
+    dialog.reject()
+    if is_closed:
+        close_without_receipt(first(inbox).row.pending, inbox.book)
+    else:
+        inbox.lay(dump(receipt), "r.json")
+    assert states(inbox) == ["Done"]
+
+
+def test_receipt_for_an_unknown_token_is_reported(inbox):
+    receipt = approve_from_inbox(inbox)
+    inbox.lay(dump(receipt), "r.json")
+    shutil.rmtree(inbox.stick / "key-usage-payment-0123abcd")
+    assert (states(inbox), inbox.page.finder.inbox.problems) == (["Done"], ())
+    files = inbox.page.finder._scanner.files
+    other = build_inbox(files, (), OperationRecords(), inbox.clock(), verdicts={}, replies={})
+    (problem,) = other.problems
+    assert "r.json is not listed because its token was not found" in str(problem)
 
 
 def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked(inbox):
