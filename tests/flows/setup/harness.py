@@ -8,6 +8,7 @@ come from ``cluster_desk`` and ``approvers``.
 from collections.abc import Callable
 from functools import cache, wraps
 from pathlib import Path
+from threading import RLock
 from typing import TypeVar
 
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
@@ -38,7 +39,7 @@ from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.settings import AppFolders
-from tests.flows.cluster_harness import Trouble, TroubledHsm, word
+from tests.flows.cluster_harness import Trouble, TroubledHsm, lost, word
 from tests.hsm.approvers import approved, public_pem, signed
 from tests.hsm.embedded import owned
 from tests.hsm.embedded.in_file import FileHsm
@@ -60,17 +61,28 @@ class Killed(BaseException):
 
 
 class ToolSession(FileHsm):
-    """A cloudhsm-cli session that requires the issuing certificate to be installed."""
+    """A cloudhsm-cli session that requires the issuing certificate to be installed.
+
+    Another thread may abort it, but SQLite crashes if a connection is closed while in use.
+    """
+
+    _lock, _is_closed = RLock(), False
 
     def ask(self, request: Request[A]) -> A:
-        obstacle = self.cluster.obstacle()
-        if obstacle is not None:
-            raise refusal(obstacle)
-        return super().ask(request)
+        with self._lock:
+            if self._is_closed:
+                raise lost()
+            obstacle = self.cluster.obstacle()
+            if obstacle is not None:
+                raise refusal(obstacle)
+            return super().ask(request)
 
     def close(self) -> None:
-        super().close()
-        self.cluster.close()
+        with self._lock:
+            if not self._is_closed:
+                self._is_closed = True
+                super().close()
+                self.cluster.close()
 
 
 class FaultyPlane(EmbeddedPlane):
