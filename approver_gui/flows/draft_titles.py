@@ -15,6 +15,7 @@ from approver_gui.payloads.readers import build_preview
 from approver_gui.text import Sentence, say
 
 _CERTIFICATE, _CRL = say("Certificate for {name}"), say("CRL {number}")
+_CLAIMED = say("{title} (unverified)")
 _FILE_NAME = re.compile(r"(?:Certificate for (?P<name>.+)|CRL (?P<number>[0-9]{1,49}))\.der")
 _MAX_STEM_BYTES = 120
 
@@ -87,4 +88,11 @@ def payload_title(file_name: str, untrusted: bytes | None = None) -> Sentence | 
     if untrusted is not None:
         return title_of_data(untrusted) or file_name
     claimed = title_in_name(file_name)
-    return say("{title} (unverified)").put(title=claimed) if claimed else file_name
+    return _CLAIMED.put(title=claimed) if claimed else file_name
+
+
+def without_unverified_mark(title: Sentence | str) -> Sentence | str:
+    """Return a title for a list that already states that all its titles are unverified."""
+    if isinstance(title, Sentence) and title.template == _CLAIMED.template:
+        return Sentence("{title}", title.values)
+    return title

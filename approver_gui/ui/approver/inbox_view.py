@@ -10,6 +10,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
 from approver_gui.flows.approving.inbox import InboxNote, InboxRow, InboxState
+from approver_gui.flows.draft_titles import without_unverified_mark
 from approver_gui.text import safe_text, short_time
 from approver_gui.ui.approver.request_rows import shown_name
 from approver_gui.ui.blocks import (
@@ -123,7 +124,10 @@ class ListedRequestRow(QWidget):
             set_property(self.countdown, "role", "stop" if left < LAST_MINUTE else "strong")
         if (row, note, is_primary) == self._shown:
             return
-        self._shown, name = (row, note, is_primary), shown_name(row.name)
+        self._shown, name = (
+            (row, note, is_primary),
+            shown_name(without_unverified_mark(row.name)),
+        )
         sender = tr("from {sender}").format(sender=row.sender) if row.sender else ""
         is_open = row.state in (InboxState.REVIEW, InboxState.CONFIRM)
         facts = row.operation_id, sender if is_open else "", note
