@@ -55,10 +55,8 @@ class PaymentJourney:
         self.operation_id = self.user.read(r"^ID (\w{8})$")[1]
 
     def choose_folder(self) -> None:
-        self.user.click("Copy to USB drive")
-        self.user.click_and_choose("Choose a folder", self.place)
-        self.user.click("Copy the request to")
-        self.user.click("Close")
+        self.user.click_and_choose("Copy to USB drive", self.place)
+        self.user.read(f"The request is saved in .*{self.operation_id}")
         for name in APPROVERS:
             with self.visit(name) as person:
                 person.click_and_choose("Choose drive or folder", self.place)
@@ -159,7 +157,7 @@ def test_payment_needs_no_file_dialog_after_the_folder_is_chosen(payment):
         payment.complete()
 
     assert payment.files() == FILES
-    assert len(payment.effort.clicks) == 32, payment.effort.clicks
+    assert len(payment.effort.clicks) == 29, payment.effort.clicks
 
 
 def test_payment_on_a_usb_drive_needs_a_file_dialog_only_for_its_payload(payment):

@@ -99,7 +99,7 @@ class Coordinator:
         self.press(form.review)
 
     def copy_to(self, drive: Path) -> None:
-        self.press(self.view.hand_out)
+        self.press(self.view.copy_options)
         dialog = self.stage.dialog(CopyDialog)
         dialog.add_folder(drive)
         self.press(dialog.primary)

@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path, PurePosixPath
 
+from approver_gui.errors import TokenFileError
 from approver_gui.files import make_folder_like_parent
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.receipts import ENDING, receipt_of
@@ -26,6 +27,7 @@ from approver_gui.flows.ceremony.sheets import (
     place_for,
     write_token_files,
 )
+from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.files import ROOTS, write_and_record, writing
 from approver_gui.flows.operation_names import (
     drive_folder,
@@ -34,13 +36,23 @@ from approver_gui.flows.operation_names import (
     receipt_name,
     token_name,
 )
-from approver_gui.flows.receipt import dump
+from approver_gui.flows.receipt import dump, parse
 from approver_gui.flows.watched_folder import MAX_NAMES
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import service_of
 from approver_gui.tokens.sheet import OperationRequest
 
 WrittenFiles = Sequence[tuple[Path, bytes]]
+
+
+@dataclass(frozen=True, slots=True)
+class WaitingReceipt:
+    """A receipt that is to be written to its operation's folder."""
+
+    ceremony: str
+    operation_id: str
+    part: int  # the position in a transaction, or 0 if it is the only token
+    data: bytes
 
 
 # --- Writing ---
@@ -79,15 +91,52 @@ def send_tokens(
 
 def save_receipts(ceremonies: Sequence[Ceremony], root: Path, journal: Journal) -> WrittenFiles:
     """Write the receipts of a ceremony, batch or transaction to its folder."""
-    folder, written = _folder_for(ceremonies, root, journal), []
-    for ceremony in ceremonies:
-        if receipt := receipt_of(ceremony):
-            data, name = dump(receipt), receipt_name(ceremony.operation_id, _part(ceremony))
-            path, exists = place_for(folder, name, data, ENDING)
-            if not exists:
-                write_and_record(path, data, journal, Act.RECEIPT_SAVED, ceremony=ceremony.id)
-            written.append((path, data))
+    folder = _folder_for(ceremonies, root, journal)
+    receipts = [
+        WaitingReceipt(ceremony.id, ceremony.operation_id, _part(ceremony), dump(receipt))
+        for ceremony in ceremonies
+        if (receipt := receipt_of(ceremony))
+    ]
+    return write_receipts(receipts, folder, journal)
+
+
+def write_receipts(
+    receipts: Sequence[WaitingReceipt], folder: Path, journal: Journal
+) -> WrittenFiles:
+    """Write receipts to their operation's folder, which must exist."""
+    written = []
+    for receipt in receipts:
+        data, name = receipt.data, receipt_name(receipt.operation_id, receipt.part)
+        path, exists = place_for(folder, name, data, ENDING)
+        if not exists:
+            write_and_record(path, data, journal, Act.RECEIPT_SAVED, ceremony=receipt.ceremony)
+        written.append((path, data))
     return written
+
+
+def waiting_receipts(
+    store: SignatureStore, journal: Journal
+) -> dict[str, list[WaitingReceipt]]:
+    """Return the stored receipts that their operation's folder still lacks, by operation ID.
+
+    An incomplete transaction has no receipts. Raises JournalError.
+    """
+    index = index_of(journal)
+    waiting: dict[str, list[WaitingReceipt]] = {}
+    for token in index.undelivered:
+        if (data := store.receipt(token.ceremony)) is None:
+            continue
+        with suppress(TokenFileError):  # A damaged receipt is not copied.
+            sheet, op_id = parse(data).sheet.sheet, token.operation_id
+            executed = sum(
+                other.is_executed and other.operation_id == op_id
+                for other in index.record_of(token.ceremony).tokens
+            )
+            if executed >= sheet.parts:
+                part = sheet.part if sheet.parts > 1 else 0
+                receipt = WaitingReceipt(token.ceremony, op_id, part, data)
+                waiting.setdefault(op_id, []).append(receipt)
+    return waiting
 
 
 def _part(ceremony: Ceremony) -> int:

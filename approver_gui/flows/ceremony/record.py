@@ -145,6 +145,12 @@ class CoordinatorIndex:
         self._requests: dict[str, str] = {}  # request digests by ceremony ID
         self._parts: dict[str, int] = {}  # positions in a transaction, by ceremony ID
         self._folders: dict[str, Path] = {}  # by operation ID
+        self._undelivered: dict[str, RecordedToken] = {}  # by ceremony ID
+
+    @property
+    def undelivered(self) -> tuple[RecordedToken, ...]:
+        """The executed tokens whose operation has a folder, but no receipt saved in one."""
+        return tuple(t for t in self._undelivered.values() if t.operation_id in self._folders)
 
     @property
     def records(self) -> tuple[CoordinatorRecord, ...]:
@@ -234,8 +240,12 @@ class CoordinatorIndex:
             token = replace(token, overridden=entry.texts("overridden"))
         elif entry.act == Act.RECEIPT_SAVED:
             token = replace(token, has_saved_receipt=True)
+            if folder_id(Path(entry.text("file")).parent.name):
+                self._undelivered.pop(token.ceremony, None)
         elif entry.act != Act.FILES_ADDED:
             token = replace(token, ended=entry)
+            if token.is_executed:
+                self._undelivered[token.ceremony] = token
         tokens = tuple(token if other is before else other for other in record.tokens)
         rejections = tuple(_after(rejection, token, entry) for rejection in record.rejections)
         self._put(replace(record, tokens=tokens, rejections=rejections))

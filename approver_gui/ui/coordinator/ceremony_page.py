@@ -156,6 +156,7 @@ class CeremonyPage(FileDropPage):
         self.watch.unreadable.connect(self._on_unreadable)
         self.watch.looked.connect(self._render_watched)
         self.hand_over.logged.connect(self._on_copied)
+        self.hand_over.said.connect(self.said)
         self.hand_over.failed.connect(self._fail)
         paste = QShortcut(QKeySequence(QKeySequence.StandardKey.Paste), self, self.paste)
         paste.setContext(Qt.ShortcutContext.WindowShortcut)

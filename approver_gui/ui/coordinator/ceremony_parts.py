@@ -604,7 +604,6 @@ class LiveView(ScrolledView):
         self.copy_options.setToolTip(tr("Copy to another drive, or with other options"))
         self.copy_options.setAccessibleName(self.copy_options.toolTip())
         self.copy_options.setStyleSheet("min-width: 0")
-        self.copy_options.hide()
         self.side, self._cards = Surface(), QBoxLayout(direction(beside=True))
         caption = Label(tr("Send to approvers"), role="strong")
         self._sending = widget_of(vbox(None, Rule(), caption))
@@ -639,7 +638,6 @@ class LiveView(ScrolledView):
         name = button_words(state.destination, DRIVE_CHARACTERS)
         text = tr("Copy to {drive}") if name else tr("Copy to USB drive...")
         self.hand_out.setText(text.format(drive=name))
-        self.copy_options.setVisible(bool(name))
 
     def move_links_to_side(self) -> None:
         """Put the links to the log and the details in the side card, to save height."""

@@ -16,10 +16,13 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.flows.ceremony.batch import BatchStatus, overview
 from approver_gui.flows.ceremony.ceremony import Ceremony, Collecting, Executed
 from approver_gui.flows.ceremony.operation_folders import (
+    WaitingReceipt,
     WrittenFiles,
     save_receipts,
     send_requests,
     send_tokens,
+    waiting_receipts,
+    write_receipts,
 )
 from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.text import Sentence, say
@@ -36,7 +39,8 @@ from approver_gui.ui.coordinator.request_actions import OpenRequests, RequestGro
 from approver_gui.ui.coordinator.request_view import CopyRequestDialog
 from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.dialogs import ask_folder
-from approver_gui.ui.theme import tr
+from approver_gui.ui.theme import tr, translate
+from approver_gui.ui.worker import ignore
 
 SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 _Group = Sequence[Ceremony]  # the ceremonies that share a folder
@@ -48,6 +52,7 @@ class HandOver(QObject):
 
     logged = Signal(str, object)  # ID of a ceremony, batch or request, and a Sentence
     failed = Signal(object)
+    said = Signal(str)  # for the status bar
 
     def __init__(
         self,
@@ -64,7 +69,11 @@ class HandOver(QObject):
         self._copied: dict[str, Path] = {}  # folders by ceremony ID or request group ID
         self._receipts: dict[str, Path] = {}  # folders by ceremony ID
         self._tried: set[_Copy] = set()  # Each is tried once whenever its folder appears.
+        self._listed: set[str] | None = None  # the executed ceremonies on the page
+        self._unlisted: dict[str, list[WaitingReceipt]] = {}  # by operation ID
+        self._tried_unlisted: set[str] = set()  # operation IDs
         watch.looked.connect(self._write_due_files)
+        watch.looked.connect(self._write_unlisted_receipts)
 
     # --- State ---
 
@@ -97,7 +106,9 @@ class HandOver(QObject):
             s.operation_id for g in self._requests.groups.values() for s in g.requests
         }
         finished = {ceremony.operation_id for ceremony in _executed(self._selected()[1])}
-        is_waiting = False
+        self._read_unlisted_receipts()
+        finished |= self._unlisted.keys()
+        is_waiting = bool(self._unlisted)
         for _target_id, group in self._groups():
             if any(ceremony.is_live for ceremony in group):
                 collecting |= {ceremony.operation_id for ceremony in group}
@@ -107,6 +118,28 @@ class HandOver(QObject):
         self._watch.follow(collecting, finished)
         self._watch.turn(on=bool(collecting) or is_waiting)
         self._write_due_files()
+
+    def _read_unlisted_receipts(self) -> None:
+        """Read the waiting receipts at start-up, and when a ceremony has left the list."""
+        store, before = self._context.made, self._listed
+        if store is None or self._watch.watch is None:
+            return
+        self._listed = listed = {
+            c.id for c in self._state().deeds if isinstance(c.stage, Executed)
+        }
+
+        def take(waiting: dict[str, list[WaitingReceipt]]) -> None:
+            self._unlisted = {
+                op_id: receipts
+                for op_id, receipts in waiting.items()
+                if any(receipt.ceremony not in listed for receipt in receipts)
+            }
+            if self._unlisted:
+                self.follow()
+
+        if before is None or before - listed:
+            job = partial(waiting_receipts, store, self._context.journal)
+            self._context.worker.run(job, take, ignore)  # The next action reports the error.
 
     def receipt_folder(self) -> Path | None:
         """Return the folder that has the selected ceremony's receipt, or None."""
@@ -138,12 +171,9 @@ class HandOver(QObject):
             return shown()
         if not self._unsaved(group):
             folder = self._receipts[executed[0].id]
-            message = say(
-                "The receipt is saved in {folder}. Take {drive} to the approvers, so that"
-                " they can check it."
+            return shown(
+                self._receipt_words(folder), receipt_drive=watch.name_of(folder.parent)
             )
-            drive = watch.name_of(folder.parent)
-            return shown(message.put(folder=folder.name, drive=drive), receipt_drive=drive)
         message = say("The receipt has not been saved for the approvers yet.")
         if absent:
             message = say(
@@ -151,6 +181,12 @@ class HandOver(QObject):
                 " drive or folder."
             ).put(drive=absent)
         return shown(message, is_due=True, needs_receipt=True)
+
+    def _receipt_words(self, folder: Path) -> Sentence:
+        return say(
+            "The receipt is saved in {folder}. Take {drive} to the approvers, so that"
+            " they can check it."
+        ).put(folder=folder.name, drive=self._watch.name_of(folder.parent))
 
     def _saved_words(self, folder: Path, tokens: int) -> Sentence:
         """Describe a copy of this many tokens or, if there are none, of a request."""
@@ -166,6 +202,11 @@ class HandOver(QObject):
     def copy(self) -> None:
         """Copy the selected request or tokens, and ask for a destination if none is known."""
         root, (target_id, group) = self._watch.destination, self._selected()
+        if not (self._watch.media or self._watch.watch):  # The dialog's list would be empty.
+            root = ask_folder(self._page, tr("Drive or folder for the approvers"), None)
+            if root is None:
+                return
+            target_id, group = self._selected()  # A token may have expired in the meantime.
         if root is None:
             self.ask_and_copy()
         elif requests := self._requests.groups.get(target_id):
@@ -239,6 +280,23 @@ class HandOver(QObject):
                     partial(self._write_to, folder, target_id, group, tokens | receipts),
                     self.failed.emit,
                 )
+
+    def _write_unlisted_receipts(self) -> None:
+        present, context = self._watch.found.present, self._context
+        self._tried_unlisted &= present.keys()
+        for op_id in (self._unlisted.keys() & present.keys()) - self._tried_unlisted:
+            self._tried_unlisted.add(op_id)
+            for folder in present[op_id]:
+                job = partial(write_receipts, self._unlisted[op_id], folder, context.journal)
+                done = partial(self._on_unlisted_saved, op_id)
+                context.worker.run(job, done, self.failed.emit)
+
+    def _on_unlisted_saved(self, op_id: str, files: WrittenFiles) -> None:
+        self._unlisted.pop(op_id, None)
+        for path, data in files:
+            self._watch.leave_out(path, data)
+        self.said.emit(translate(self._receipt_words(files[0][0].parent)))
+        self.follow()
 
     def _write_to(
         self, folder: Path, target_id: str, group: _Group, due: set[_Copy], is_there: bool

@@ -206,7 +206,7 @@ def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinato
 
 def test_expired_batch_tokens_cannot_be_sent_to_approvers(batch_ui, coordinator_ui):
     batch_ui.begin_all()
-    batch_ui.view.hand_out.click()
+    batch_ui.view.copy_options.click()
     dialog = coordinator_ui.dialog(HandOutBatchDialog)
     dialog.where.add_folder(coordinator_ui.stick)
     coordinator_ui.pass_time(601)

@@ -231,7 +231,7 @@ def test_destination_folder_is_watched_after_the_token_is_sent(at):
     at.begin()
     at.page.view.read_aloud.click()
     at.stage.dialog(ReadAloudDialog).close()
-    at.page.view.hand_out.click()
+    at.page.view.copy_options.click()
     dialog = at.stage.dialog(HandOutDialog)
     dialog.add_folder(at.stage.stick)
     at.press(dialog.primary)

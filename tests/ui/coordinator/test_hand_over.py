@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.ceremony.operation_folders import is_available
+from approver_gui.flows.ceremony.operation_folders import is_available, waiting_receipts
 from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.signatures import SignatureStore
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.coordinator.test_batch_page import BatchPageDriver
@@ -105,6 +106,31 @@ def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(wind
     assert f"{ceremony.operation_id}.receipt.json" in names_in(moved / folder.name)
     assert page.outcome.steps.marks[-1] == "good"
     assert window.stage.context.settings.hand_over_folder == str(moved)
+
+
+@pytest.mark.parametrize("restarts", [True, False], ids=["restart", "removed from list"])
+def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window, restarts):
+    stage = window.stage
+    store = stage.context.made = SignatureStore(stage.places.signatures_folder)
+    window.do(lambda flow: setattr(flow, "made", store))
+    ceremony, folder = copy_token(window)
+    approve(window, folder, ceremony)
+    away, window.media = stage.stick.rename(stage.stick.with_name("away")), ()
+    poll(window)
+    window.press(window.page.view.act)
+    if restarts:
+        settings = stage.context.settings
+        stage.restart().context.settings, stage.context.made = settings, store
+        window = CoordinatorEnv(stage)
+    else:
+        window.do(lambda flow: flow.forget(ceremony.id))
+    poll(window)
+    assert [*waiting_receipts(store, stage.context.journal)] == [ceremony.operation_id]
+    away.rename(stage.stick)
+    poll(window)
+    saved = folder / f"{ceremony.operation_id}.receipt.json"
+    assert saved.read_bytes() == store.receipt(ceremony.id)
+    assert not waiting_receipts(store, stage.context.journal)
 
 
 def test_receipt_is_saved_to_another_drive_only_on_request(window):

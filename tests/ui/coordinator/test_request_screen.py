@@ -70,7 +70,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     assert (view.title.text(), view.counted.text()) == ("payment-0042.json", "0 of 2 ready")
     assert not view.clock.isVisible()
     assert view.phrase.words == to_pgp_words(stored.request.digest)[:8]
-    window.press(view.hand_out)
+    window.press(view.copy_options)
     dialog = stage.dialog(CopyRequestDialog)
     dialog.add_folder(stage.stick)
     window.press(dialog.primary)

@@ -215,7 +215,7 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
 def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(window):
     stage, parts = window.stage, window.begin()
     (drive := stage.folder / "drive").mkdir()
-    window.press(window.view.hand_out)
+    window.press(window.view.copy_options)
     dialog = stage.dialog(HandOutTransactionDialog)
     assert dialog.digest.words == words_of(parts)
     dialog.add_folder(drive)
