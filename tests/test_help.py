@@ -126,7 +126,7 @@ def test_guides_are_linked_from_the_readme_and_do_not_mention_the_source_tree():
         assert not re.search(r"packaging/|dev\.py|README|CONTRIBUTING", page.read_text("utf-8"))
 
 
-@pytest.mark.parametrize("page", ["coordinator.md", "coordinator.de.md"])
+@pytest.mark.parametrize("page", ["coordinator-reference.md", "coordinator-reference.de.md"])
 def test_guide_lists_mechanisms_and_hashes_of_every_key_type(page):
     documented = {}
     for row in re.findall(r"^\| (`.*) \|$", (PAGES / page).read_text("utf-8"), re.MULTILINE):
