@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.cluster_connection import Connection
     from approver_gui.hsm.port import HsmSession
     from approver_gui.hsm.transcript import Transcript
-    from approver_gui.ui.window import BaseWindow
+    from approver_gui.ui.shell.window import BaseWindow
 
 GC_THRESHOLDS = (100_000, 20, 20)
 """Garbage collection thresholds that make collections rare.
@@ -59,9 +59,9 @@ def open_approver(
     from approver_gui.airgap import detect_airgap
     from approver_gui.flows.files import media
     from approver_gui.settings import load
-    from approver_gui.ui.app import run
     from approver_gui.ui.approver.context import ApproverContext
     from approver_gui.ui.approver.window import ApproverController, MainWindow
+    from approver_gui.ui.shell.app import run
 
     loaded = load(places.settings_file)
     store, journal = dependencies.store(places, ports), dependencies.journal(places, ports)
@@ -106,8 +106,8 @@ def open_coordinator(
     gc.set_threshold(*GC_THRESHOLDS)
     _require_platform(ports)
     from approver_gui.settings import load
-    from approver_gui.ui.app import run
     from approver_gui.ui.coordinator.window import CoordinatorWindow, DeferredStart
+    from approver_gui.ui.shell.app import run
 
     loaded = load(places.settings_file)
     is_first_start = not (connection or loaded.settings.connection)
@@ -175,7 +175,7 @@ def open_practice(
     from approver_gui.airgap import detect_airgap
     from approver_gui.flows.practice.process import display_settings
     from approver_gui.settings import load
-    from approver_gui.ui.practice_app import run_practice
+    from approver_gui.ui.practice.app import run_practice
 
     display = display_settings(load(places.settings_file).settings, ports.environ)
     network_state = partial(detect_airgap, is_given_up=is_given_up)
@@ -184,7 +184,7 @@ def open_practice(
 
 def _require_platform(ports: Ports) -> None:
     """Raise an error for a missing library or display, before Qt aborts the process."""
-    from approver_gui.ui.app import platform_error, remove_import_hook, unreachable
+    from approver_gui.ui.shell.app import platform_error, remove_import_hook, unreachable
 
     remove_import_hook()
     loader_error = platform_error(ports.environ)

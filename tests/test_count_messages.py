@@ -12,7 +12,7 @@ from approver_gui.count_messages import SINGULAR, SURPLUS
 from approver_gui.flows.approving.warning_identity import KnownWarnings
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.text import Sentence, grouped, say
-from approver_gui.ui.theme import install_translations, tr, translate
+from approver_gui.ui.controls.theme import install_translations, tr, translate
 from tests.test_sentences import sources
 from tests.test_translations import places, sentence
 

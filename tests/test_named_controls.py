@@ -16,7 +16,7 @@ import pytest
 from PySide6.QtWidgets import QMainWindow, QTabBar
 
 from approver_gui.translations import german
-from approver_gui.ui.theme import install_translations
+from approver_gui.ui.controls.theme import install_translations
 from tests.test_translations import sentence
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.stage import Stage

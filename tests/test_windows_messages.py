@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.text import say
-from approver_gui.ui.theme import install_translations, tr
+from approver_gui.ui.controls.theme import install_translations, tr
 from approver_gui.windows_messages import ON_WINDOWS
 from tests.chance import OURS, constants_in
 from tests.test_translations import places

@@ -38,7 +38,7 @@ def window(home: Path, *, of_coordinator: bool) -> None:
     from approver_gui.settings import AppFolders
 
     def shown(top: "QWidget") -> None:
-        from approver_gui.ui.worker import workers_of
+        from approver_gui.ui.controls.worker import workers_of
 
         _end_when_usable(top, lambda: any(worker.is_busy for worker in workers_of(top)))
 
@@ -127,7 +127,7 @@ def payments(home: Path) -> None:
 
     from tooling.sample_approval import Rehearsal
 
-    from approver_gui.ui.payload_dialogs import RawContentDialog
+    from approver_gui.ui.payload.dialogs import RawContentDialog
     from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
 
     driver = WindowDriver(offscreen_app())
@@ -499,7 +499,7 @@ def journal(home: Path) -> None:
 
     from approver_gui.journal import Journal
     from approver_gui.settings import AppFolders
-    from approver_gui.ui.journal_page import JournalPage
+    from approver_gui.ui.journal.page import JournalPage
     from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
 
     driver = WindowDriver(offscreen_app(), patience_ms=600_000)

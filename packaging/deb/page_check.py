@@ -30,10 +30,10 @@ from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.setup.plan_draft import Where
 from approver_gui.settings import AppFolders
 from approver_gui.ui.approver.window import ApproverController
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel
+from approver_gui.ui.controls.worker import workers_of
 from approver_gui.ui.coordinator.controller import SETUP, CoordinatorController
-from approver_gui.ui.panels import MessageBar, MessagePanel, Panel
-from approver_gui.ui.window import BaseWindow, Tabs
-from approver_gui.ui.worker import workers_of
+from approver_gui.ui.shell.window import BaseWindow, Tabs
 
 TIMEOUT_MS = 120_000
 # The offscreen platform plugin logs this for window manager features that it lacks.

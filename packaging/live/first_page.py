@@ -21,17 +21,17 @@ from PySide6.QtCore import QDateTime, QSignalBlocker, QTimer
 from PySide6.QtWidgets import QApplication, QDateTimeEdit, QGridLayout, QLineEdit, QWidget
 
 from approver_gui.flows.files import KEYS_ON_STICK
-from approver_gui.ui.fields import CheckBox, SearchableComboBox
-from approver_gui.ui.layouts import hbox, set_tab_order, vbox
-from approver_gui.ui.page_stack import ScrollArea
-from approver_gui.ui.theme import (
+from approver_gui.ui.controls.fields import CheckBox, SearchableComboBox
+from approver_gui.ui.controls.layouts import hbox, set_tab_order, vbox
+from approver_gui.ui.controls.page_stack import ScrollArea
+from approver_gui.ui.controls.theme import (
     apply_style_sheet,
     apply_theme,
     install_translations,
     new_app,
     tr,
 )
-from approver_gui.ui.widgets import Label, button
+from approver_gui.ui.controls.widgets import Label, button
 
 ZONES = Path("/usr/share/zoneinfo/zone1970.tab")
 LANGUAGES = (("en", "English"), ("de", "Deutsch"))

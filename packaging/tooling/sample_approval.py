@@ -18,13 +18,13 @@ from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.settings import AppFolders, load
-from approver_gui.ui.app import open_window
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.approver.window import ApproverController, MainWindow
 from approver_gui.ui.rehearsal.window_driver import WindowDriver
-from approver_gui.ui.window import HEIGHT, WIDTH
+from approver_gui.ui.shell.app import open_window
+from approver_gui.ui.shell.window import HEIGHT, WIDTH
 
 SAMPLE = "user-service.unsigned.json"
 USER = "officer2"

@@ -39,11 +39,16 @@ from approver_gui.translations import resources
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.window import ApproverController, MainWindow
+from approver_gui.ui.controls.theme import (
+    install_translations,
+    set_appearance,
+    set_text_size,
+    translate,
+)
 from approver_gui.ui.coordinator.controller import CEREMONY, CERTIFICATES, CLUSTER, SETUP
-from approver_gui.ui.practice_coordinator import ClusterPracticeGuide
+from approver_gui.ui.practice.coordinator import ClusterPracticeGuide
 from approver_gui.ui.rehearsal.drivers import CoordinatorDriver
 from approver_gui.ui.rehearsal.window_driver import WindowDriver, dispose, offscreen_app
-from approver_gui.ui.theme import install_translations, set_appearance, set_text_size, translate
 
 PICTURES = Path(__file__).resolve().parents[1] / "pictures"
 README_SIZE = (1120, 700)

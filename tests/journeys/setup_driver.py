@@ -17,7 +17,7 @@ from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.hsm.embedded.cluster import Cluster, Status
 from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.tokens.voters import Policy
-from approver_gui.ui.blocks import ComparisonPhrase
+from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.coordinator.fields import Fingerprint
 from tests.cluster.aws_stand_in import REGION, stand_in
 from tests.hsm.approvers import public_pem

@@ -17,10 +17,10 @@ from PySide6.QtWidgets import QApplication, QDialog, QMainWindow, QWidget
 
 import approver_gui.ui
 from approver_gui.system import IS_WINDOWS
-from approver_gui.ui.blocks import Disclosure
-from approver_gui.ui.codes import CameraView
-from approver_gui.ui.page_stack import TITLE_BAR
-from approver_gui.ui.theme import install_translations
+from approver_gui.ui.controls.blocks import Disclosure
+from approver_gui.ui.controls.codes import CameraView
+from approver_gui.ui.controls.page_stack import TITLE_BAR
+from approver_gui.ui.controls.theme import install_translations
 from tests.journeys.test_accessibility import missed_by_tab
 from tests.ui.dressing import letters
 from tests.ui.layout_checks import layout_problems

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QFileDialog, QLineEdit, QWidget
 
 from approver_gui.flows.approving.flow import NoToken, TokenOpened, TokenSaved
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
-from approver_gui.ui.page_stack import TITLE_BAR
+from approver_gui.ui.controls.page_stack import TITLE_BAR
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.dressing import letters
 from tests.ui.stage import Stage

@@ -17,7 +17,12 @@ from PySide6.QtWidgets import QAbstractButton, QPushButton, QWidget
 from approver_gui.flows.approving.flow import TokenSaved
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog, RejectDialog, SignAllDialog
 from approver_gui.ui.approver.review import ReviewView
-from approver_gui.ui.codes import CodePanel, ReadCodeDialog, RejectionCodeDialog, as_png
+from approver_gui.ui.controls.codes import (
+    CodePanel,
+    ReadCodeDialog,
+    RejectionCodeDialog,
+    as_png,
+)
 from approver_gui.ui.coordinator.ceremony_dialogs import CopyDialog, ShowCodeDialog
 from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.request_view import RequestCodeDialog

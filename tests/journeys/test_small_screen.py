@@ -11,7 +11,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import Airgap
-from approver_gui.ui.widgets import StatusButton
+from approver_gui.ui.controls.widgets import StatusButton
 from tests.ui.layout_checks import layout_problems
 from tests.ui.scenes import LONG_NAME
 from tests.ui.stage import Stage

@@ -27,7 +27,7 @@ from PySide6.QtWidgets import (
 )
 from pytestqt.exceptions import TimeoutError as WaitTimeoutError
 
-from approver_gui.ui.worker import Timer, workers_of
+from approver_gui.ui.controls.worker import Timer, workers_of
 from tests.ui.onlooker import BaseDriver
 
 T = TypeVar("T")

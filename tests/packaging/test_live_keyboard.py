@@ -25,7 +25,7 @@ from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_dialog import DriveDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
-from approver_gui.ui.dialogs import TaskDialog
+from approver_gui.ui.controls.dialogs import TaskDialog
 from tests.flows.approving.operation import a_sheet, key_token, lay
 from tests.keys.stand_ins import QUICK
 from tests.ui.conftest import _apply_theme, bare

@@ -15,7 +15,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from approver_gui.ui.theme import install_translations
+from approver_gui.ui.controls.theme import install_translations
 
 NOW = datetime(2026, 12, 24, 14, 30, tzinfo=UTC)
 UNASKED = Choices()

@@ -9,7 +9,7 @@ from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
-from approver_gui.ui.theme import apply_theme, install_translations, set_appearance
+from approver_gui.ui.controls.theme import apply_theme, install_translations, set_appearance
 from tests.ui.stage import Stage
 
 W = TypeVar("W", bound=QWidget)

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from PySide6.QtGui import QFont
 from PySide6.QtWidgets import QApplication
 
-from approver_gui.ui.theme import set_appearance
+from approver_gui.ui.controls.theme import set_appearance
 
 POINTS = 10.5
 """The default desktop font size."""

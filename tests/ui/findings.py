@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QComboBox, QWidget
 from approver_gui.flows.approving.flow import TokenOpened
 from approver_gui.tokens.codec import Token
 from approver_gui.tokens.statements import check
-from approver_gui.ui.widgets import Label
+from approver_gui.ui.controls.widgets import Label
 from tests.builders import NOW, a_service_token
 
 HOSTILE_NAME = "a\u202edmin"

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QAbstractSpinBox, QLineEdit
 
-from approver_gui.ui.dialogs import SecretField, TaskDialog
+from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
 from tests.ui.onlooker import BaseDriver
 
 HABIT = "lamp_orbit_cactus"

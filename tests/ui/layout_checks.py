@@ -26,12 +26,12 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from approver_gui.ui.blocks import ComparisonPhrase
-from approver_gui.ui.codes import CodeView
-from approver_gui.ui.content_table import ContentTable
-from approver_gui.ui.page_stack import enclosing_scroll_area, scaled
-from approver_gui.ui.tables import Table
-from approver_gui.ui.widgets import ElidedLabel, StatusButton
+from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.codes import CodeView
+from approver_gui.ui.controls.page_stack import enclosing_scroll_area, scaled
+from approver_gui.ui.controls.tables import Table
+from approver_gui.ui.controls.widgets import ElidedLabel, StatusButton
+from approver_gui.ui.payload.content_table import ContentTable
 
 PASSES = 10
 CONTROLS = (

@@ -29,9 +29,9 @@ from PySide6.QtWidgets import (
 from pytestqt.qtbot import QtBot
 
 from approver_gui.settings import AppFolders, Settings, load
-from approver_gui.ui.password_fields import NewPassphraseField
-from approver_gui.ui.theme import top_windows
-from approver_gui.ui.window import BaseWindow
+from approver_gui.ui.controls.password_fields import NewPassphraseField
+from approver_gui.ui.controls.theme import top_windows
+from approver_gui.ui.shell.window import BaseWindow
 from tests.keys.stand_ins import PASSPHRASE
 
 W = TypeVar("W", bound=QWidget)

@@ -25,12 +25,12 @@ from approver_gui.ui.approver.approve_dialogs import (
 from approver_gui.ui.approver.drive_dialog import DriveDialog
 from approver_gui.ui.approver.inbox_dialogs import UnlistedFilesDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
-from approver_gui.ui.codes import RejectionCodeDialog, WholeScreen, encode_grid
-from approver_gui.ui.help import AboutDialog, HelpWindow
-from approver_gui.ui.journal_page import ArchiveJournalDialog, SealDialog
-from approver_gui.ui.practice_app import PracticeWindows
-from approver_gui.ui.practice_guide import PracticeEndDialog
-from approver_gui.ui.settings_dialog import SettingsDialog
+from approver_gui.ui.controls.codes import RejectionCodeDialog, WholeScreen, encode_grid
+from approver_gui.ui.help.window import AboutDialog, HelpWindow
+from approver_gui.ui.journal.page import ArchiveJournalDialog, SealDialog
+from approver_gui.ui.practice.app import PracticeWindows
+from approver_gui.ui.practice.guide import PracticeEndDialog
+from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
 from tests.flows.approving.operation import SALARIES, lay, lay_payload
 from tests.flows.approving.receipts import a_receipt, write_request
@@ -45,8 +45,8 @@ from tests.ui.approver.requests import (
     sign_accepted,
 )
 from tests.ui.onlooker import BaseDriver, type_twice
+from tests.ui.payload.test_content_view import iban
 from tests.ui.stage import Stage, key_dialogs
-from tests.ui.test_content_view import iban
 
 Scene = tuple[str, QWidget]
 LONG_NAME = "a-request-for-one-use-of-the-key-that-signs-releases-in-production.json"

@@ -16,10 +16,10 @@ from approver_gui.flows.approving.flow import TokenOpened
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore
 from approver_gui.settings import AppFolders, LoadResult, Settings
-from approver_gui.ui.app import run
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.window import ApproverController, MainWindow
 from approver_gui.ui.rehearsal.window_driver import WindowDriver
+from approver_gui.ui.shell.app import run
 from tests.keys.stand_ins import QUICK, Clock, no_box
 
 PLACES = AppFolders.under(Path(sys.argv[1]))

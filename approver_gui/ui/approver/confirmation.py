@@ -26,11 +26,10 @@ from approver_gui.ui.approver.token_facts import (
     is_low,
     prominent_notes,
 )
-from approver_gui.ui.blocks import GAP, CaptionedValue, ComparisonPhrase, Rule, Surface
-from approver_gui.ui.content_view import HeadlineView
-from approver_gui.ui.dialogs import SecretField
-from approver_gui.ui.fields import CheckBox
-from approver_gui.ui.layouts import (
+from approver_gui.ui.controls.blocks import GAP, CaptionedValue, ComparisonPhrase, Rule, Surface
+from approver_gui.ui.controls.dialogs import SecretField
+from approver_gui.ui.controls.fields import CheckBox
+from approver_gui.ui.controls.layouts import (
     FlowLayout,
     TurningRow,
     clear,
@@ -39,10 +38,11 @@ from approver_gui.ui.layouts import (
     set_tab_order,
     vbox,
 )
-from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, button, is_enter, set_property
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button, is_enter, set_property
+from approver_gui.ui.payload.content_view import HeadlineView
 
 CARD_WIDTH = 820
 """The width of the card, in pixels at the default font size."""

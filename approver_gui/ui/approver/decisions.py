@@ -31,12 +31,12 @@ from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_notices import place_of
-from approver_gui.ui.dialogs import (
+from approver_gui.ui.controls.dialogs import (
     ask_folder,
     ask_new_file,
     ask_to_discard,
 )
-from approver_gui.ui.theme import tr
+from approver_gui.ui.controls.theme import tr
 
 if TYPE_CHECKING:
     from approver_gui.ui.approver.approve_dialogs import (
@@ -393,6 +393,6 @@ class DecisionSteps:
             self._run(lambda: save_rejection(signed.data, path), report, self._page.fail)
 
     def _show_rejection(self, code: bytes) -> None:
-        from approver_gui.ui.codes import RejectionCodeDialog  # rarely needed
+        from approver_gui.ui.controls.codes import RejectionCodeDialog  # rarely needed
 
         RejectionCodeDialog(code, self._page).open()

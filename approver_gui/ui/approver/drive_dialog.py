@@ -8,12 +8,12 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.files import drive_name, free_name, is_live, require_writable
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.dialogs import TaskDialog, ask_new_file
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import hbox
-from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import button
-from approver_gui.ui.worker import Timer
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_new_file
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import hbox
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import button
+from approver_gui.ui.controls.worker import Timer
 
 POLL_MS = 1000
 

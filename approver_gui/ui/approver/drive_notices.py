@@ -16,12 +16,12 @@ from approver_gui.flows.files import (
     is_mounted,
 )
 from approver_gui.system import removable_drives
-from approver_gui.ui.blocks import Surface
-from approver_gui.ui.layouts import hbox, vbox
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import colours, tr
-from approver_gui.ui.widgets import ElidedLabel, Icon, button, set_property
-from approver_gui.ui.worker import Timer
+from approver_gui.ui.controls.blocks import Surface
+from approver_gui.ui.controls.layouts import hbox, vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import colours, tr
+from approver_gui.ui.controls.widgets import ElidedLabel, Icon, button, set_property
+from approver_gui.ui.controls.worker import Timer
 
 _EVERY_MS = 500
 DEVICES = Path("/sys/dev/block")

@@ -11,10 +11,10 @@ from approver_gui.flows.approving.record import PENDING_LIMIT
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.inbox_view import note_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
-from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_to_discard
-from approver_gui.ui.layouts import hbox, vbox
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import MAX_LABEL_CHARACTERS, Label, button, text_view
+from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_to_discard
+from approver_gui.ui.controls.layouts import hbox, vbox
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS, Label, button, text_view
 
 
 class OperationDialog(TaskDialog):

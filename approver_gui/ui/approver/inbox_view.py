@@ -13,7 +13,7 @@ from approver_gui.flows.approving.inbox import InboxNote, InboxRow, InboxState
 from approver_gui.flows.draft_titles import without_unverified_mark
 from approver_gui.text import safe_text, short_time
 from approver_gui.ui.approver.request_rows import shown_name
-from approver_gui.ui.blocks import (
+from approver_gui.ui.controls.blocks import (
     GAP,
     LAST_MINUTE,
     Rule,
@@ -22,7 +22,7 @@ from approver_gui.ui.blocks import (
     icon_button,
     show_button_icon,
 )
-from approver_gui.ui.layouts import (
+from approver_gui.ui.controls.layouts import (
     direction,
     hbox,
     reading_order,
@@ -30,10 +30,10 @@ from approver_gui.ui.layouts import (
     vbox,
     widget_of,
 )
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.theme import colours, tr, translate
-from approver_gui.ui.widgets import Icon, Label, button, set_accessible, set_property
-from approver_gui.ui.worker import Timer
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.theme import colours, tr, translate
+from approver_gui.ui.controls.widgets import Icon, Label, button, set_accessible, set_property
+from approver_gui.ui.controls.worker import Timer
 
 MAX_ROWS = 20
 """The number of open rows that are shown at first, and that each link adds."""

@@ -26,12 +26,12 @@ from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.payloads.formats import Purpose
 from approver_gui.text import safe_text
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.blocks import Disclosure, StatusLine, icon_button
-from approver_gui.ui.dialogs import TaskDialog, ask_files, ask_to_discard
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, clear, vbox
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, button
+from approver_gui.ui.controls.blocks import Disclosure, StatusLine, icon_button
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_to_discard
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, clear, vbox
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button
 
 T = TypeVar("T")
 _LIMIT_OPTIONS = ("limit", "cap", "currency")

@@ -7,14 +7,14 @@ from approver_gui.flows.approving.receipt_matching import ReceiptMatch
 from approver_gui.tokens.statements import as_title, headline, sheet_statements
 from approver_gui.ui.approver.review import MAX_ROWS_IN_FULL
 from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
-from approver_gui.ui.blocks import GAP, PAGE_MARGIN, Disclosure, Surface
-from approver_gui.ui.layouts import FlowLayout, TurningRow, marked, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea
-from approver_gui.ui.panels import EdgeFrame, MessagePanel
-from approver_gui.ui.tables import FindingsTable
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.welcome import centred
-from approver_gui.ui.widgets import Heading, Icon, Label, button, set_property
+from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, Disclosure, Surface
+from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, marked, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea
+from approver_gui.ui.controls.panels import EdgeFrame, MessagePanel
+from approver_gui.ui.controls.tables import FindingsTable
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Heading, Icon, Label, button, set_property
+from approver_gui.ui.shell.welcome import centred
 
 
 class ReceiptMatchView(QWidget):

@@ -19,7 +19,7 @@ from approver_gui.flows.files import KEYS_ON_STICK, drive_name
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.worker import BackgroundSearch, Timer, Worker
+from approver_gui.ui.controls.worker import BackgroundSearch, Timer, Worker
 
 if TYPE_CHECKING:
     from approver_gui.flows.approving.inbox_scan import InboxScanner, ReceiptOnDrive

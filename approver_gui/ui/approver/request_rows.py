@@ -9,12 +9,12 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.flows.approving.request_list import ListedRequest, NextStep
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import Sentence, safe_text
-from approver_gui.ui.blocks import icon_button
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import hbox
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import ElidedLabel, Label, shortened
+from approver_gui.ui.controls.blocks import icon_button
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import hbox
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import ElidedLabel, Label, shortened
 
 FEWEST_LETTERS = 16
 _STEP_MARKS = {NextStep.REVIEW: "clock", NextStep.CONFIRM: "good", NextStep.TOKEN: "waiting"}

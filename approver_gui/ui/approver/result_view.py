@@ -17,7 +17,7 @@ from approver_gui.signing.token_file import LoginToken, RegistrationToken
 from approver_gui.text import grouped_hex
 from approver_gui.ui.approver.drive_notices import EjectNotice, place_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
-from approver_gui.ui.blocks import (
+from approver_gui.ui.controls.blocks import (
     GAP,
     PAGE_MARGIN,
     ComparisonPhrase,
@@ -25,13 +25,13 @@ from approver_gui.ui.blocks import (
     StatusLine,
     Surface,
 )
-from approver_gui.ui.codes import CodePanel
-from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import EdgeFrame, MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.welcome import centred
-from approver_gui.ui.widgets import Heading, Icon, Label, button, is_enter
+from approver_gui.ui.controls.codes import CodePanel
+from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import EdgeFrame, MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Heading, Icon, Label, button, is_enter
+from approver_gui.ui.shell.welcome import centred
 
 Result = TokenSigned | TokenSaved
 _SMALLEST_CODE, _AROUND_CODE = 220, 90  # in pixels

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QPushButton, QWidget
 from approver_gui.ui.approver.drive_notices import StickNotice
 from approver_gui.ui.approver.inbox_view import RequestList
 from approver_gui.ui.approver.request_finder import RequestFinder
-from approver_gui.ui.blocks import GAP, PAGE_MARGIN, icon_button
-from approver_gui.ui.layouts import (
+from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, icon_button
+from approver_gui.ui.controls.layouts import (
     FlowLayout,
     hbox,
     reading_order,
@@ -21,11 +21,17 @@ from approver_gui.ui.layouts import (
     vbox,
     widget_of,
 )
-from approver_gui.ui.page_stack import PageStack, ScrollArea
-from approver_gui.ui.panels import DropArea, MessagePanel
-from approver_gui.ui.theme import colours, tr, translate
-from approver_gui.ui.welcome import WelcomeCard, WelcomeView, centred, practice_card, practise
-from approver_gui.ui.widgets import Icon, Label, button
+from approver_gui.ui.controls.page_stack import PageStack, ScrollArea
+from approver_gui.ui.controls.panels import DropArea, MessagePanel
+from approver_gui.ui.controls.theme import colours, tr, translate
+from approver_gui.ui.controls.widgets import Icon, Label, button
+from approver_gui.ui.shell.welcome import (
+    WelcomeCard,
+    WelcomeView,
+    centred,
+    practice_card,
+    practise,
+)
 
 if TYPE_CHECKING:
     from approver_gui.text import Sentence

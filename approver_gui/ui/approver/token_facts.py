@@ -30,12 +30,12 @@ from approver_gui.tokens.statements import (
     records,
     requester_statements,
 )
-from approver_gui.ui.blocks import TimeLeft
-from approver_gui.ui.layouts import TurningRow, clear, grid, hbox, vbox
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.panels import Panel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
+from approver_gui.ui.controls.blocks import TimeLeft
+from approver_gui.ui.controls.layouts import TurningRow, clear, grid, hbox, vbox
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import Panel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
     MAX_LABEL_CHARACTERS,
     DigestList,
     Icon,

@@ -31,11 +31,11 @@ from approver_gui.tokens.approval_count import ApprovalCount
 from approver_gui.tokens.file_matching import unrelated_files_message
 from approver_gui.tokens.findings import VERDICT_LABELS
 from approver_gui.tokens.rejection import is_rejection
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.tables import Column, Table, verdict_column
+from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.coordinator.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.layouts import vbox
-from approver_gui.ui.tables import Column, Table, verdict_column
-from approver_gui.ui.theme import fixed_font, tr, translate
 
 # --- Ceremony event log ---
 

@@ -12,15 +12,15 @@ from approver_gui.coins.transactions import key_addresses
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.cluster_state import KeyName
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.layouts import clear, hbox, vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import fixed_font, tr, translate
+from approver_gui.ui.controls.widgets import Label, button, copy_text, text_view
+from approver_gui.ui.controls.worker import Failed
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.operation_forms import cosigner_advice
 from approver_gui.ui.coordinator.transaction_form import NetworkChoice
-from approver_gui.ui.dialogs import TaskDialog
-from approver_gui.ui.layouts import clear, hbox, vbox
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import Label, button, copy_text, text_view
-from approver_gui.ui.worker import Failed
 
 LINES, PADDING_PX = 2, 24
 

@@ -12,15 +12,15 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.drafts import DraftPreview, OperationDraft, preview_draft
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text
-from approver_gui.ui.blocks import CaptionedValue, Rule, StatusLine
-from approver_gui.ui.content_view import ContentView, HeadlineView
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, clear, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.panels import MessageBar, MessagePanel
-from approver_gui.ui.theme import mark, tr, translate
-from approver_gui.ui.widgets import Label
-from approver_gui.ui.worker import Worker
+from approver_gui.ui.controls.blocks import CaptionedValue, Rule, StatusLine
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel
+from approver_gui.ui.controls.theme import mark, tr, translate
+from approver_gui.ui.controls.widgets import Label
+from approver_gui.ui.controls.worker import Worker
+from approver_gui.ui.payload.content_view import ContentView, HeadlineView
 
 _CONTENT_HEIGHT, _CHOICE_CHARACTERS = 260, 24
 

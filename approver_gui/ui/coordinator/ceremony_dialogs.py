@@ -31,28 +31,33 @@ from approver_gui.flows.operation_names import drive_folder
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
-from approver_gui.ui.blocks import ComparisonPhrase
-from approver_gui.ui.codes import LARGE_PX, CodePanel
-from approver_gui.ui.content_view import ContentView, HeadlineView
-from approver_gui.ui.coordinator.ceremony_parts import ObjectionPanels
-from approver_gui.ui.coordinator.ceremony_words import format_countdown, sentence_of_whole
-from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
-from approver_gui.ui.coordinator.signing_form import OutputChoice
-from approver_gui.ui.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
-from approver_gui.ui.fields import CheckBox, ComboBox
-from approver_gui.ui.layouts import clear, grid, hbox, vbox
-from approver_gui.ui.page_stack import ScrollArea, font_scale, maximum_window_size, scaled
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.tables import Column, Table
-from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import (
+from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
+from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
+from approver_gui.ui.controls.fields import CheckBox, ComboBox
+from approver_gui.ui.controls.layouts import clear, grid, hbox, vbox
+from approver_gui.ui.controls.page_stack import (
+    ScrollArea,
+    font_scale,
+    maximum_window_size,
+    scaled,
+)
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.tables import Column, Table
+from approver_gui.ui.controls.theme import fixed_font, tr, translate
+from approver_gui.ui.controls.widgets import (
     RIGHT,
     Label,
     button,
     button_words,
     set_property,
 )
-from approver_gui.ui.worker import Timer
+from approver_gui.ui.controls.worker import Timer
+from approver_gui.ui.coordinator.ceremony_parts import ObjectionPanels
+from approver_gui.ui.coordinator.ceremony_words import format_countdown, sentence_of_whole
+from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
+from approver_gui.ui.coordinator.signing_form import OutputChoice
+from approver_gui.ui.payload.content_view import ContentView, HeadlineView
 
 SCALE = 2.0
 WORDS_A_LINE, TICK_MS = 4, 1000

@@ -23,16 +23,16 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
+from approver_gui.ui.controls.fields import SideList
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.theme import mark, tr, translate
+from approver_gui.ui.controls.widgets import Label, plain_tip
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEventLog,
     NewEvents,
     first_events,
 )
 from approver_gui.ui.coordinator.ceremony_words import headline, headline_of, row_of
-from approver_gui.ui.fields import SideList
-from approver_gui.ui.layouts import vbox
-from approver_gui.ui.theme import mark, tr, translate
-from approver_gui.ui.widgets import Label, plain_tip
 
 
 @dataclass(frozen=True, slots=True)

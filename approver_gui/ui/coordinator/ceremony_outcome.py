@@ -22,7 +22,19 @@ from approver_gui.flows.ceremony.operations import PasswordOperation, SignPayloa
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.text import grouped_hex
-from approver_gui.ui.blocks import StatusLine, Surface
+from approver_gui.ui.controls.blocks import StatusLine, Surface
+from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import fixed_font, tr, translate
+from approver_gui.ui.controls.widgets import (
+    Icon,
+    Label,
+    button,
+    button_words,
+    copy_text,
+    set_property,
+    text_view,
+)
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEventLog,
 )
@@ -37,18 +49,6 @@ from approver_gui.ui.coordinator.ceremony_words import (
     time_and_zone,
 )
 from approver_gui.ui.coordinator.signing_form import OutputChoice
-from approver_gui.ui.layouts import FlowLayout, clear, marked, vbox
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import fixed_font, tr, translate
-from approver_gui.ui.widgets import (
-    Icon,
-    Label,
-    button,
-    button_words,
-    copy_text,
-    set_property,
-    text_view,
-)
 
 SIGNATURE_LINES = 4
 

@@ -39,7 +39,13 @@ from approver_gui.flows.files import media
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
 from approver_gui.text import Sentence, say
-from approver_gui.ui.codes import ReadCodeDialog, not_expected
+from approver_gui.ui.controls.codes import ReadCodeDialog, not_expected
+from approver_gui.ui.controls.dialogs import ask_files, ask_folder
+from approver_gui.ui.controls.layouts import TurningSplitter, vbox, widget_of
+from approver_gui.ui.controls.page_stack import PageStack
+from approver_gui.ui.controls.panels import MessageBar
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.adding_files import (
     File,
     FileImporter,
@@ -78,13 +84,7 @@ from approver_gui.ui.coordinator.transaction_view import (
     TransactionOutcomeView,
     TransactionView,
 )
-from approver_gui.ui.dialogs import ask_files, ask_folder
-from approver_gui.ui.layouts import TurningSplitter, vbox, widget_of
-from approver_gui.ui.page_stack import PageStack
-from approver_gui.ui.panels import MessageBar
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.window import FileDropPage
-from approver_gui.ui.worker import Timer
+from approver_gui.ui.shell.window import FileDropPage
 
 TICK_MS, REDRAW_MS, KEPT_CONTENTS = 1000, 250, 8
 MAX_IMAGES = 64

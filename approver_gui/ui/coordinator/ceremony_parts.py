@@ -32,7 +32,7 @@ from approver_gui.flows.ceremony.objections import (
 from approver_gui.flows.watched_folder import FolderContent, FolderState
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text, say
-from approver_gui.ui.blocks import (
+from approver_gui.ui.controls.blocks import (
     GAP,
     SIDE_SHARE,
     SIDE_WIDTH,
@@ -44,6 +44,21 @@ from approver_gui.ui.blocks import (
     TimeLeft,
     icon_button,
 )
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, clear, direction, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import DropArea, EdgeFrame, MessagePanel
+from approver_gui.ui.controls.theme import colours, tr, translate
+from approver_gui.ui.controls.widgets import (
+    ElidedLabel,
+    Heading,
+    Icon,
+    Label,
+    button,
+    button_words,
+    progress_bar,
+    set_property,
+)
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEventLog,
     EventTable,
@@ -53,21 +68,6 @@ from approver_gui.ui.coordinator.ceremony_words import (
     expiry_message,
     facts,
     headline,
-)
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, clear, direction, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import DropArea, EdgeFrame, MessagePanel
-from approver_gui.ui.theme import colours, tr, translate
-from approver_gui.ui.widgets import (
-    ElidedLabel,
-    Heading,
-    Icon,
-    Label,
-    button,
-    button_words,
-    progress_bar,
-    set_property,
 )
 
 # --- Drop area for signed files ---

@@ -18,10 +18,10 @@ from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
+from approver_gui.ui.controls.dialogs import ask_new_file
+from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
-from approver_gui.ui.dialogs import ask_new_file
-from approver_gui.ui.theme import tr
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,6 +22,18 @@ from approver_gui.flows.cluster_state import Drill
 from approver_gui.text import local_time, safe_text
 from approver_gui.tokens.approval_count import ApprovalState, ApproverStatus
 from approver_gui.tokens.codec import comparison_digest
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.tables import Column, Table
+from approver_gui.ui.controls.theme import mark, mark_colour, tr, translate
+from approver_gui.ui.controls.widgets import (
+    Label,
+    button,
+    button_words,
+    plain_tip,
+    set_accessible,
+    set_property,
+)
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEventLog,
 )
@@ -44,18 +56,6 @@ from approver_gui.ui.coordinator.ceremony_words import (
     progress,
     signing_details,
     time_of_day,
-)
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.tables import Column, Table
-from approver_gui.ui.theme import mark, mark_colour, tr, translate
-from approver_gui.ui.widgets import (
-    Label,
-    button,
-    button_words,
-    plain_tip,
-    set_accessible,
-    set_property,
 )
 
 # --- Approvers ---

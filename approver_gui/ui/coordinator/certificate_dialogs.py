@@ -24,15 +24,15 @@ from approver_gui.flows.root_ca import (
     PreparedDraft,
 )
 from approver_gui.pki.ca_folder import CsrSummary, read_csr
-from approver_gui.ui.blocks import Surface
+from approver_gui.ui.controls.blocks import Surface
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.fields import ComboBox, FileField, NumberField
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import DigestLabel, Label
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.operation_forms import KeyChoice, is_secp256k1
-from approver_gui.ui.dialogs import TaskDialog
-from approver_gui.ui.fields import ComboBox, FileField, NumberField
-from approver_gui.ui.layouts import vbox
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import DigestLabel, Label
 
 ROOT_YEARS, MAX_ROOT_YEARS, CRL_DAYS = 20, 40, 180
 FEWEST_NAME_LINES, MOST_NAME_LINES = 2, 8

@@ -15,7 +15,7 @@ from approver_gui.flows.root_ca import IssuedRow
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import grouped_hex
-from approver_gui.ui.blocks import (
+from approver_gui.ui.controls.blocks import (
     GAP,
     CaptionedValue,
     Disclosure,
@@ -24,13 +24,13 @@ from approver_gui.ui.blocks import (
     Surface,
     icon_button,
 )
-from approver_gui.ui.dialogs import TaskDialog
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea, maximum_window_size, scaled
-from approver_gui.ui.payload_sections import SectionsView
-from approver_gui.ui.tables import Column, Table, TableToolBar, verdict_column
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, button, copy_text, set_property
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea, maximum_window_size, scaled
+from approver_gui.ui.controls.tables import Column, Table, TableToolBar, verdict_column
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button, copy_text, set_property
+from approver_gui.ui.payload.sections import SectionsView
 
 _ROW_HEIGHT, _LEAST_HEIGHT, _SEARCH_WIDTH, _MOST_NAMES = 40, 130, 170, 12
 _DIALOG_WIDTH = 860

@@ -25,7 +25,13 @@ from approver_gui.payloads.readers import build_preview
 from approver_gui.pki.ca_folder import CertificateDetails, details_of
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text
-from approver_gui.ui.blocks import GAP, PAGE_MARGIN, SIDE_SHARE, SIDE_WIDTH, Surface
+from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, SIDE_SHARE, SIDE_WIDTH, Surface
+from approver_gui.ui.controls.dialogs import ask_folder, ask_new_file
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import ElidedLabel, Label, button, plain_tip, set_property
 from approver_gui.ui.coordinator.certificate_dialogs import (
     CreateRootDialog,
     IssueCertificateDialog,
@@ -39,13 +45,7 @@ from approver_gui.ui.coordinator.certificate_view import (
 )
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.evidence_page import OpenedReceipt, ReceiptDialog
-from approver_gui.ui.dialogs import ask_folder, ask_new_file
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import MessageBar, MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import ElidedLabel, Label, button, plain_tip, set_property
-from approver_gui.ui.window import Page
+from approver_gui.ui.shell.window import Page
 
 
 class CertificatesPage(Page):

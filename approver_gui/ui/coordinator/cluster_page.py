@@ -51,20 +51,20 @@ from approver_gui.hsm.types import KeyClass, Role, TokenScope
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import local_time
-from approver_gui.ui.cluster_badge import ClusterBadge
+from approver_gui.ui.controls.cluster_badge import ClusterBadge
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_new_file
+from approver_gui.ui.controls.fields import ComboBox, SearchableComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox
+from approver_gui.ui.controls.page_stack import ScrollArea
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel
+from approver_gui.ui.controls.tables import Column, Table, TableToolBar
+from approver_gui.ui.controls.theme import colours, fixed_font, mark, tr, translate
+from approver_gui.ui.controls.widgets import Label, button, progress_bar
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.ceremony_words import format_countdown
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.operation_forms import is_secp256k1
-from approver_gui.ui.dialogs import TaskDialog, ask_new_file
-from approver_gui.ui.fields import ComboBox, SearchableComboBox
-from approver_gui.ui.layouts import FlowLayout, clear, hbox, vbox
-from approver_gui.ui.page_stack import ScrollArea
-from approver_gui.ui.panels import MessageBar, MessagePanel
-from approver_gui.ui.tables import Column, Table, TableToolBar
-from approver_gui.ui.theme import colours, fixed_font, mark, tr, translate
-from approver_gui.ui.widgets import Label, button, progress_bar
-from approver_gui.ui.window import Page
-from approver_gui.ui.worker import Worker
+from approver_gui.ui.shell.window import Page
 
 # --- Tables ---
 

@@ -39,11 +39,10 @@ from approver_gui.flows.cluster_identity import KnownCluster
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.hsm.types import MAX_FILE_BYTES, Role
 from approver_gui.text import safe_text
-from approver_gui.ui.blocks import GAP, PAGE_MARGIN, Rule, Surface, icon_button
-from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.dialogs import SecretField, ask_file, ask_new_file
-from approver_gui.ui.fields import ROOM, ComboBox, RadioButton
-from approver_gui.ui.layouts import (
+from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, Rule, Surface, icon_button
+from approver_gui.ui.controls.dialogs import SecretField, ask_file, ask_new_file
+from approver_gui.ui.controls.fields import ROOM, ComboBox, RadioButton
+from approver_gui.ui.controls.layouts import (
     FlowLayout,
     hbox,
     reading_order,
@@ -51,13 +50,14 @@ from approver_gui.ui.layouts import (
     vbox,
     widget_of,
 )
-from approver_gui.ui.page_stack import ScrollArea
-from approver_gui.ui.panels import MessageBar
-from approver_gui.ui.theme import colours, tr, translate
-from approver_gui.ui.welcome import centred
-from approver_gui.ui.widgets import FormRows, Icon, Label, button, progress_bar
-from approver_gui.ui.window import Page
-from approver_gui.ui.worker import ignore
+from approver_gui.ui.controls.page_stack import ScrollArea
+from approver_gui.ui.controls.panels import MessageBar
+from approver_gui.ui.controls.theme import colours, tr, translate
+from approver_gui.ui.controls.widgets import FormRows, Icon, Label, button, progress_bar
+from approver_gui.ui.controls.worker import ignore
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.shell.welcome import centred
+from approver_gui.ui.shell.window import Page
 
 if TYPE_CHECKING:
     from approver_gui.flows.ceremony.coordinator import CoordinateFlow
@@ -460,7 +460,7 @@ class ConnectPage(Page):
     # --- Actions ---
 
     def _practise(self) -> None:
-        from approver_gui.ui.practice_start import start_practice  # noqa: PLC0415  # rarely needed
+        from approver_gui.ui.shell.practice_start import start_practice  # noqa: PLC0415  # rarely needed
 
         start_practice(self.window())
 

@@ -20,9 +20,9 @@ from approver_gui.flows.files import media, write_private_file
 from approver_gui.flows.watched_folder import FileKinds, FolderContent, FolderScan, scan_folder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders, Settings
-from approver_gui.ui.context import WindowContext
-from approver_gui.ui.theme import tr
-from approver_gui.ui.worker import Failed, Timer, Worker, ignore
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.worker import Failed, Timer, Worker, ignore
+from approver_gui.ui.shell.context import WindowContext
 
 # The first page does not need these flows, so they are imported on first use.
 if TYPE_CHECKING:

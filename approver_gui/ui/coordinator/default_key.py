@@ -17,9 +17,9 @@ from approver_gui.flows.ceremony.key_purposes import (
 from approver_gui.flows.ceremony.operations import KeyName
 from approver_gui.payloads.formats import Purpose
 from approver_gui.text import Sentence
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.operation_forms import KeyChoice
-from approver_gui.ui.worker import Worker
 
 FindPurposes = Callable[[], Sequence[Purpose | None]]
 

@@ -65,19 +65,19 @@ from approver_gui.text import Sentence, short_time
 from approver_gui.tokens.findings import VERDICT_LABELS
 from approver_gui.tokens.statements import as_title, headline, sheet_statements
 from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_new_file
+from approver_gui.ui.controls.fields import NumberField, RadioButton
+from approver_gui.ui.controls.layouts import FlowLayout, TurningSplitter, clear, vbox
+from approver_gui.ui.controls.page_stack import PageStack
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel, empty_panel
+from approver_gui.ui.controls.tables import Column, Table, TableToolBar, verdict_column
+from approver_gui.ui.controls.theme import language_of, tr, translate
+from approver_gui.ui.controls.widgets import Label, button, set_property
+from approver_gui.ui.controls.worker import BackgroundSearch, Worker, ignore, workers_of
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.hsm_log_page import TimelinePage
-from approver_gui.ui.dialogs import TaskDialog, ask_file, ask_new_file
-from approver_gui.ui.fields import NumberField, RadioButton
-from approver_gui.ui.journal_page import JournalPage
-from approver_gui.ui.layouts import FlowLayout, TurningSplitter, clear, vbox
-from approver_gui.ui.page_stack import PageStack
-from approver_gui.ui.panels import MessageBar, MessagePanel, empty_panel
-from approver_gui.ui.tables import Column, Table, TableToolBar, verdict_column
-from approver_gui.ui.theme import language_of, tr, translate
-from approver_gui.ui.widgets import Label, button, set_property
-from approver_gui.ui.window import Page, Tabs
-from approver_gui.ui.worker import BackgroundSearch, Worker, ignore, workers_of
+from approver_gui.ui.journal.page import JournalPage
+from approver_gui.ui.shell.window import Page, Tabs
 
 # --- Viewing, saving and printing a report ---
 

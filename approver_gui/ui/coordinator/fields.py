@@ -13,13 +13,21 @@ from approver_gui.signing.checks import Finding
 from approver_gui.signing.messages import Secret
 from approver_gui.text import SHOWN_WORDS
 from approver_gui.tokens.findings import count_by_kind
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.panels import DropArea, Panel
-from approver_gui.ui.password_fields import NewPasswordField
-from approver_gui.ui.tables import FindingsTable
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import CENTRE, DigestLabel, FormRows, Label, W, button, copy_text
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import DropArea, Panel
+from approver_gui.ui.controls.password_fields import NewPasswordField
+from approver_gui.ui.controls.tables import FindingsTable
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    CENTRE,
+    DigestLabel,
+    FormRows,
+    Label,
+    W,
+    button,
+    copy_text,
+)
 
 if TYPE_CHECKING:
     from approver_gui.flows.setup.by_hand import Instruction

@@ -26,6 +26,9 @@ from approver_gui.flows.ceremony.operation_folders import (
 )
 from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.text import Sentence, say
+from approver_gui.ui.controls.dialogs import ask_folder
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.ceremony_dialogs import (
     HandOutBatchDialog,
     HandOutDialog,
@@ -38,9 +41,6 @@ from approver_gui.ui.coordinator.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.request_actions import OpenRequests, RequestGroup
 from approver_gui.ui.coordinator.request_view import CopyRequestDialog
 from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialog
-from approver_gui.ui.dialogs import ask_folder
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.worker import ignore
 
 SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 _Group = Sequence[Ceremony]  # the ceremonies that share a folder

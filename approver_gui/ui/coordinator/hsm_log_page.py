@@ -34,16 +34,19 @@ from approver_gui.flows.setup.by_hand import Instruction
 from approver_gui.flows.setup.target import parse
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import local_time, say, short_time
-from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.fields import CommandLines
-from approver_gui.ui.dialogs import ask_files, ask_folder
-from approver_gui.ui.fields import FilterField
-from approver_gui.ui.journal_words import act_words, entry_words, fact_words
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
-from approver_gui.ui.panels import MessageBar, MessagePanel, Panel
-from approver_gui.ui.tables import Column, DetailedTable, Table, TableModel, verdict_column
-from approver_gui.ui.theme import mark, tr, translate
-from approver_gui.ui.widgets import (
+from approver_gui.ui.controls.dialogs import ask_files, ask_folder
+from approver_gui.ui.controls.fields import FilterField
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel
+from approver_gui.ui.controls.tables import (
+    Column,
+    DetailedTable,
+    Table,
+    TableModel,
+    verdict_column,
+)
+from approver_gui.ui.controls.theme import mark, tr, translate
+from approver_gui.ui.controls.widgets import (
     ElidedLabel,
     Label,
     button,
@@ -51,7 +54,10 @@ from approver_gui.ui.widgets import (
     set_accessible,
     set_property,
 )
-from approver_gui.ui.worker import Timer, Worker
+from approver_gui.ui.controls.worker import Timer, Worker
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.fields import CommandLines
+from approver_gui.ui.journal.words import act_words, entry_words, fact_words
 
 # --- Table ---
 

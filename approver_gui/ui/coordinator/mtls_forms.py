@@ -20,13 +20,13 @@ from approver_gui.flows.ceremony.trust_anchors import (
 )
 from approver_gui.hsm.types import MtlsLevel
 from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls.dialogs import ask_file
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import hbox
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import ElidedLabel, Label, button
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.operation_forms import OperationForm
-from approver_gui.ui.dialogs import ask_file
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import hbox
-from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import ElidedLabel, Label, button
 
 
 class RegisterAnchorForm(OperationForm):

@@ -37,13 +37,13 @@ from approver_gui.hsm.types import (
 )
 from approver_gui.keys.algorithms import kind_of
 from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls.dialogs import SecretField
+from approver_gui.ui.controls.fields import CheckBox, CheckList, ComboBox, SearchableComboBox
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import FormRows, Label, W
 from approver_gui.ui.coordinator.fields import NewHsmPasswordField
-from approver_gui.ui.dialogs import SecretField
-from approver_gui.ui.fields import CheckBox, CheckList, ComboBox, SearchableComboBox
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import FormRows, Label, W
 
 WIDEST, AROUND_PX = 520, 56
 """The maximum field width and the padding around a key name, in pixels.

@@ -36,7 +36,28 @@ from approver_gui.signing.approval import is_reason
 from approver_gui.signing.checks import TOKEN_LIFE
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, safe_text, say
-from approver_gui.ui.blocks import GAP, PAGE_MARGIN, SIDE_WIDTH, Rule, Surface, icon_button
+from approver_gui.ui.controls.blocks import (
+    GAP,
+    PAGE_MARGIN,
+    SIDE_WIDTH,
+    Rule,
+    Surface,
+    icon_button,
+)
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, accept_files
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    Heading,
+    Label,
+    button,
+    set_accessible,
+    set_property,
+    shortened,
+)
+from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.approver_preview import ApproverPreview
 from approver_gui.ui.coordinator.ceremony_parts import Footer
 from approver_gui.ui.coordinator.ceremony_view import words_for
@@ -61,21 +82,7 @@ from approver_gui.ui.coordinator.operation_forms import (
 )
 from approver_gui.ui.coordinator.signing_form import SignForm
 from approver_gui.ui.coordinator.transaction_form import ConfirmStopDialog, TransactionForm
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, clear, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import MessageBar, MessagePanel, Panel, accept_files
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
-    Heading,
-    Label,
-    button,
-    set_accessible,
-    set_property,
-    shortened,
-)
-from approver_gui.ui.window import FileDropPage
-from approver_gui.ui.worker import ignore
+from approver_gui.ui.shell.window import FileDropPage
 
 if TYPE_CHECKING:
     from approver_gui.flows.root_ca import PreparedDraft

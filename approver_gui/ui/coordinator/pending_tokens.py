@@ -19,20 +19,20 @@ from approver_gui.flows.setup.registration import (
 from approver_gui.flows.watched_folder import FileKinds, Files, FolderState
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import comparison_digest
-from approver_gui.ui.blocks import ComparisonPhrase
-from approver_gui.ui.coordinator.ceremony_words import expiry_message, format_countdown
-from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
-from approver_gui.ui.coordinator.fields import FilesDrop
-from approver_gui.ui.dialogs import ask_files, ask_folder
-from approver_gui.ui.layouts import clear, hbox, vbox
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
+from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.dialogs import ask_files, ask_folder
+from approver_gui.ui.controls.layouts import clear, hbox, vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
     RIGHT,
     Label,
     button,
 )
-from approver_gui.ui.worker import Timer, ignore
+from approver_gui.ui.controls.worker import Timer, ignore
+from approver_gui.ui.coordinator.ceremony_words import expiry_message, format_countdown
+from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
+from approver_gui.ui.coordinator.fields import FilesDrop
 
 MAX_FILE_BYTES = 1024 * 1024
 TICK_MS = 500

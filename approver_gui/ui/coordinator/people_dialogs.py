@@ -29,23 +29,23 @@ from approver_gui.tokens.policy import change_of, change_statements, loosened, q
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
-from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.fields import ChecksTable
-from approver_gui.ui.coordinator.operation_page import no_reason
-from approver_gui.ui.coordinator.pending_tokens import PendingRegistration
-from approver_gui.ui.dialogs import SecretField, TaskDialog
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import hbox, vbox
-from approver_gui.ui.panels import MessagePanel, Panel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import (
+from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import hbox, vbox
+from approver_gui.ui.controls.panels import MessagePanel, Panel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
     DigestLabel,
     Label,
     button,
     button_words,
     with_accessible_name,
 )
-from approver_gui.ui.worker import Failed, ignore
+from approver_gui.ui.controls.worker import Failed, ignore
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.fields import ChecksTable
+from approver_gui.ui.coordinator.operation_page import no_reason
+from approver_gui.ui.coordinator.pending_tokens import PendingRegistration
 
 T = TypeVar("T")
 

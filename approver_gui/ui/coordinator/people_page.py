@@ -28,7 +28,22 @@ from approver_gui.keys.roster import Roster, RosterUser, present_terms
 from approver_gui.text import Sentence, first_words, local_time
 from approver_gui.tokens.operation_file import MAX_FILE_BYTES
 from approver_gui.tokens.voters import Policy
-from approver_gui.ui.blocks import Disclosure
+from approver_gui.ui.controls.blocks import Disclosure
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_files, ask_new_file
+from approver_gui.ui.controls.layouts import FlowLayout, TurningSplitter, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, empty_panel
+from approver_gui.ui.controls.tables import Column, Table, TableToolBar, verdict_column
+from approver_gui.ui.controls.theme import mark_name, tr, translate
+from approver_gui.ui.controls.widgets import (
+    DigestLabel,
+    Icon,
+    Label,
+    button,
+    set_accessible,
+    set_property,
+)
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people_dialogs import (
     PersonDialog,
@@ -40,22 +55,7 @@ from approver_gui.ui.coordinator.people_dialogs import (
     ReviewDialog,
     policy_words,
 )
-from approver_gui.ui.dialogs import TaskDialog, ask_file, ask_files, ask_new_file
-from approver_gui.ui.layouts import FlowLayout, TurningSplitter, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import ScrollArea
-from approver_gui.ui.panels import MessageBar, MessagePanel, Panel, empty_panel
-from approver_gui.ui.tables import Column, Table, TableToolBar, verdict_column
-from approver_gui.ui.theme import mark_name, tr, translate
-from approver_gui.ui.widgets import (
-    DigestLabel,
-    Icon,
-    Label,
-    button,
-    set_accessible,
-    set_property,
-)
-from approver_gui.ui.window import Page
-from approver_gui.ui.worker import Worker
+from approver_gui.ui.shell.window import Page
 
 # --- Approval policy ---
 

@@ -9,9 +9,9 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.code_exchange import pack_files
 from approver_gui.flows.receipt import ReceiptFile, dump
 from approver_gui.text import say
-from approver_gui.ui.codes import LARGE_PX, CodePanel
-from approver_gui.ui.dialogs import TaskDialog
-from approver_gui.ui.theme import tr
+from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.theme import tr
 
 
 class ReceiptCodeDialog(TaskDialog):

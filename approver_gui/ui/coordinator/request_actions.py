@@ -35,6 +35,8 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, local_time, say
 from approver_gui.tokens.statements import headline
+from approver_gui.ui.controls.dialogs import ask_to_discard
+from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.coordinator.adding_files import (
     CeremonyEvent,
     File,
@@ -48,8 +50,6 @@ from approver_gui.ui.coordinator.request_view import (
     RequestScene,
     RequestTokenDialog,
 )
-from approver_gui.ui.dialogs import ask_to_discard
-from approver_gui.ui.theme import tr, translate
 
 _NAME = Sentence("{name}")
 

@@ -14,8 +14,14 @@ from approver_gui.flows.ceremony.operation_folders import WrittenFiles
 from approver_gui.flows.cluster_state import PASSWORD_REPLACES_KEY
 from approver_gui.flows.code_exchange import CodeHandOut, left_out_words
 from approver_gui.text import Sentence, local_time, say
-from approver_gui.ui.blocks import ComparisonPhrase
-from approver_gui.ui.codes import LARGE_PX, CodePanel
+from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, vbox, widget_of
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button, set_property
 from approver_gui.ui.coordinator.ceremony_dialogs import CopyDialog
 from approver_gui.ui.coordinator.ceremony_parts import (
     ApproverCards,
@@ -28,12 +34,6 @@ from approver_gui.ui.coordinator.ceremony_parts import (
 )
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.coordinator.fields import NewHsmPasswordField
-from approver_gui.ui.dialogs import TaskDialog
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, vbox, widget_of
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, button, set_property
 
 
 @dataclass(frozen=True, slots=True)

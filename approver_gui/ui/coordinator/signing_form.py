@@ -40,19 +40,19 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, grouped, grouped_hex
-from approver_gui.ui.blocks import Disclosure, icon_button
+from approver_gui.ui.controls.blocks import Disclosure, icon_button
+from approver_gui.ui.controls.dialogs import ask_file, ask_files, ask_folder
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.tables import Column, Table
+from approver_gui.ui.controls.theme import mark, tr, translate
+from approver_gui.ui.controls.widgets import DigestLabel, ElidedLabel, FormRows, Label, button
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.default_key import DefaultKey
 from approver_gui.ui.coordinator.operation_forms import KeyChoice, OperationForm, is_secp256k1
-from approver_gui.ui.dialogs import ask_file, ask_files, ask_folder
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.tables import Column, Table
-from approver_gui.ui.theme import mark, tr, translate
-from approver_gui.ui.widgets import DigestLabel, ElidedLabel, FormRows, Label, button
-from approver_gui.ui.worker import Worker
 
 if TYPE_CHECKING:
     from approver_gui.flows.root_ca import PreparedDraft

@@ -29,7 +29,13 @@ from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import grouped, say
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
-from approver_gui.ui.blocks import icon_button
+from approver_gui.ui.controls.blocks import icon_button
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_file
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, hbox
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import ElidedLabel, with_accessible_name
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.default_key import DefaultKey
 from approver_gui.ui.coordinator.operation_forms import (
@@ -38,12 +44,6 @@ from approver_gui.ui.coordinator.operation_forms import (
     is_secp256k1,
     may_sign_transactions,
 )
-from approver_gui.ui.dialogs import TaskDialog, ask_file
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, hbox
-from approver_gui.ui.panels import MessageBar, MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import ElidedLabel, with_accessible_name
 
 _ANY_CHAIN = "eip155:"
 _CHAIN_ID = re.compile(r"[1-9][0-9]{0,31}")

@@ -19,7 +19,11 @@ from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.flows.ceremony.transactions import UnsignedTransaction, comparison_digest
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text, say
-from approver_gui.ui.blocks import ComparisonPhrase, StatusLine, Surface
+from approver_gui.ui.controls.blocks import ComparisonPhrase, StatusLine, Surface
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, marked, vbox, widget_of
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Icon, Label, button, button_words, set_property
 from approver_gui.ui.coordinator.ceremony_dialogs import CopyDialog, HandedOut
 from approver_gui.ui.coordinator.ceremony_parts import (
     DRIVE_CHARACTERS,
@@ -43,10 +47,6 @@ from approver_gui.ui.coordinator.ceremony_words import (
     verdict_of,
 )
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
-from approver_gui.ui.layouts import FlowLayout, hbox, marked, vbox, widget_of
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Icon, Label, button, button_words, set_property
 
 _MARKS = ("stop", "doubt", "waiting", "clock", "good")
 """The marks of an approver's row, most important first."""

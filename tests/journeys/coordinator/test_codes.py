@@ -9,10 +9,15 @@ from approver_gui.codes.pictures import read_picture
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import to_pgp_words
 from approver_gui.ui.approver.approve_dialogs import RejectDialog
-from approver_gui.ui.codes import CodePanel, ReadCodeDialog, RejectionCodeDialog, as_png
+from approver_gui.ui.controls.codes import (
+    CodePanel,
+    ReadCodeDialog,
+    RejectionCodeDialog,
+    as_png,
+)
+from approver_gui.ui.controls.theme import set_appearance
 from approver_gui.ui.coordinator.ceremony_dialogs import ShowCodeDialog
 from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
-from approver_gui.ui.theme import set_appearance
 from tests.codes.photographs import photograph
 from tests.flows.approving.operation import SALARIES, lay
 from tests.keys.stand_ins import PASSPHRASE

@@ -29,7 +29,7 @@ from approver_gui.ui.approver.approve_dialogs import (
     RejectDialog,
     SignAllDialog,
 )
-from approver_gui.ui.panels import Panel
+from approver_gui.ui.controls.panels import Panel
 from tests.builders import (
     NOW,
     a_login_token,

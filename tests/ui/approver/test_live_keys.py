@@ -17,7 +17,7 @@ from approver_gui.keys.store import KeyStore, Protection, no_keyring_portable
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_dialog import DriveDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
-from approver_gui.ui.dialogs import TaskDialog
+from approver_gui.ui.controls.dialogs import TaskDialog
 from tests.keys.stand_ins import PASSPHRASE, QUICK, secret
 from tests.ui.findings import told
 from tests.ui.stage import Stage, key_dialogs

@@ -14,10 +14,10 @@ from approver_gui.payloads.comparing import PayloadDifference
 from approver_gui.payloads.preview import PreviewSection
 from approver_gui.payloads.readers import build_large_preview
 from approver_gui.text import grouped_hex, say
-from approver_gui.ui.content_view import ContentView
-from approver_gui.ui.paged_text import PAGE_CHARACTERS, PagedText
-from approver_gui.ui.payload_dialogs import CompareDigestDialog, RawContentDialog
-from approver_gui.ui.payload_sections import (
+from approver_gui.ui.payload.content_view import ContentView
+from approver_gui.ui.payload.dialogs import CompareDigestDialog, RawContentDialog
+from approver_gui.ui.payload.paged_text import PAGE_CHARACTERS, PagedText
+from approver_gui.ui.payload.sections import (
     MAX_COLUMNS,
     SECTIONS_PER_CLICK,
     DifferencesView,

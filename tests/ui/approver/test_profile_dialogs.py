@@ -6,7 +6,7 @@ from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileD
 from tests.flows.approving.operation import lay_payload
 from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.findings import told
-from tests.ui.test_content_view import iban, staff
+from tests.ui.payload.test_content_view import iban, staff
 
 
 def open_salaries(stage) -> bytes:

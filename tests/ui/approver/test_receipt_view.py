@@ -10,8 +10,8 @@ from approver_gui.codes.series import split
 from approver_gui.flows.code_exchange import pack_files
 from approver_gui.flows.receipt import dump
 from approver_gui.signing.checks import Verdict
-from approver_gui.ui.codes import ReadCodeDialog
-from approver_gui.ui.journal_page import PendingApprovalsDialog
+from approver_gui.ui.controls.codes import ReadCodeDialog
+from approver_gui.ui.journal.page import PendingApprovalsDialog
 from tests.flows.approving.operation import PAYLOAD, USER
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.ui.findings import told

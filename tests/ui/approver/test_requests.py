@@ -14,7 +14,7 @@ from approver_gui.ui.approver.approve_dialogs import (
     WithdrawAcceptanceDialog,
 )
 from approver_gui.ui.approver.approve_page import ApprovePage
-from approver_gui.ui.codes import ReadCodeDialog
+from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import (

@@ -14,8 +14,8 @@ from approver_gui.coins.bitcoin_scripts import key_scripts
 from approver_gui.flows.approving.flow import NoToken, TokenSaved, TokenSigned
 from approver_gui.flows.code_exchange import content_of
 from approver_gui.signing.checks import Verdict
-from approver_gui.ui.theme import colours
-from approver_gui.ui.widgets import breakable
+from approver_gui.ui.controls.theme import colours
+from approver_gui.ui.controls.widgets import breakable
 from tests.builders import ISSUED_AT, a_file
 from tests.coins import wallet
 from tests.coins.batches import batch, transfer

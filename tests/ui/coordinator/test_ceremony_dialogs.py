@@ -12,9 +12,9 @@ from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.text import grouped_hex, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.operation_file import dump
+from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.coordinator.ceremony_dialogs import SCALE, HandOutDialog, ReadAloudDialog
 from approver_gui.ui.coordinator.context import FolderWatch
-from approver_gui.ui.widgets import Label
 from tests.flows.cluster_harness import DOCUMENT
 from tests.ui.findings import told
 

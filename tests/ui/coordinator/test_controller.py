@@ -23,8 +23,8 @@ from approver_gui.ui.coordinator.controller import (
     CoordinatorController,
 )
 from approver_gui.ui.coordinator.window import CoordinatorWindow, EndSessionDialog
-from approver_gui.ui.help import AboutDialog, HelpWindow
-from approver_gui.ui.settings_dialog import SettingsDialog
+from approver_gui.ui.help.window import AboutDialog, HelpWindow
+from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.ui.coordinator.stage import CoordinatorStage, ShownWindows
 from tests.ui.findings import told
 from tests.ui.onlooker import acts_of

@@ -19,6 +19,7 @@ from approver_gui.hsm.requests import Sign
 from approver_gui.journal import Act
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.evidence_page import (
     DONE,
     NOT_DONE,
@@ -29,8 +30,7 @@ from approver_gui.ui.coordinator.evidence_page import (
     as_pdf,
     open_receipt,
 )
-from approver_gui.ui.journal_words import act_words
-from approver_gui.ui.worker import Worker
+from approver_gui.ui.journal.words import act_words
 from approver_gui.verify import load_roster
 from tests.flows.ceremony.test_review_requests import rejection_of
 from tests.flows.cluster_harness import a_roster, after, unknown

@@ -15,7 +15,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens import rejection, request_file
 from approver_gui.tokens.operation_file import encoding
-from approver_gui.ui.codes import ReadCodeDialog
+from approver_gui.ui.controls.codes import ReadCodeDialog
 from approver_gui.ui.coordinator.ceremony_dialogs import ShowCodeDialog
 from approver_gui.ui.coordinator.request_view import (
     CopyRequestDialog,

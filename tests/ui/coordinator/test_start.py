@@ -42,7 +42,7 @@ NOT_FOR_CONNECTING = (
     "approver_gui.payloads",
     "approver_gui.tokens.codec",
     "approver_gui.tokens.sheet",
-    "approver_gui.ui.content_view",
+    "approver_gui.ui.payload.content_view",
     "approver_gui.ui.coordinator.ceremony_page",
     "approver_gui.ui.coordinator.operation_page",
     "approver_gui.ui.practice",

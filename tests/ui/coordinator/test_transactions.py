@@ -20,8 +20,8 @@ from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.keys.operation_approvals import signature_of, signature_over
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens import codec, rejection
-from approver_gui.ui.blocks import ComparisonPhrase
-from approver_gui.ui.codes import ReadCodeDialog
+from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.codes import ReadCodeDialog
 from approver_gui.ui.coordinator.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.ceremony_dialogs import (
     ConfirmExecutionDialog,

@@ -19,6 +19,8 @@ from approver_gui.hsm.tool_host import ToolCommandLine
 from approver_gui.keys.store import KeyStore
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import say
+from approver_gui.ui.controls.theme import top_windows
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.rehearsal.drivers import (
     ApproverDriver,
     CoordinatorDriver,
@@ -32,8 +34,6 @@ from approver_gui.ui.rehearsal.window_driver import (
     dispose,
     offscreen_app,
 )
-from approver_gui.ui.theme import top_windows
-from approver_gui.ui.worker import Worker
 from tests.builders import a_file, a_service_token
 from tests.flows.evidence.test_receipt import PAYLOAD, SAMPLES
 from tests.keys.stand_ins import QUICK, no_box

@@ -17,6 +17,32 @@ from approver_gui.flows.setup.flow import FILE_NAMES, LEAST_WORDS, HostPlan, Roo
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.signing.approval import is_reason
 from approver_gui.text import safe_text, say, utc
+from approver_gui.ui.controls.dialogs import (
+    SecretField,
+    TaskDialog,
+    ask_file,
+    ask_files,
+    ask_folder,
+)
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.password_fields import (
+    KeyringStatus,
+    NewPassphraseField,
+    ProtectionField,
+)
+from approver_gui.ui.controls.recovery_code import RecoveryCodeField
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    Label,
+    button,
+    button_words,
+    progress_bar,
+    set_property,
+)
+from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.fields import (
     FIELD_PX,
@@ -38,16 +64,6 @@ from approver_gui.ui.coordinator.setup.stop_view import (
     StopViews,
     captioned,
 )
-from approver_gui.ui.dialogs import SecretField, TaskDialog, ask_file, ask_files, ask_folder
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.password_fields import KeyringStatus, NewPassphraseField, ProtectionField
-from approver_gui.ui.recovery_code import RecoveryCodeField
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, button, button_words, progress_bar, set_property
-from approver_gui.ui.worker import ignore
 
 
 def _input(view: StopView[Any], field: QLineEdit) -> QLineEdit:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The dialogs that the set-up opens, and the one that signs a CSR on a CA's computer."""
+"""The dialogs that the set-up opens."""
 
 from contextlib import suppress
 from functools import partial
@@ -11,30 +11,24 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from approver_gui.cluster.port import CertificateRole, Description
 from approver_gui.errors import ApproverError
-from approver_gui.flows.authority_management import AuthorityManager
 from approver_gui.flows.setup import cost
 from approver_gui.flows.setup.cluster import TearDownPlan, TearDownResult
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
-from approver_gui.flows.setup.csr_signing import ReviewedCsr, review_csr, sign_and_save
 from approver_gui.flows.setup.flow import (
     FILE_NAMES,
     ROOT_FILE_NAMES,
-    AuthorityInventory,
-    CaInfo,
     Root,
     SetupFlow,
 )
 from approver_gui.settings import LONGEST_REMINDER_H, Settings
-from approver_gui.text import safe_text
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.fields import ComboBox, FileField, NumberField
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button, set_property
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.fields import ChecksTable, RequestKeyField
-from approver_gui.ui.dialogs import SecretField, TaskDialog, ask_file, ask_new_file
-from approver_gui.ui.fields import ComboBox, FileField, NumberField
-from approver_gui.ui.layouts import hbox, vbox
-from approver_gui.ui.panels import MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import ElidedLabel, Label, button, set_property, shortened
-from approver_gui.ui.worker import Worker
 
 MAX_PASTED = 64 * 1024
 
@@ -228,94 +222,3 @@ class TearDownDialog(TaskDialog):
         for widget in (self.progress, self.stop):
             widget.hide()
         self.fail(error)
-
-
-class SignCsrDialog(TaskDialog):
-    """A dialog that signs a cluster CSR with a local CA. It needs no plan or cluster."""
-
-    saved = Signal(str)  # for the status bar
-    has_badge = False
-    is_complete = TaskDialog.is_filled_in
-
-    def __init__(
-        self, worker: Worker, manager: AuthorityManager, parent: QWidget | None
-    ) -> None:
-        super().__init__(
-            tr("Sign a cluster CSR"), tr("Sign and save the certificate..."), parent
-        )
-        self._worker, self._manager = worker, manager
-        self._csr: ReviewedCsr | None = None
-        self._ca_infos: tuple[CaInfo, ...] = ()
-        text = tr(
-            "The cluster will trust this CA permanently. The CSR is checked against the HSM's"
-            " certificates in the same folder."
-        )
-        self.note(text)
-        self.choose = button(tr("Choose..."), self._on_choose)
-        self.choose.setAccessibleName(tr("Choose: {what}").format(what=tr("Cluster CSR")))
-        self._file = ElidedLabel(tr("No file selected"), role="muted")
-        self.captioned(
-            tr("Cluster CSR"), hbox(self.choose, self._file, spacing=12, grows=1), self.choose
-        )
-        self.key = self.field(tr("CSR key fingerprint"), RequestKeyField())
-        self.form.setRowVisible(self.key, False)
-        self.authority = self.field(tr("Issuing CA"), ComboBox())
-        self.authority.currentIndexChanged.connect(lambda _at: self._show_warning())
-        self.passphrase = self.field(tr("CA passphrase"), SecretField())
-        self.warning, self.origin = MessagePanel("doubt"), MessagePanel("good")
-        self.checks = ChecksTable()
-        self.checks.hide()
-        self.put_below(self.warning, self.origin, self.checks)
-        self.unsaved_fields = (self.key,)
-        worker.run(manager.inventory, self._show_authorities, self.fail)
-
-    def _show_authorities(self, inventory: AuthorityInventory) -> None:
-        self._ca_infos = inventory.cards
-        self.authority.addItems(
-            [shortened(f"{ca.name}: {safe_text(ca.subject)}") for ca in inventory.cards]
-        )
-        self.refresh()
-
-    def _show_warning(self) -> None:
-        self.warning.tell(translate(self._ca_infos[self.authority.currentIndex()].warning))
-
-    def _on_choose(self) -> None:
-        if path := ask_file(self, tr("Cluster CSR")):
-            self._show_csr(None)
-            self.trouble.show_trouble(None)
-            self._file.show_text(path.name)
-            self._worker.run(
-                partial(review_csr, self._manager, path), self._show_csr, self.fail
-            )
-
-    def _show_csr(self, csr: ReviewedCsr | None) -> None:
-        self._csr = csr
-        needs_words = csr is not None and csr.proof is None
-        summary = translate(csr.summary) if csr else ""
-        self.origin.tell(summary, "doubt" if needs_words else "good")
-        self.checks.show_findings(csr.findings if csr else ())
-        self.form.setRowVisible(self.key, needs_words)
-        self.refresh()
-
-    def lacks(self) -> str:
-        if not self._ca_infos:
-            return tr("This computer has no CA. Create or import one in Session > Issuing CAs.")
-        return "" if self._csr else tr("Choose a file: {what}.").format(what=tr("Cluster CSR"))
-
-    def act(self) -> None:
-        csr, name = self._csr, self._ca_infos[self.authority.currentIndex()].name
-        title = tr("Save the signed certificate")
-        path = ask_new_file(self, title, str(csr.signed_path)) if csr else None
-        if csr is None or path is None:
-            self.go_on()
-            return
-        secret, words = self.passphrase.secret(), "" if csr.proof else self.key.text()
-        job = partial(
-            sign_and_save, self._manager, csr, name, secret, key_words=words, path=path
-        )
-        self._worker.run(job, lambda _none: self._on_saved(path), self.fail, (secret,))
-
-    def _on_saved(self, path: Path) -> None:
-        self.saved.emit(tr("Both certificates were saved to {path}").format(path=path.parent))
-        self.passphrase.clear()
-        self.succeed()

@@ -19,8 +19,15 @@ from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence
-from approver_gui.ui.blocks import CaptionedValue, ComparisonPhrase, Rule, TimeLeft
-from approver_gui.ui.codes import CodePanel, ReadCodeDialog
+from approver_gui.ui.controls.blocks import CaptionedValue, ComparisonPhrase, Rule, TimeLeft
+from approver_gui.ui.controls.codes import CodePanel, ReadCodeDialog
+from approver_gui.ui.controls.dialogs import PlainDialog, SecretField, ask_files, ask_folder
+from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, marked, vbox, widget_of
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import DropArea, MessageBar, MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Icon, Label, button, button_words
+from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony_parts import (
     ApprovalSegments,
     ApproverCards,
@@ -33,13 +40,6 @@ from approver_gui.ui.coordinator.setup.stop_view import (
     StopViews,
     captioned,
 )
-from approver_gui.ui.dialogs import PlainDialog, SecretField, ask_files, ask_folder
-from approver_gui.ui.layouts import FlowLayout, TurningRow, marked, vbox, widget_of
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.panels import DropArea, MessageBar, MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Icon, Label, button, button_words
-from approver_gui.ui.worker import Timer
 
 TICK_MS, CODE_PX = 500, 420
 TokenStop = TypeVar("TokenStop", bound=stops.RegistrationStop | stops.ApprovalsStop)

@@ -9,12 +9,12 @@ from PySide6.QtGui import QKeyEvent, QWheelEvent
 from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QWidget
 
 from approver_gui.flows.setup.plan_choices import Options
-from approver_gui.ui.blocks import Disclosure, Surface
-from approver_gui.ui.fields import ComboBox
-from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
-from approver_gui.ui.page_stack import scaled
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import ElidedLabel, Label, button, with_accessible_name
+from approver_gui.ui.controls.blocks import Disclosure, Surface
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import ElidedLabel, Label, button, with_accessible_name
 
 _SHORT_NAME = 12  # in characters; a longer name is elided if its chip does not fit
 _NARROWEST_FIELD = 140  # fits a short choice such as "2 (minimum)"

@@ -25,7 +25,19 @@ from approver_gui.flows.setup.plan_state import PlanState
 from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.text import Sentence
-from approver_gui.ui.blocks import Disclosure, Rule
+from approver_gui.ui.controls.blocks import Disclosure, Rule
+from approver_gui.ui.controls.dialogs import ask_file, ask_folder, ask_new_file
+from approver_gui.ui.controls.fields import CheckBox, CheckList
+from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    Icon,
+    Label,
+    OneLineLabel,
+    W,
+    button,
+    with_accessible_name,
+)
 from approver_gui.ui.coordinator.operation_forms import cosigner_advice
 from approver_gui.ui.coordinator.setup import plan_fields as fields
 from approver_gui.ui.coordinator.setup.plan_fields import (
@@ -34,11 +46,6 @@ from approver_gui.ui.coordinator.setup.plan_fields import (
     field_row,
     path_cell,
 )
-from approver_gui.ui.dialogs import ask_file, ask_folder, ask_new_file
-from approver_gui.ui.fields import CheckBox, CheckList
-from approver_gui.ui.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Icon, Label, OneLineLabel, W, button, with_accessible_name
 
 _IMPORT, _MANAGE = object(), object()  # entries of the CA list that open a dialog
 

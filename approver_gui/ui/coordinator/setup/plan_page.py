@@ -24,13 +24,9 @@ from approver_gui.flows.setup.plan_state import PlanCheckResults, PlanState
 from approver_gui.flows.setup.plan_writer import open_plan, save_plan
 from approver_gui.settings import Settings
 from approver_gui.signing.checks import Verdict
-from approver_gui.ui.blocks import GAP, SIDE_SHARE, SIDE_WIDTH, Rule, Surface
-from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
-from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
-from approver_gui.ui.coordinator.setup.plan_form import PlanForm
-from approver_gui.ui.dialogs import TaskDialog, ask_file, ask_new_file
-from approver_gui.ui.layouts import (
+from approver_gui.ui.controls.blocks import GAP, SIDE_SHARE, SIDE_WIDTH, Rule, Surface
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_new_file
+from approver_gui.ui.controls.layouts import (
     FlowLayout,
     clear,
     hbox,
@@ -40,12 +36,16 @@ from approver_gui.ui.layouts import (
     vbox,
     widget_of,
 )
-from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import EdgeFrame, MessageBar
-from approver_gui.ui.theme import colours, language_of, tr, translate
-from approver_gui.ui.widgets import Heading, Icon, Label, button, set_property
-from approver_gui.ui.window import Page
-from approver_gui.ui.worker import Worker, ignore
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import EdgeFrame, MessageBar
+from approver_gui.ui.controls.theme import colours, language_of, tr, translate
+from approver_gui.ui.controls.widgets import Heading, Icon, Label, button, set_property
+from approver_gui.ui.controls.worker import Worker, ignore
+from approver_gui.ui.coordinator.authority_dialogs import AuthoritiesDialog
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
+from approver_gui.ui.coordinator.setup.plan_form import PlanForm
+from approver_gui.ui.shell.window import Page
 
 _NARROW_SIDE, _ROOMY, _WIDEST = 288, 1100, 1280
 """The side card's width on a page narrower than _ROOMY, and the content's maximum width."""

@@ -18,16 +18,14 @@ from approver_gui.flows.setup.stops import (
     Progress,
     Stage,
 )
-from approver_gui.ui.blocks import GAP, SIDE_WIDTH, StatusLine, Surface, show_button_icon
-from approver_gui.ui.coordinator.ceremony_parts import Footer, StepBar, side_margin
-from approver_gui.ui.coordinator.ceremony_words import time_of_day
-from approver_gui.ui.coordinator.context import alert_user
-from approver_gui.ui.coordinator.setup.cluster_stops import CLUSTER_VIEWS
-from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
-from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS
-from approver_gui.ui.coordinator.setup.side_card import MARKS, SideCard
-from approver_gui.ui.coordinator.setup.stop_view import SetupController, StopView, StopViews
-from approver_gui.ui.layouts import (
+from approver_gui.ui.controls.blocks import (
+    GAP,
+    SIDE_WIDTH,
+    StatusLine,
+    Surface,
+    show_button_icon,
+)
+from approver_gui.ui.controls.layouts import (
     FlowLayout,
     clear,
     direction,
@@ -38,10 +36,25 @@ from approver_gui.ui.layouts import (
     vbox,
     widget_of,
 )
-from approver_gui.ui.page_stack import ScrollArea, scaled
-from approver_gui.ui.panels import MessageBar
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Heading, Icon, Label, OneLineLabel, button, set_property
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import MessageBar
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    Heading,
+    Icon,
+    Label,
+    OneLineLabel,
+    button,
+    set_property,
+)
+from approver_gui.ui.coordinator.ceremony_parts import Footer, StepBar, side_margin
+from approver_gui.ui.coordinator.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.context import alert_user
+from approver_gui.ui.coordinator.setup.cluster_stops import CLUSTER_VIEWS
+from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
+from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS
+from approver_gui.ui.coordinator.setup.side_card import MARKS, SideCard
+from approver_gui.ui.coordinator.setup.stop_view import SetupController, StopView, StopViews
 
 BESIDE_PX, LOW_PX, TALL_PX, CARD_PX = 760, 580, 800, 560
 """The width for two cards side by side, the heights at which the layout changes, and the

@@ -14,20 +14,26 @@ from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.steps import StepStatus, StepView
 from approver_gui.flows.setup.stops import PartState, Progress, Stage
 from approver_gui.text import local_time
-from approver_gui.ui.blocks import CaptionedValue, Rule, StatusLine, Surface, icon_button
+from approver_gui.ui.controls.blocks import (
+    CaptionedValue,
+    Rule,
+    StatusLine,
+    Surface,
+    icon_button,
+)
+from approver_gui.ui.controls.dialogs import PlainDialog, ask_new_file
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
+from approver_gui.ui.controls.page_stack import ScrollArea
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button, plain_tip, with_accessible_name
+from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony_parts import ApproverCards, ApproverLine
 from approver_gui.ui.coordinator.evidence_page import ReportBrowser
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
 from approver_gui.ui.coordinator.setup.people_stops import joined, names_of, role_name
 from approver_gui.ui.coordinator.setup.stop_view import SetupController
-from approver_gui.ui.dialogs import PlainDialog, ask_new_file
-from approver_gui.ui.layouts import FlowLayout, hbox, vbox
-from approver_gui.ui.page_stack import ScrollArea
-from approver_gui.ui.panels import MessageBar, MessagePanel
-from approver_gui.ui.theme import tr, translate
-from approver_gui.ui.widgets import Label, button, plain_tip, with_accessible_name
-from approver_gui.ui.worker import Timer
 
 if TYPE_CHECKING:
     from datetime import datetime

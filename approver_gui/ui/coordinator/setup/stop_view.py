@@ -33,12 +33,12 @@ from approver_gui.flows.setup.stops import (
 )
 from approver_gui.flows.setup.target import target_text
 from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls.dialogs import SecretField
+from approver_gui.ui.controls.layouts import hbox, vbox
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import Heading, Label, is_enter, set_property
+from approver_gui.ui.controls.worker import Timer, ignore
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
-from approver_gui.ui.dialogs import SecretField
-from approver_gui.ui.layouts import hbox, vbox
-from approver_gui.ui.theme import tr
-from approver_gui.ui.widgets import Heading, Label, is_enter, set_property
-from approver_gui.ui.worker import Timer, ignore
 
 S = TypeVar("S", bound=Stop | None)
 T = TypeVar("T")

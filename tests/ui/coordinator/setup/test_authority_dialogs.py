@@ -6,14 +6,14 @@ The root CA and the subordinate CA are on separate computers.
 
 import pytest
 
-from approver_gui.ui.coordinator.setup.authority_dialogs import (
+from approver_gui.ui.controls.recovery_code import RecoveryCodeDialog
+from approver_gui.ui.coordinator.authority_dialogs import (
     ImportCaCertificateDialog,
     ImportDialog,
     MakeDialog,
     RestoreAuthorityDialog,
     SignCaRequestDialog,
 )
-from approver_gui.ui.recovery_code import RecoveryCodeDialog
 from tests.cluster.authority_harness import a_request
 from tests.flows.setup.harness import authority_pair
 from tests.journeys.test_accessibility import unheard

@@ -17,11 +17,11 @@ from approver_gui.flows.setup.target import AwsChoice, SetupTarget
 from approver_gui.hsm.requests import CreateUser
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.controller import CEREMONY, SETUP
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
-from approver_gui.ui.dialogs import SecretField
 from tests.flows.cluster_harness import word
 from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
 from tests.ui.coordinator.stage import CoordinatorStage

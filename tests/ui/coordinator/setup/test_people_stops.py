@@ -16,9 +16,9 @@ from approver_gui.hsm.requests import CreateUser, RegisterQuorumKey
 from approver_gui.hsm.types import Role
 from approver_gui.text import say
 from approver_gui.tokens.codec import parse
-from approver_gui.ui.codes import CodePanel
+from approver_gui.ui.controls.codes import CodePanel
+from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
-from approver_gui.ui.dialogs import SecretField
 from tests.flows.cluster_harness import after
 from tests.flows.setup.harness import USERS, WISHES
 from tests.hsm.approvers import approved, key_of

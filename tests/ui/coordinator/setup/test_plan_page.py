@@ -18,12 +18,12 @@ from approver_gui.flows.setup.target import AwsChoice
 from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.settings import Settings
+from approver_gui.ui.controls.theme import apply_style_sheet
+from approver_gui.ui.controls.worker import workers_of
+from approver_gui.ui.coordinator.authority_dialogs import AuthoritiesDialog, ImportDialog
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog, ImportDialog
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
 from approver_gui.ui.coordinator.setup.plan_page import PlanPage, StartDialog
-from approver_gui.ui.theme import apply_style_sheet
-from approver_gui.ui.worker import workers_of
 from tests.cluster.aws_stand_in import CLUSTER, a_cluster, answer, denial, plane_at, stand_in
 from tests.flows.setup.harness import USERS, SetupHarness, authority_pair
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of, random_plan

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Helpers that create a root CA and an issuing CA on two computers via the UI."""
 
-from approver_gui.ui.coordinator.setup.authority_dialogs import (
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.coordinator.authority_dialogs import (
     AuthoritiesDialog,
     ImportCaCertificateDialog,
     MakeDialog,
     RequestCertificateDialog,
     SignCaRequestDialog,
 )
-from approver_gui.ui.theme import tr
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import told

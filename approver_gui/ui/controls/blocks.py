@@ -1,0 +1,229 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The building blocks that give the main screens of both windows the same look."""
+
+from collections.abc import Callable
+from datetime import timedelta
+
+from PySide6.QtCore import QEvent, QSize, Qt, Signal
+from PySide6.QtGui import QIcon, QPainter, QPixmap, QResizeEvent
+from PySide6.QtWidgets import QFrame, QLayout, QPushButton, QSizePolicy, QWidget
+
+from approver_gui.text import SHOWN_WORDS, to_pgp_words
+from approver_gui.ui.controls.layouts import hbox, vbox
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.panels import Panel
+from approver_gui.ui.controls.theme import colours, icon_pixmap, tr
+from approver_gui.ui.controls.widgets import Icon, Label, button, set_accessible, set_property
+
+PAGE_MARGIN = (24, 16, 24, 16)
+GAP = 16
+"""The space between cards, in pixels."""
+SIDE_WIDTH = 316
+"""The width of the card beside a screen's main content, at the default font size."""
+SIDE_SHARE = 0.36
+"""The largest part of a screen's width that this card may take."""
+LAST_MINUTE = timedelta(minutes=1)
+_BUTTON_ICON, _ICON_GAP = 16, 4
+_PHRASE_PADDING = 10
+
+
+class Surface(QFrame):
+    """A card that groups related content. Unlike a panel, it does not take the focus."""
+
+    def __init__(self, kind: str = "read") -> None:
+        super().__init__()
+        self.setProperty("panel", kind)
+
+
+class Rule(QFrame):
+    """A horizontal dividing line."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setObjectName("rule")
+        self.setFixedHeight(1)
+
+
+class CaptionedValue(QWidget):
+    """An untrusted value below a small caption."""
+
+    def __init__(self, caption: str = "", untrusted: str = "") -> None:
+        super().__init__()
+        self.caption = Label(caption, role="small", wrap=True)
+        self.value = Label(untrusted, wrap=True)
+        vbox(self, self.caption, self.value, spacing=1)
+
+
+class StatusLine(QWidget):
+    """A status shown as an icon, a word and a colour.
+
+    The mark, which selects the icon and colour, is ``good``, ``doubt``, ``stop``, ``note``,
+    ``clock`` (in progress) or ``waiting``.
+    """
+
+    def __init__(self, mark: str = "waiting", words: str = "", *, wrap: bool = False) -> None:
+        super().__init__()
+        self._icon, self.words = Icon(mark, size=18), Label(wrap=wrap)
+        self.setLayout(hbox(self._icon, self.words, grows=1))
+        self.show_status(mark, words)
+
+    def show_status(self, mark: str, words: str) -> None:
+        self.mark = mark
+        self._icon.draw(mark)
+        roles = {"good": "good", "doubt": "doubt", "stop": "stop", "clock": "accent"}
+        set_property(self.words, "role", roles.get(mark, "muted"))
+        self.words.show_text(words)
+
+
+class ComparisonPhrase(Panel):
+    """The eight words that the coordinator and an approver compare aloud."""
+
+    def __init__(self, caption: str = "") -> None:
+        """``caption`` replaces the usual heading, for example for the words of a key."""
+        self._heading = heading = caption or tr("Comparison words")
+        super().__init__("tint", heading)
+        self.words: tuple[str, ...] = ()
+        self._label = Label(role="strong", wrap=True)
+        self.note = Label(role="small", wrap=True)
+        icon = Icon("phone", lambda: colours().accent)
+        title = hbox(icon, Label(heading, role="small"), None, spacing=6)
+        vbox(self, title, self._label, self.note, spacing=3, margin=_PHRASE_PADDING)
+        self.note.hide()
+        self.setToolTip(tr("The coordinator and the approver must see the same eight words."))
+
+    def show_digest(self, digest: bytes, *, follows_request: bool = False) -> None:
+        """Show the comparison words for a digest from ``codec.comparison_digest``.
+
+        ``follows_request`` marks a token that was issued after a review, and adds a note
+        that explains why the words have changed.
+        """
+        self.words = to_pgp_words(digest)[:SHOWN_WORDS]
+        self._break_lines()
+        note = tr("Each token has new words, even for the same request.")
+        note = note if follows_request else ""
+        self.note.tell(note)
+        set_accessible(self, self._heading, " ".join((*self.words, note)).rstrip())
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._break_lines()
+
+    def _break_lines(self) -> None:
+        """Show four words on each line if they fit, otherwise three or two."""
+        self._label.ensurePolished()
+        metrics, words = self._label.fontMetrics(), self.words
+        width = self.contentsRect().width() - 2 * _PHRASE_PADDING - 2
+        lines: list[str] = []
+        for count in (4, 3, 2):
+            starts = range(0, len(words), count)
+            lines = [" \u00b7 ".join(words[start : start + count]) for start in starts]
+            if all(metrics.horizontalAdvance(line) <= width for line in lines):
+                break
+        self._label.show_text("\n".join(lines))
+
+
+def format_countdown(left: timedelta) -> str:
+    minutes, seconds = divmod(max(int(left.total_seconds()), 0), 60)
+    hours, minutes = divmod(minutes, 60)
+    return f"{hours}:{minutes:02}:{seconds:02}" if hours else f"{minutes}:{seconds:02}"
+
+
+class TimeLeft(QWidget):
+    """A countdown whose icon, colour and wording change in the last minute."""
+
+    def __init__(self, *, is_large: bool = False) -> None:
+        super().__init__()
+        self._icon = Icon("clock", lambda: colours().muted, 22 if is_large else 18)
+        self.face = Label(role="hero" if is_large else "question")
+        self.state = Label(role="muted")
+        self.is_urgent = False
+        self.setLayout(hbox(self._icon, self.face, self.state, None))
+
+    def show_left(self, left: timedelta) -> None:
+        is_over = left <= timedelta()
+        self.is_urgent = left < LAST_MINUTE
+        words = tr("left, expires soon") if self.is_urgent else tr("left")
+        words = tr("expired") if is_over else words
+        if self.is_urgent:
+            self._icon.draw("stop" if is_over else "doubt", lambda: colours().stop)
+        else:
+            self._icon.draw("clock", lambda: colours().muted)
+        set_property(self.face, "urgent", self.is_urgent)
+        set_property(self.state, "role", "stop" if self.is_urgent else "muted")
+        self.face.show_text(format_countdown(left))
+        self.state.show_text(words)
+        self.setAccessibleName(f"{self.face.text()} {words}")
+
+
+class _IconColour(QWidget):
+    """Redraws its parent button's icon when the colour scheme changes."""
+
+    def __init__(self, target: QPushButton, name: str) -> None:
+        super().__init__(target)
+        self.hide()
+        self._target = target
+        self.show_icon(name)
+
+    def show_icon(self, name: str) -> None:
+        self._name, scheme, size = name, colours(), scaled(_BUTTON_ICON)
+        if not name:
+            self._target.setIcon(QIcon())
+            return
+        by_role = {"primary": scheme.on_accent, "link": scheme.accent}
+        colour = by_role.get(self._target.property("role"), scheme.text)
+        # Qt has no setting for the gap after a button's icon, so the image includes it.
+        ratio, padded = self.devicePixelRatio(), QSize(size + scaled(_ICON_GAP), size)
+        pixmap = QPixmap(padded * ratio)
+        pixmap.setDevicePixelRatio(ratio)
+        pixmap.fill(Qt.GlobalColor.transparent)
+        with QPainter(pixmap) as painter:
+            painter.drawPixmap(0, 0, icon_pixmap(name, colour, size, ratio))
+        self._target.setIcon(QIcon(pixmap))
+        self._target.setIconSize(padded)
+
+    def changeEvent(self, event: QEvent) -> None:
+        super().changeEvent(event)
+        if event.type() in (QEvent.Type.PaletteChange, QEvent.Type.StyleChange):
+            self.show_icon(self._name)
+
+
+def icon_button(
+    icon: str, words: str, act: Callable[[], object] | None = None, *, role: str = ""
+) -> QPushButton:
+    """Create a push button with an icon from ``resources/icons`` before its text."""
+    push_button = button(words, act, role=role)
+    _IconColour(push_button, icon)
+    return push_button
+
+
+def show_button_icon(push_button: QPushButton, icon: str) -> None:
+    """Change the icon before a button's text. An empty name removes it."""
+    (push_button.findChild(_IconColour) or _IconColour(push_button, icon)).show_icon(icon)
+
+
+class Disclosure(QWidget):
+    """A link that shows or hides secondary content, such as the technical details."""
+
+    toggled = Signal(bool)
+
+    def __init__(self, title: str, content: QWidget | QLayout) -> None:
+        super().__init__()
+        self.link = button(title, role="link")
+        self.link.setCheckable(True)
+        self.link.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
+        self._arrow = _IconColour(self.link, "more")
+        self.content = content if isinstance(content, QWidget) else QWidget()
+        if isinstance(content, QLayout):
+            self.content.setLayout(content)
+        layout = vbox(self, self.link, self.content)
+        layout.setAlignment(self.link, Qt.AlignmentFlag.AlignLeft)
+        self.content.hide()
+        self.link.toggled.connect(self._on_toggled)
+
+    def set_open(self, is_open: bool) -> None:
+        self.link.setChecked(is_open)
+
+    def _on_toggled(self, is_open: bool) -> None:
+        self._arrow.show_icon("less" if is_open else "more")
+        self.content.setVisible(is_open)
+        self.toggled.emit(is_open)

@@ -1,0 +1,274 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Framed panels for messages, results, errors and dropped files."""
+
+import traceback
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtGui import QDragEnterEvent, QDragLeaveEvent, QDropEvent, QMoveEvent, QShowEvent
+from PySide6.QtWidgets import (
+    QFrame,
+    QMessageBox,
+    QPlainTextEdit,
+    QPushButton,
+    QScrollArea,
+    QWidget,
+)
+
+from approver_gui.errors import exception_chain
+from approver_gui.signing.messages import ApproverError, safe_text
+from approver_gui.text import MAX_SHOWN_CHARACTERS, verbatim_values
+from approver_gui.ui.controls.layouts import clear, hbox, marked, vbox
+from approver_gui.ui.controls.page_stack import PINNED, enclosing_scroll_area
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    Icon,
+    Label,
+    button,
+    copy_text,
+    set_accessible,
+    set_property,
+)
+
+
+class Panel(QFrame):
+    """A framed panel that accepts Tab focus, so that screen readers announce it."""
+
+    def __init__(self, kind: str, name: str = "") -> None:
+        super().__init__()
+        self.setAccessibleName(name)
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.set_kind(kind)
+
+    def set_kind(self, kind: str) -> None:
+        set_property(self, "panel", kind)
+
+
+class EdgeFrame(QFrame):
+    """A frame at the edge of a page, styled as ``header``, ``footer`` or ``side``."""
+
+    def __init__(self, edge: str) -> None:
+        super().__init__()
+        self.setObjectName(edge)
+        self._area: QScrollArea | None = None
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        if self.objectName() == "footer" and self._area is None:
+            self._area = enclosing_scroll_area(self)
+            if self._area:
+                self._area.verticalScrollBar().valueChanged.connect(self._pin)
+                self._area.verticalScrollBar().rangeChanged.connect(self._pin)
+        self._pin()
+
+    def moveEvent(self, event: QMoveEvent) -> None:
+        super().moveEvent(event)
+        self._pin()
+
+    def _pin(self) -> None:
+        """Keep a footer at the bottom of the window while its page scrolls behind it."""
+        parent = self.parentWidget()
+        layout = parent.layout() if parent else None
+        if not (self._area and parent and layout) or layout.indexOf(self) != layout.count() - 1:
+            return
+        viewport = self._area.viewport()
+        bottom = parent.height() - layout.contentsMargins().bottom()
+        visible_bottom = parent.mapFrom(viewport, QPoint(0, viewport.height())).y()
+        is_pinned = visible_bottom < bottom
+        if is_pinned or self.property(PINNED):
+            self.setProperty(PINNED, is_pinned)
+            self.move(self.x(), min(bottom, visible_bottom) - self.height())
+            self.raise_()
+
+
+def empty_panel(title: str, words: str) -> Panel:
+    panel = Panel("read")
+    heading, text = Label(title, role="question"), Label(words, role="muted", wrap=True)
+    vbox(panel, heading, text, margin=24)
+    set_accessible(panel, title, words)
+    return panel
+
+
+_SURFACES = {"next": "read", "key": "read"}
+
+
+class MessagePanel(Panel):
+    """A panel with an icon, caption, message and buttons, hidden if it has no message."""
+
+    def __init__(
+        self, mark: str, caption: str = "", words: str = "", acts: Sequence[QPushButton] = ()
+    ) -> None:
+        super().__init__(_SURFACES.get(mark, mark))
+        self._caption = Label(caption, role="strong", wrap=True)
+        if not caption:
+            self._caption.hide()  # showing it before it has a parent would open it as a window
+        self.words = Label(wrap=True)
+        self._mark = Icon(mark)
+        inside = vbox(None, self._caption, self.words, spacing=4)
+        line = hbox(self._mark, inside, *acts, spacing=12, margin=(12, 10, 12, 10), grows=1)
+        if not acts:  # with buttons, the text and the icon are centred vertically
+            line.setAlignment(self._mark, Qt.AlignmentFlag.AlignTop)
+        self.setLayout(line)
+        self._set_message(words)
+        if not words:
+            self.hide()
+
+    def tell(self, words: str, mark: str = "", caption: str | None = None) -> None:
+        if mark:
+            self.set_kind(_SURFACES.get(mark, mark))
+            self._mark.draw(mark)
+        if caption is not None:
+            self._caption.tell(caption)
+        self._set_message(words)
+        self.setVisible(bool(words))
+
+    def _set_message(self, message: str) -> None:
+        self.words.show_text(message)
+        name = self._caption.text() or message
+        set_accessible(self, name, message if name != message else "")
+
+
+# --- Results, errors and crash reports ---
+
+
+class MessageBar(Panel):
+    """A banner that shows an action's result or error on the page that started it."""
+
+    def __init__(self) -> None:
+        super().__init__("stop")
+        self._mark = Icon("stop", size=20)
+        self._labels = (Label(role="question", wrap=True), Label(wrap=True), Label(wrap=True))
+        self._offers = hbox()
+        self._words = text_layout = vbox(None, *self._labels, spacing=4)
+        self.full_text: QPlainTextEdit | None = None
+        vbox(self, marked(self._mark, text_layout), self._offers, margin=12)
+        self.hide()
+
+    def offer(self, words: str, act: Callable[[], None]) -> None:
+        if not self._offers.count():
+            self._offers.addStretch(1)
+        self._offers.insertWidget(self._offers.count() - 1, button(words, act))
+
+    def show_trouble(self, error: ApproverError | None, about: str = "") -> None:
+        if error is None:
+            self.hide()
+            return
+        title = f"{safe_text(about)}: " * bool(about) + translate(error.title)
+        sentences = [translate(error.detail), translate(error.hint)]
+        to_copy = "\n".join((*verbatim_values(error.detail), *verbatim_values(error.hint)))
+        is_long = len(to_copy) > MAX_SHOWN_CHARACTERS
+        if is_long:  # a label would truncate the text or fill the window
+            sentences = [sentence.replace(to_copy, "") for sentence in sentences]
+        self._draw("stop", title, *sentences)
+        if is_long:
+            self._show_in_full(to_copy)
+
+    def _show_in_full(self, text: str) -> None:
+        """Show text in a scrolling field, with a button that copies it."""
+        if self.full_text is None:
+            self.full_text = QPlainTextEdit(self, readOnly=True, tabChangesFocus=True)
+            self.full_text.setAccessibleName(tr("Text to copy"))
+            self.full_text.setProperty("fixed", True)
+            self.full_text.setFixedHeight(5 * self.fontMetrics().lineSpacing())
+            self._words.addWidget(self.full_text)
+        self.full_text.setPlainText(text)
+        self.full_text.show()
+        copy = button(tr("Copy"), lambda: copy_text(text, copy))
+        self._offers.addWidget(copy)
+        self._offers.addStretch(1)
+
+    def fail(self, error: ApproverError) -> None:
+        """Show an error and move the keyboard and screen reader focus to it."""
+        self.show_trouble(error)
+        self.setFocus()
+
+    def show_done(self, what: str, more: str = "") -> None:
+        self._draw("good", what, more, "")
+
+    def _draw(self, kind: str, *sentences: str) -> None:
+        clear(self._offers)
+        if self.full_text is not None:
+            self.full_text.hide()
+        self.set_kind(kind)
+        self._mark.draw(kind)
+        for label, sentence in zip(self._labels, sentences, strict=True):
+            label.tell(sentence)
+        set_accessible(self, sentences[0], " ".join(sentences[1:]).strip())
+        self.show()
+
+
+def show_error(error: ApproverError, parent: QWidget | None) -> QMessageBox:
+    message = f"{translate(error.detail)}\n\n{translate(error.hint)}"
+    return _open_box(parent, translate(error.title), message)
+
+
+def show_bug(bug: BaseException, parent: QWidget | None) -> QMessageBox:
+    """Open a crash dialog with the traceback of an unexpected exception.
+
+    The exception's message is omitted because it may contain secrets.
+    """
+    message = tr(
+        "Approver GUI has encountered an internal error. Files that were already saved are"
+        " safe. Copy the details below, send them to the maintainers, then restart Approver"
+        " GUI."
+    )
+    where = f"{exception_chain(bug)}\n{''.join(traceback.format_tb(bug.__traceback__))}"
+    return _open_box(parent, tr("Unexpected error"), message, where)
+
+
+def _open_box(
+    parent: QWidget | None, title: str, message: str, details: str = ""
+) -> QMessageBox:
+    close = QMessageBox.StandardButton.Close
+    message_box = QMessageBox(QMessageBox.Icon.Warning, title, title, close, parent)
+    message_box.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    message_box.setTextFormat(Qt.TextFormat.PlainText)
+    message_box.setInformativeText(message)
+    if details:
+        message_box.setDetailedText(details)
+    message_box.open()
+    return message_box
+
+
+# --- Dropped files (always accepted as copies, so the originals are kept) ---
+
+
+class DropArea(Panel):
+    """A panel on which files can be dropped."""
+
+    dropped = Signal(list)  # of Path
+
+    def __init__(self, words: str = "") -> None:
+        super().__init__("drop", words)
+        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # dropping needs no keyboard focus
+        self.setAcceptDrops(True)
+
+    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        accept_files(event)
+        set_property(self, "hot", event.isAccepted())
+
+    def dragLeaveEvent(self, event: QDragLeaveEvent) -> None:
+        set_property(self, "hot", value=False)
+        super().dragLeaveEvent(event)
+
+    def dropEvent(self, event: QDropEvent) -> None:
+        set_property(self, "hot", value=False)
+        take_copies(event)
+        self.dropped.emit(local_paths(event))
+
+
+def accept_files(event: QDragEnterEvent) -> None:
+    if any(url.isLocalFile() for url in event.mimeData().urls()):
+        event.acceptProposedAction()
+
+
+def take_copies(event: QDropEvent) -> None:
+    """Accept a drop as a copy, so that the source does not delete the file."""
+    event.setDropAction(Qt.DropAction.CopyAction)
+    event.accept()
+
+
+def local_paths(event: QDropEvent) -> list[Path]:
+    urls = event.mimeData().urls()
+    return [Path(url.toLocalFile()) for url in urls if url.isLocalFile()]

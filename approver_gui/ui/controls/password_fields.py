@@ -1,0 +1,327 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Form fields for a new key: its name, its protection and its passphrase.
+
+The passphrase comes before any field whose text is stored unencrypted, because people type it
+first by habit.
+"""
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from approver_gui.errors import ApproverError, KeyStoreError
+from approver_gui.keys.passphrase import (
+    MIN_CHARACTERS,
+    Level,
+    Strength,
+    guessability_problem,
+    strength,
+)
+from approver_gui.keys.sealed import MAX_NAME_CHARACTERS
+from approver_gui.keys.store import KeyringAbsentError, Protection
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence
+from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
+from approver_gui.ui.controls.fields import CheckBox
+from approver_gui.ui.controls.layouts import hbox, vbox
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    Icon,
+    Label,
+    button,
+    plain_tip,
+    progress_bar,
+    set_property,
+)
+from approver_gui.ui.controls.worker import Worker
+
+FULL_STRENGTH_BITS = 80
+ADVICE_LINES = 3
+
+
+class NameField(QLineEdit):
+    """The field for a new key's name.
+
+    ``require`` is a function that validates the name as the user types.
+    """
+
+    def __init__(self, require: Callable[[str], None], example: str, name: str = "") -> None:
+        super().__init__(name, maxLength=MAX_NAME_CHARACTERS)
+        self.setObjectName("key_name")
+        self._require, self._example, self._is_valid = require, example, False
+        self.advice = Label(role="small", wrap=True)
+        self.textChanged.connect(lambda _text: self._validate())
+        self._validate()
+
+    @property
+    def typed(self) -> str:
+        return self.text().strip()
+
+    def join(self, dialog: TaskDialog, caption: str) -> None:
+        self.setAccessibleName(caption)
+        self.textChanged.connect(lambda _text: dialog.refresh())
+        dialog.captioned(caption, vbox(None, self, self.advice, spacing=4), self)
+
+    def is_good(self) -> bool:
+        return self._is_valid
+
+    def lacks(self) -> str:
+        """Return the validation error, or "" if the name is valid or empty."""
+        return self.advice.text() if self.typed and not self._is_valid else ""
+
+    def _validate(self) -> None:
+        hint, role, self._is_valid = self._example, "small", bool(self.typed)
+        try:
+            if self.typed:
+                self._require(self.typed)
+        except KeyStoreError as error:
+            hint, role, self._is_valid = translate(error.detail), "wrong", False
+        set_property(self.advice, "role", role)
+        self.advice.show_text(hint)
+        self.setAccessibleDescription(hint)
+
+
+class KeyringStatus(QObject):
+    """The result of searching for the desktop keyring, shared between dialogs.
+
+    ``name`` is None until a keyring is found. ``trouble`` is the error of a failed search, and
+    None while searching. If ``may_exist`` is false, as for a portable folder, no search is
+    made.
+    """
+
+    changed = Signal()
+
+    def __init__(
+        self, worker: Worker, ask: Callable[[], str], *, may_exist: bool = True
+    ) -> None:
+        super().__init__(worker)
+        self._worker, self._ask, self._may_exist = worker, ask, may_exist
+        self.name: str | None = None
+        self.trouble: ApproverError | None = None
+
+    @property
+    def is_absent(self) -> bool:
+        """Whether there is no keyring at all.
+
+        This is false if a keyring exists but is locked or reports an error.
+        """
+        return not self._may_exist or isinstance(self.trouble, KeyringAbsentError)
+
+    def look(self) -> None:
+        self._set_result(None, None)
+        if self._may_exist:
+            self._worker.run(
+                self._ask, self._set_result, lambda error: self._set_result(None, error)
+            )
+
+    def _set_result(self, name: str | None, error: ApproverError | None = None) -> None:
+        self.name, self.trouble = name, error
+        self.changed.emit()
+
+
+class ProtectionChoice(CheckBox):
+    """The check box for protecting a key with only its passphrase."""
+
+    def __init__(self) -> None:
+        super().__init__(tr("Passphrase only, without this desktop's keyring"))
+        tooltip = tr(
+            "This is weaker: anyone who copies the key file can try to guess the passphrase on"
+            " another computer. It is meant for computers without a keyring. The key is marked"
+            " as passphrase-only."
+        )
+        self.setToolTip(tooltip)
+
+    @property
+    def protection(self) -> Protection:
+        return Protection.PASSPHRASE_ONLY if self.isChecked() else Protection.KEYRING
+
+
+class ProtectionField(QWidget):
+    """The field that selects whether the keyring also protects a new key.
+
+    The passphrase-only check box, ``alone``, is offered only if a keyring exists. Place this
+    field below all others, because its height changes when the keyring responds.
+    """
+
+    def __init__(self, keyring: KeyringStatus, changed: Callable[[], None]) -> None:
+        super().__init__()
+        self._keyring, self._on_changed = keyring, changed
+        self._mark = Icon("waiting", size=14)
+        self._words = Label(wrap=True)
+        self.again = button(tr("Refresh"), keyring.look)
+        self.alone = ProtectionChoice()
+        self.alone.toggled.connect(lambda _on: self._draw())
+        status = hbox(self._mark, self._words, self.again, grows=1)
+        vbox(self, Label(tr("Protected by"), role="strong"), status, self.alone)
+        self.alone.hide()
+        self._is_forced = False
+        keyring.changed.connect(self._draw)
+
+    def is_settled(self) -> bool:
+        return self._keyring.name is not None or self.alone.isChecked()
+
+    def lacks(self) -> str:
+        if self.is_settled():
+            return ""
+        if self._keyring.trouble is None:
+            return tr("Looking for this desktop's keyring...")
+        return tr("No keyring is available yet. Choose how to protect the key.")
+
+    def _draw(self) -> None:
+        name, error = self._keyring.name, self._keyring.trouble
+        is_absent = self._keyring.is_absent
+        if is_absent != self._is_forced:
+            self._is_forced = is_absent
+            self.alone.setChecked(is_absent)
+        if name is not None or error is not None:
+            self.alone.setVisible(not is_absent)
+        if is_absent:
+            mark = "doubt"
+            status = tr(
+                "Only your passphrase. Choose a long one: anyone who copies the key file can"
+                " try to guess it."
+            )
+        elif self.alone.isChecked():
+            mark = "doubt"
+            status = tr(
+                "Anyone who copies the key file can try to guess the passphrase on another"
+                " computer."
+            )
+        elif name is not None:
+            mark, status = "good", tr("Your passphrase and this desktop's keyring")
+        elif error is not None:
+            mark, status = "doubt", f"{translate(error.detail)} {translate(error.hint)}"
+        else:
+            mark, status = "waiting", tr("Looking for this desktop's keyring...")
+        self._mark.draw(mark)
+        self._words.show_text(status)
+        self._words.setToolTip(plain_tip(translate(error.detail) if error else name or ""))
+        self.again.setVisible(error is not None and not self.alone.isChecked())
+        for control in (self.again, self.alone):
+            control.setAccessibleDescription(status)
+        self._on_changed()
+
+
+class NewPasswordField(QWidget):
+    """Two fields for entering and confirming a new secret, with a strength meter.
+
+    Subclasses validate the secret.
+    """
+
+    rule = differing = ""
+
+    def __init__(self, name: str, changed: Callable[[], None]) -> None:
+        super().__init__()
+        self._changed = changed
+        self.first, self.again = SecretField(name), SecretField(tr("Repeat to confirm"))
+        self._bar = progress_bar(tr("Strength"), FULL_STRENGTH_BITS)
+        self._advice = Label(role="small", wrap=True)
+        self._advice.setAlignment(Qt.AlignmentFlag.AlignTop)
+        # Reserve the space, so that the fields below stay in place while the advice changes.
+        self._advice.setMinimumHeight(ADVICE_LINES * self.fontMetrics().lineSpacing())
+        vbox(self, self.first, self.again, self._bar, self._advice)
+        self.first.setObjectName("passphrase")
+        self.again.setObjectName("passphrase_again")
+        for field in (self.first, self.again):
+            field.setPlaceholderText(field.accessibleName())
+            field.textChanged.connect(lambda _text: self.judge())
+        self._estimate()
+
+    def advice(self, found: Strength) -> str:
+        return translate(found.advice)
+
+    def secret(self) -> Secret:
+        return self.first.secret()
+
+    def take(self) -> Secret:
+        self.again.clear()
+        return self.first.take()
+
+    def judge(self) -> None:
+        self._estimate()
+        self._changed()
+
+    def _estimate(self) -> None:
+        typed = self.first.text()
+        estimate = strength(typed)
+        self._bar.setValue(min(estimate.bits, FULL_STRENGTH_BITS) if typed else 0)
+        hint = self.advice(estimate) if typed else self.rule
+        if self.again.text() and not typed.startswith(self.again.text()):
+            hint = self.differing
+        self._advice.show_text(hint)
+        self._bar.setAccessibleDescription(hint)
+
+
+class NewPassphraseField(NewPasswordField):
+    """The fields for a key's new passphrase.
+
+    The rules are stricter if the passphrase is the key's only protection.
+    """
+
+    def __init__(self, changed: Callable[[], None]) -> None:
+        self._alone = False
+        self.rule = tr(
+            "Use at least {count} characters. Several unrelated words are best."
+        ).format(count=MIN_CHARACTERS)
+        self.differing = tr("The passphrases do not match.")
+        super().__init__(tr("New passphrase"), changed)
+
+    def protect(self, *, alone: bool) -> None:
+        if alone != self._alone:
+            self._alone = alone
+            self.judge()
+
+    def _fault(self) -> Sentence | None:
+        typed = self.first.text()
+        return (
+            None
+            if len(typed) < MIN_CHARACTERS
+            else guessability_problem(typed, alone=self._alone)
+        )
+
+    def is_complete(self) -> bool:
+        return bool(self.first.text()) and not self.lacks()
+
+    def lacks(self) -> str:
+        """Return the validation error, or "" if the passphrase is valid or empty."""
+        typed = self.first.text()
+        if len(typed) < MIN_CHARACTERS:
+            return self.rule if typed else ""
+        if fault := self._fault():
+            return translate(fault)
+        return "" if typed == self.again.text() else tr("Type the same passphrase again.")
+
+    def advice(self, found: Strength) -> str:
+        level = {
+            Level.WEAK: tr("Weak"),
+            Level.FAIR: tr("Fair"),
+            Level.GOOD: tr("Good"),
+            Level.STRONG: tr("Strong"),
+        }[found.level]
+        return f"{level}. {translate(self._fault() or found.advice)}"
+
+
+class KeyProtectionFields:
+    """The passphrase and protection fields for a new key.
+
+    The passphrase field is never disabled and the focus is never moved. Otherwise, the user
+    could continue typing the passphrase into a field that shows its text.
+    """
+
+    def __init__(self, dialog: TaskDialog, keyring: KeyringStatus, caption: str) -> None:
+        self._dialog = dialog
+        self.protection = ProtectionField(keyring, self._on_changed)
+        self.passphrase = NewPassphraseField(dialog.refresh)
+        dialog.captioned(caption, self.passphrase, self.passphrase.first)
+        dialog.put_below(self.protection)
+
+    def is_complete(self) -> bool:
+        return self.protection.is_settled() and self.passphrase.is_complete()
+
+    def lacks(self) -> str:
+        return self.protection.lacks() or self.passphrase.lacks()
+
+    def _on_changed(self) -> None:
+        self.passphrase.protect(alone=self.protection.alone.isChecked())
+        self._dialog.refresh()

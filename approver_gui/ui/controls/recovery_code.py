@@ -1,0 +1,203 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Widgets that show, confirm and ask for the recovery code of a key or CA backup."""
+
+from functools import partial
+from pathlib import Path
+from typing import Protocol
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from approver_gui.errors import ApproverError, WrongPassphraseError
+from approver_gui.flows.key_management import confirmation_problem
+from approver_gui.keys.sealed import GROUP_CHARACTERS, is_code
+from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import FormRows, Label, set_property
+from approver_gui.ui.controls.worker import Worker
+
+CODE_PX = 340
+"""The width at which a whole recovery code is visible, at the default font size."""
+
+
+class RecoveryCodeField(QWidget):
+    """Shows a recovery code and asks for its last group, to confirm that it is written down."""
+
+    changed = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        message = tr(
+            "The backup has been written. Write down this recovery code now and store it"
+            " separately from the backup. The backup cannot be opened without it."
+        )
+        self.code = Label(focus=True)
+        set_property(self.code, "fixed", "big")
+        self.code.setObjectName("recovery_code")
+        self.written = QLineEdit(maxLength=2 * GROUP_CHARACTERS)
+        set_property(self.written, "fixed", value=True)
+        self.written.setObjectName("code_confirmation")
+        caption = tr("Type the last {count} characters that you wrote down")
+        form = FormRows(changed=self.changed.emit)
+        form.setRowWrapPolicy(FormRows.RowWrapPolicy.WrapLongRows)
+        form.add(caption.format(count=GROUP_CHARACTERS), self.written)
+        vbox(self, Label(message, wrap=True), self.code, form, spacing=16)
+
+    def show_code(self, code: Secret) -> None:
+        """Show a recovery code. The caller remains responsible for wiping ``code``."""
+        text = code.reveal().decode("ascii")
+        middle = len(text) // 2 + 1
+        # two lines fit at any font size
+        self.code.show_text(f"{text[:middle]}\n{text[middle:]}")
+        self.written.clear()
+
+    def clear(self) -> None:
+        self.code.show_text("")
+        self.written.clear()
+
+    def has_code(self) -> bool:
+        return bool(self.code.text())
+
+    def is_confirmed(self) -> bool:
+        return self.has_code() and bool(self.written.text()) and not self.lacks()
+
+    def lacks(self) -> str:
+        """Return the validation error, or "" if the typed text is correct or empty."""
+        typed = self.written.text()
+        return translate(confirmation_problem(typed, Secret(self.code.text()))) if typed else ""
+
+
+class BackupWriter(Protocol):
+    """The backup actions that ``KeyManager`` and ``AuthorityManager`` have in common."""
+
+    def begin_backup(self, name: str, passphrase: Secret, path: Path) -> Secret: ...
+
+    def confirm_backup(self, name: str, path: Path) -> None: ...
+
+    def discard_backup(self, name: str, path: Path) -> None: ...
+
+
+class RecoveryCodeDialog(TaskDialog):
+    """A dialog that writes a backup and shows its recovery code.
+
+    To confirm that the recovery code is written down, the user types its last group. The only
+    other way out is to discard the backup, which cannot be opened without the recovery code.
+    """
+
+    enter_acts = True
+
+    def __init__(
+        self,
+        question: str,
+        worker: Worker,
+        writer: BackupWriter,
+        name: str,
+        path: Path,
+        *,
+        parent: QWidget | None,
+    ) -> None:
+        super().__init__(question, tr("Write backup"), parent)
+        self._run, self._writer, self._name, self._path = worker.run, writer, name, path
+        text = tr(
+            "Saving to {path}. Restoring the backup requires the passphrase and a recovery"
+            " code. The recovery code is shown only once, so have pen and paper ready."
+        )
+        self._intro = self.note(text.format(path=path))
+        self.passphrase = self.field(tr("Passphrase"), SecretField())
+        self._recovery = RecoveryCodeField()
+        self.code, self.written = self._recovery.code, self._recovery.written
+        self.form.addRow(self._recovery)
+        self.form.setRowVisible(self._recovery, False)
+        self._recovery.changed.connect(self.refresh)
+        self.setObjectName("backup_dialog")
+        self.passphrase.setObjectName("passphrase")
+
+    def is_complete(self) -> bool:
+        return (
+            self.is_filled_in() if self._recovery.isHidden() else self._recovery.is_confirmed()
+        )
+
+    def lacks(self) -> str:
+        return self._recovery.lacks()
+
+    def act(self) -> None:
+        """Handle the primary button, which is pressed twice.
+
+        The first press writes the backup. The second confirms the recovery code and closes the
+        dialog.
+        """
+        name, path = self._name, self._path
+        if self._recovery.has_code():
+            self._run(
+                partial(self._writer.confirm_backup, name, path), self.succeed, self._lost
+            )
+        else:
+            secret = self.passphrase.secret()
+            begin = partial(self._writer.begin_backup, name, secret, path)
+            self._run(begin, self._show, self.fail, (secret,))
+
+    def reject(self) -> None:
+        """Keep the dialog open until the recovery code is confirmed.
+
+        The recovery code is never shown again.
+        """
+        if self._recovery.has_code():
+            self.written.setFocus()
+        else:
+            super().reject()
+
+    def leave(self) -> None:
+        """Discard any unconfirmed backup and close the dialog.
+
+        A file that cannot be opened must not be mistaken for a backup.
+        """
+        if not self._recovery.has_code():
+            super().leave()
+            return
+
+        def discarded(_result: None) -> None:
+            self._recovery.clear()
+            self.reject()
+
+        discard = partial(self._writer.discard_backup, self._name, self._path)
+        self._run(discard, discarded, self._lost)
+
+    def _lost(self, error: ApproverError) -> None:
+        """Show an error after which the backup can no longer be confirmed."""
+        self._recovery.clear()  # the next click closes the dialog
+        self.fail(error)
+
+    def _show(self, code: Secret) -> None:
+        self.passphrase.clear()
+        self._recovery.show_code(code)
+        code.wipe()
+        self.go_on()
+        self._intro.hide()
+        self.form.setRowVisible(self.passphrase, False)
+        self.form.setRowVisible(self._recovery, True)
+        self.code.setFocus()
+        self.cancel.setText(tr("Discard backup"))
+        self.primary.setText(tr("I have written it down"))
+        self.refresh()
+
+
+class BackupSecretFields:
+    """The fields for the passphrase and the recovery code that open a backup."""
+
+    def __init__(self, dialog: TaskDialog) -> None:
+        self.passphrase = dialog.field(tr("Passphrase when the backup was made"), SecretField())
+        # do not clear the passphrase, since the recovery code may be at fault
+        dialog.passphrase_field = None
+        self.code = dialog.field(tr("Recovery code"), QLineEdit(maxLength=80))
+        set_property(self.code, "fixed", value=True)
+        self.code.setMinimumWidth(scaled(CODE_PX))
+
+    def focus_suspect(self, error: ApproverError) -> None:
+        """Focus the field that is probably mistyped if the backup could not be decrypted."""
+        if isinstance(error, WrongPassphraseError):
+            field = self.passphrase if is_code(Secret(self.code.text())) else self.code
+            field.setFocus()
+            field.selectAll()

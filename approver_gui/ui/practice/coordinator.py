@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The practice guide for both roles, which adds the coordinator's window."""
+
+from collections.abc import Callable
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
+from approver_gui.flows.practice.session import PracticeProgress, PracticeStage
+from approver_gui.settings import Settings
+from approver_gui.ui.approver.context import ApproverContext
+from approver_gui.ui.controls.blocks import show_button_icon
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import set_property
+from approver_gui.ui.coordinator.ceremony_parts import LiveView
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.controller import CoordinatorController
+from approver_gui.ui.coordinator.window import CoordinatorWindow
+from approver_gui.ui.practice.guide import PracticeGuide
+from approver_gui.ui.practice.lesson import LessonAction
+from approver_gui.ui.shell.window import BaseWindow
+
+
+class ClusterPracticeGuide(PracticeGuide):
+    """A practice guide that covers a complete ceremony, using both windows."""
+
+    session: ClusterPracticeSession
+
+    def __init__(
+        self,
+        session: ClusterPracticeSession,
+        approver: BaseWindow,
+        context: ApproverContext,
+        display: Settings,
+    ) -> None:
+        super().__init__(session, approver, context)
+        places, recognition = session.coordinator_places, session.recognition
+        self.coordinator = CoordinatorWindow()
+        # Without set-up ports, the window cannot reach AWS or create other clusters.
+        self._coordinating = CoordinatorContext(
+            places=places,
+            settings=display,
+            journal=recognition.journal,
+            keeper=recognition.keeper,
+            meeting=recognition,
+            made=SignatureStore(places.signatures_folder),
+            clock=session.clock,
+            open_hsm=session.open_hsm,
+        )
+        self._coordinating.connection = session.connection
+        session.attach(self._coordinating.flow)
+        self.controller = CoordinatorController(self.coordinator, self._coordinating)
+        self.controller.leave()  # closing needs no confirmation, because nothing real is lost
+        self.controller.ceremony.watch.choose(session.drive.at_coordinator)
+        self._shown_ceremony = ""
+        self._shown_request: object = None
+        self._add_banner(self.coordinator)
+        to_coordinator, to_approver = (banner.switch for banner in self.banners)
+        to_coordinator.setText(tr("Show the coordinator"))
+        to_coordinator.clicked.connect(lambda: self.turn_to(self.coordinator))
+        to_approver.setText(tr("Show the approver"))
+        to_approver.clicked.connect(lambda: self.turn_to(approver))
+
+    def _submit(
+        self,
+        job: Callable[[], PracticeProgress],
+        done: Callable[[PracticeProgress], None],
+        failed: Callable[[ApproverError], None],
+    ) -> None:
+        context = self._coordinating
+
+        def finished(progress: PracticeProgress) -> None:
+            if context.flow.state is context.state:
+                done(progress)
+            else:  # publish the state only if it has changed, to avoid needless rendering
+                context.do(lambda _flow: progress, done, failed)
+
+        context.worker.run(job, finished, failed)
+
+    def _show_progress(self, before: PracticeProgress) -> None:
+        super()._show_progress(before)
+        ceremony, request = self.session.ceremony, self.session.request
+        if (
+            request
+            and request is not self._shown_request
+            and not (ceremony and ceremony.is_live)
+        ):
+            self._shown_request = request
+            self.controller.show_request([request])
+        if ceremony and ceremony.id != self._shown_ceremony:
+            self._shown_ceremony = ceremony.id
+            if (batch := self.session.batch) and batch.has(ceremony):
+                self.controller.sign_together(batch)
+            self.controller.show_ceremony(ceremony.id)
+        self._demote_qr_buttons()
+        stage = self.progress.stage
+        is_coordinators = stage in (PracticeStage.COPY, PracticeStage.APPROVED)
+        if stage is not before.stage and (
+            is_coordinators or before.stage is PracticeStage.CARRY_REPLY
+        ):
+            self.controller.ceremony.watch.look_again()
+            self.turn_to(self.coordinator)
+
+    def _demote_qr_buttons(self) -> None:
+        """Show the QR code buttons as ordinary ones, because the lesson does not use them."""
+        if self.arrangement is None:
+            return
+        for view in self.controller.ceremony.findChildren(LiveView):
+            if view.show_code.property("role"):
+                set_property(view.show_code, "role", "")
+                show_button_icon(view.show_code, "qr")
+
+    def _perform(self, action: LessonAction | None) -> None:
+        if action is LessonAction.EXECUTE:
+            self._act(self.session.execute)
+        else:
+            super()._perform(action)

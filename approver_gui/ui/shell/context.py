@@ -1,0 +1,40 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The settings, folders and clock that all pages of a window share."""
+
+from collections.abc import Callable
+from datetime import datetime
+
+from PySide6.QtCore import QObject, Signal
+
+from approver_gui.errors import ApproverError
+from approver_gui.settings import AppFolders, Settings, save
+from approver_gui.ui.controls.worker import Worker
+
+
+class WindowContext(QObject):
+    """The folders, clock, settings and worker that a window's pages share."""
+
+    settings_changed = Signal()
+    trouble = Signal(object)  # an error that no page handles
+
+    def __init__(
+        self, places: AppFolders, settings: Settings, clock: Callable[[], datetime]
+    ) -> None:
+        super().__init__()
+        self.places, self.settings, self.clock = places, settings, clock
+        self.worker = Worker(self)
+        self._last_save_succeeded = True
+
+    def change_settings(self, settings: Settings) -> None:
+        """Apply and save new settings. Repeated save failures are reported only once."""
+        if settings == self.settings:
+            return
+        self.settings = settings
+        self.settings_changed.emit()
+        path = self.places.settings_file
+        self.worker.run(lambda: save(path, settings), lambda _none: self._keep(), self._keep)
+
+    def _keep(self, error: ApproverError | None = None) -> None:
+        if error and self._last_save_succeeded:
+            self.trouble.emit(error)
+        self._last_save_succeeded = error is None

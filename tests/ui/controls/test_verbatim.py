@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that signatures and commands in messages are never shortened."""
+
+import random
+
+import pytest
+from PySide6.QtWidgets import QApplication, QPushButton
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.ceremony.signatures import not_saved_error
+from approver_gui.hsm.connection_errors import not_started
+from approver_gui.keys.signatures import forms
+from approver_gui.text import say, verbatim
+from approver_gui.ui.controls.panels import MessageBar
+
+DISK_FULL = FileAccessError(say("Cannot write"), say("The disk is full."), say("Free space."))
+
+
+@pytest.mark.parametrize("size", [256, 512, 4627], ids=["RSA-2048", "RSA-4096", "ML-DSA-87"])
+def test_unsaved_signature_is_shown_and_copied_in_full(qtbot, size):
+    signature = forms(random.Random(size).randbytes(size), "rsa-pkcs")
+    error = not_saved_error(signature, DISK_FULL, None)
+    assert signature.base64 in str(error)
+    qtbot.addWidget(bar := MessageBar())
+    bar.show_trouble(error)
+    assert bar.full_text.toPlainText() == signature.base64
+    bar.findChild(QPushButton).click()
+    assert QApplication.clipboard().text() == signature.base64
+    bar.show_trouble(DISK_FULL)
+    assert not bar.full_text.isVisible()
+
+
+def test_error_hint_shows_a_long_command_in_full():
+    command = "ssh " + "-o Option=value " * 20 + "host"
+    assert str(not_started(say("It ended."), command).hint).endswith(command)
+
+
+def test_verbatim_keeps_braces_and_escapes_control_characters():
+    assert str(say("{text}").put(text=verbatim("${HOME}\x1b"))) == "${HOME}\\u{1b}"

@@ -1,0 +1,293 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the table of a payload's main list, its flagged rows and their ticks."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+
+import pytest
+from PySide6.QtCore import Qt
+
+from approver_gui.flows.approving.overview import operation_facts, overview
+from approver_gui.payloads.main_list import MainList
+from approver_gui.payloads.preview import (
+    MOST_NAMED,
+    PreviewSection,
+    RowFinding,
+    about_rows,
+    capped,
+    untrusted_texts,
+)
+from approver_gui.payloads.readers import build_preview
+from approver_gui.signing.checks import Verdict, doubt
+from approver_gui.text import say
+from approver_gui.tokens.sheet import ARGUMENTS
+from approver_gui.ui.controls.widgets import breakable
+from approver_gui.ui.payload.content_view import ContentView
+from tests.flows.approving.operation import Request, open_next
+from tests.flows.approving.test_draft_checks import LEAF, approve, open_draft
+from tests.flows.harness import ACKNOWLEDGED, Harness
+from tests.payloads.real_life import (
+    OTHER_IBAN,
+    SUPPLIERS,
+    Payment,
+    a_revocation_list,
+    payments,
+    to_be_signed,
+)
+from tests.pki.test_drafts import STRANGER, certificate, crl
+from tests.ui.findings import told
+
+
+def iban(number: int) -> str:
+    account = f"37040044{number:010}"
+    return f"DE{98 - int(f'{account}131400') % 97:02}{account}"
+
+
+def staff(count: int) -> list[Payment]:
+    return [(f"Person {n}", iban(n), f"{n * 50}.00", "EUR", "") for n in range(1, count + 1)]
+
+
+def as_csv(rows: Sequence[Payment]) -> bytes:
+    lines = (",".join(row[:4]) for row in rows)
+    return "\n".join(("Name,IBAN,Amount,Currency", *lines, "")).encode()
+
+
+def as_json(rows: Sequence[Payment]) -> bytes:
+    names = ("name", "iban", "amount", "currency")
+    entries = [dict(zip(names, row, strict=False)) for row in rows]
+    return json.dumps({"payments": entries}).encode()
+
+
+FORMATS = pytest.mark.parametrize("write", [payments, as_csv, as_json])
+
+
+@pytest.fixture
+def flow(tmp_path) -> Harness:
+    return Harness(tmp_path)
+
+
+@pytest.fixture
+def review(flow, show):
+    """Return a function that approves the earlier payloads and shows the last one."""
+
+    def show_last(*payloads: bytes) -> tuple[ContentView, list]:
+        for payload in payloads[:-1]:
+            flow.approve(open_next(flow, Request(payload, "earlier")), ACKNOWLEDGED)
+            flow.clock.move(seconds=1)
+        opened = open_next(flow, Request(payloads[-1], "current"))
+        warnings = [item for item in opened.findings if item.verdict is Verdict.DOUBT]
+        view = show(ContentView())
+        view.resize(800, 500)
+        view.show_content(opened.enclosed, warnings)
+        return view, warnings
+
+    return show_last
+
+
+def column(view: ContentView, title: str) -> list[str]:
+    model = view.table.rows
+    (at,) = (at for at, item in enumerate(model.columns) if item.title.startswith(title))
+    return [model.shown(position, at) for position in range(model.rowCount())]
+
+
+@FORMATS
+def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(review, write):
+    now = staff(5)
+    now[0] = (*now[0][:2], "60.00", "EUR", "")
+    now[1] = (*now[1][:2], "101.00", "EUR", "")
+    now[2] = (*now[2][:2], "15000.00", "EUR", "")
+    now[3] = (now[3][0], OTHER_IBAN, "201.00", "EUR", "")
+    view, warnings = review(write(staff(4)), write(now))
+    assert column(view, "Payee") == [f"Person {number}" for number in (4, 3, 5, 1, 2)]
+    assert column(view, "Change") == [
+        *("Account changed", "Unusually high", "New payee", "+10.00", "+1.00")
+    ]
+    assert column(view, "Usual") == ["200.00", "150.00", "\u2013", "50.00", "100.00"]
+    assert column(view, "Account")[0] == "NL91 ABNA 0417 1643 00"
+    assert list(view.row_warnings) == warnings
+    view.table.selectRow(0)
+    assert "Do not rely on the coordinator" in view.row_detail.view.toPlainText()
+
+
+def test_unflagged_rows_are_ordered_by_their_difference_from_the_usual_amount(review):
+    now = staff(4)
+    now[1] = (*now[1][:2], "101.00", "EUR", "")
+    now[3] = (*now[3][:2], "170.00", "EUR", "")
+    now[0], now[2] = (*now[0][:2], "50.50", "EUR", ""), (*now[2][:2], "150.10", "EUR", "")
+    view, _warnings = review(payments(staff(4)), payments(now))
+    assert column(view, "Payee") == [f"Person {number}" for number in (4, 2, 1, 3)]
+    view.table.selectRow(0)
+    assert "Usual amount: 200.00" in view.row_detail.view.toPlainText()
+
+
+@pytest.mark.parametrize("account", ["NL91ABNA0417164300", "NL91 ABNA 0417 1643 00"])
+def test_account_in_a_message_is_grouped_and_cannot_wrap(account):
+    shown = breakable(f"Pay {account}.")
+    assert shown == "Pay " + "NL91 ABNA 0417 1643 00.".replace(" ", "\u00a0")
+    assert "\u00a0" not in breakable("NL91ABNA0417164300.xml")
+
+
+def test_changed_bank_is_flagged_on_its_row_with_advice(review):
+    def listed(bic: str, cents: int) -> bytes:
+        rows = f"Ann,{iban(1)},5.{cents},COBADEFFXXX\nBob,{iban(2)},6.{cents},{bic}\n"
+        return f"Name,IBAN,Amount,BIC\n{rows}".encode()
+
+    view, (warning,) = review(listed("COBADEFFXXX", 10), listed("DEUTDEFFXXX", 20))
+    assert column(view, "Change") == ["Bank or routing changed", "+0.10"]
+    assert view.row_warnings == (warning,)
+    assert "Do not rely on the coordinator" in str(warning.words)
+
+
+def test_comparison_columns_are_hidden_if_there_are_no_earlier_payments(review):
+    view, _warnings = review(payments(SUPPLIERS))
+    assert not {"Change", "Usual"} & {item.title for item in view.table.rows.columns}
+    assert "no earlier payments to compare these with" in told(view)
+    assert view.is_accepted
+    assert not view.acknowledgement()
+
+
+@FORMATS
+def test_every_flagged_row_must_be_ticked_even_if_the_warnings_name_only_five_rows(
+    review, qtbot, write
+):
+    count = MOST_NAMED + 3
+    raised = [(*row[:2], "90000.00", "EUR", "") for row in staff(count)]
+    view, warnings = review(write(staff(count + 1)), write([*raised, staff(count + 1)[-1]]))
+    table = view.table
+    assert (view.flagged_count, list(view.row_warnings)) == (count, warnings)
+    tick = table.visualRect(table.rows.index(0, 0)).center()
+    qtbot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=tick)
+    for _row in range(count - 1):
+        assert not view.is_accepted
+        qtbot.keyClick(table, Qt.Key.Key_Down)
+        qtbot.keyClick(table, Qt.Key.Key_Space)
+    assert view.is_accepted
+    assert "8 (numbers 1, 2, 3" in view.acknowledgement()
+    qtbot.keyClick(table, Qt.Key.Key_Space)
+    assert not view.is_accepted
+
+
+def test_ticking_rows_does_not_accept_a_warning_about_the_whole_file(review):
+    view, warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]], told="1.00"))
+    assert column(view, "Finding") == ["Duplicate", "Duplicate", "", ""]
+    (other,) = (item for item in warnings if item not in view.row_warnings)
+    assert "Control sum mismatch" in str(other.words)
+
+
+def test_row_with_an_unreadable_amount_has_a_warning_that_ticking_cannot_accept(review):
+    view, warnings = review(as_csv([*staff(4), ("Eve", OTHER_IBAN, "12x", "EUR", "")]))
+    assert column(view, "Finding")[0] == "Amount unreadable"
+    assert warnings
+    assert (view.row_warnings, view.flagged_count) == ((), 0)
+
+
+def test_warning_summary_is_not_row_specific_if_it_includes_a_general_warning():
+    tied = [about_rows(say("a"), say("b"), [number]) for number in range(MOST_NAMED + 1)]
+    summary = doubt("S9", capped([*tied, *[say("c")] * (MOST_NAMED + 1)])[-1]).words
+    assert isinstance(summary, RowFinding)
+    assert ([mark.number for mark in summary.marks], summary.is_only_about_rows) == ([5], False)
+
+
+def test_ticked_rows_are_cleared_when_another_payload_is_shown(review, flow):
+    view, _warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]]))
+    view.table.rows.toggle(0)
+    opened = open_next(flow, Request(payments([*SUPPLIERS, SUPPLIERS[1], *staff(1)])))
+    view.show_content(opened.enclosed, opened.findings)
+    assert (view.flagged_count, view.ticked_count) == (2, 0)
+
+
+def test_list_can_be_sorted_searched_and_filtered(review):
+    view, _warnings = review(payments(staff(29)), payments(staff(30)))
+    amount = [item.kind for item in view.table.rows.columns].index("amount")
+    view.table.horizontalHeader().setSortIndicator(amount, Qt.SortOrder.DescendingOrder)
+    assert column(view, "Amount")[:3] == ["1,500.00", "1,450.00", "1,400.00"]
+    view.search.setText(iban(7)[:4].lower() + " " + iban(7)[4:])
+    assert column(view, "Payee") == ["Person 7"]
+    assert "Matching rows: 1 of 30" in told(view)
+    view.search.clear()
+    view.flagged_rows.click()
+    assert (view.flagged_rows.text(), column(view, "Payee")) == ("Flagged 1", ["Person 30"])
+
+
+def test_csv_total_row_is_left_out_of_the_payment_list_but_available_in_the_details(review):
+    view, _warnings = review(as_csv(staff(3)) + b"Total,,300.00,EUR\n")
+    assert len(column(view, "Payee")) == 3
+    view.details.click()
+    assert "Table" in told(view.sections)
+
+
+def test_crl_is_shown_as_a_table_and_a_certificate_as_sections(review):
+    assert column(review(a_revocation_list(7, 8))[0], "Serial number")
+    view, _warnings = review(to_be_signed())
+    assert view.table is None
+    assert view.sections.isVisible()
+
+
+def test_overview_shows_the_total_and_its_difference_from_the_previous_file(flow):
+    flow.approve(open_next(flow, Request(payments(staff(2)), "may.xml")), ACKNOWLEDGED)
+    summary = overview(open_next(flow, Request(payments(staff(3)), "june.xml")).enclosed)
+    assert [str(text) for text in (summary.kicker, summary.headline, summary.detail)] == [
+        "Sign payment file \u00b7 june.xml",
+        "EUR 300.00",
+        "3 payments \u00b7 150.00 more than may.xml",
+    ]
+    assert "DE89 3704 0044 0532 0130 00" in summary.facts[0].values
+
+
+@pytest.mark.parametrize("operation", sorted(ARGUMENTS.keys() - {"sign", "sign-transaction"}))
+def test_operation_without_a_payload_shows_every_argument(flow, show, operation):
+    enclosed = open_next(flow, Request(b"text")).enclosed
+    arguments = tuple((name, f"x{at}") for at, name in enumerate(ARGUMENTS[operation]))
+    sheet = replace(enclosed.file.sheet, operation=operation, arguments=arguments, payload=None)
+    enclosed = replace(enclosed, file=replace(enclosed.file, sheet=sheet), picture=None)
+    view = show(ContentView())
+    view.show_content(enclosed)
+    assert "x" in str(overview(enclosed).headline)
+    assert operation_facts(enclosed)
+    assert all(value in told(view) for _name, value in arguments)
+
+
+@pytest.mark.parametrize(
+    "payload",
+    [
+        payments(SUPPLIERS),
+        as_json(SUPPLIERS),
+        as_csv(staff(3)) + b"Total,,300.00,EUR\n",
+        b"a,b,c\n1,2,3\n4,5,6\n",
+        a_revocation_list(7, 8),
+        to_be_signed(),
+    ],
+    ids=["pain.001", "json", "csv with total", "other csv", "crl", "certificate"],
+)
+def test_main_list_and_other_sections_contain_every_value(payload):
+    def values(sections: Sequence[PreviewSection]) -> set[str]:
+        parts = (
+            (part.rows, part.columns, part.lines, part.other_fields, part.text)
+            for part in sections
+        )
+        return {*untrusted_texts(tuple(parts))} - {""}
+
+    preview = build_preview(payload)
+    entries = MainList(preview)
+    in_list = untrusted_texts(tuple(tuple(entries.fields(row)) for row in range(len(entries))))
+    assert {*in_list, *values(entries.other_sections)} >= values(preview.parts)
+
+
+def test_crl_rows_name_the_certificates_approved_on_this_computer(flow, show):
+    approve(flow, certificate(LEAF, subject="pay.example.com", key=STRANGER))
+    view = show(ContentView())
+    view.show_content(open_draft(flow, crl(1, [1, 6])).enclosed)
+    assert column(view, "Subject") == ["pay.example.com", "-"]
+
+
+def test_narrow_table_shows_account_and_previous_amount_on_a_second_line(review, qtbot):
+    changed = [(*row[:2], "9000.00", *row[3:]) for row in staff(3)]
+    view, _warnings = review(payments(staff(3)), payments(changed))
+    view.resize(560, 400)
+    model = view.table.rows
+    qtbot.waitUntil(lambda: model.is_stacked)
+    visible = [at for at in range(model.columnCount()) if not view.table.isColumnHidden(at)]
+    cells = [model.index(0, at).data() for at in visible]
+    assert f"Person 1\n{model.entries.account(0)}" in cells
+    assert "9,000.00\nusually 50.00" in cells
