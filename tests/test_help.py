@@ -186,4 +186,4 @@ def test_german_guide_quotes_translations_of_same_labels(page):
 
 
 def test_label_scanner_finds_known_labels_in_the_approver_guide():
-    assert {"New key...", "Archive journal..."} <= quoted("approver.md")
+    assert {"New key...", "Close without receipt..."} <= quoted("approver.md")

@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that the page of file locations lists exactly the paths that the program uses."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from approver_gui.flows.ceremony import rejection_store
+from approver_gui.flows.ceremony.request_store import RequestStore
+from approver_gui.flows.setup.plan_draft import plans_folder
+from approver_gui.settings import AppFolders
+
+ROOT = Path(__file__).parents[1]
+
+
+def used_paths(home: Path) -> set[str]:
+    """Return the top-level files and folders of both roles, relative to ``home``."""
+    folders = AppFolders.under(home)
+    names = (name for name in vars(AppFolders) if name.endswith(("_file", "_folder")))
+    paths = [getattr(folders, name) for name in names]
+    paths += [RequestStore.of(folders).folder, plans_folder(folders)]
+    # These stores derive their folders from the journal's path.
+    siblings = [rejection_store.FOLDER]
+    for source in (ROOT / "approver_gui/flows/approving").glob("*.py"):
+        siblings += re.findall(r'\.with_name\("([a-z-]+)"\)', source.read_text("utf-8"))
+    paths += map(folders.journal_file.with_name, siblings)
+    return {path.relative_to(home).as_posix() for path in paths}
+
+
+@pytest.mark.parametrize("page", ["files.md", "files.de.md"])
+def test_page_lists_every_path_and_no_other(page, tmp_path):
+    text = (ROOT / "resources/help" / page).read_text("utf-8")
+    listed = re.findall(r"`((?:config|data|state)/[\w.-]+)/?`", text)
+    assert set(listed) == used_paths(tmp_path)
