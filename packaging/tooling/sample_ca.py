@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Writes a root CA's folder for the screenshots. Its key is discarded."""
+"""Writes a root CA's folder and a CSR for the screenshots. Their keys are discarded."""
 
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -54,6 +54,15 @@ def write_ca_folder(folder: Path, now: datetime) -> None:
         .add_revoked_certificate(entry.revocation_date(published).build())
     )
     (folder / "crl-3.pem").write_bytes(crl.sign(root_key, SHA256()).public_bytes(Encoding.PEM))
+
+
+def write_csr(path: Path) -> None:
+    """Write a CSR for the host that the file is named after."""
+    names = x509.SubjectAlternativeName([x509.DNSName(path.stem)])
+    builder = x509.CertificateSigningRequestBuilder(_subject(path.stem))
+    key = ec.generate_private_key(ec.SECP256R1())
+    csr = builder.add_extension(names, critical=False).sign(key, SHA256())
+    path.write_bytes(csr.public_bytes(Encoding.PEM))
 
 
 def _subject(common_name: str) -> x509.Name:

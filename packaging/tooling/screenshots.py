@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Takes screenshots of both windows during a ceremony on the practice cluster.
 
-Without --out, it replaces the README's screenshots. With --out, it saves every screen as
-NAME-SIZE-SCHEME.png, in each of the given sizes and colour schemes.
+Without --out, it replaces the guides' screenshots in every language. With --out, it saves
+every screen as NAME-SIZE-SCHEME.png, in each of the given sizes and colour schemes.
 """
 
 import argparse
 import re
+import secrets
+import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Sequence
@@ -18,8 +20,10 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
-from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QWidget
-from tooling.sample_ca import write_ca_folder
+from PySide6.QtGui import QImage, QImageWriter
+from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QMainWindow, QWidget
+from tooling.palette import with_small_palette
+from tooling.sample_ca import write_ca_folder, write_csr
 from tooling.sample_operation import add_token, supplier_payment, write_operation
 
 from approver_gui import dependencies
@@ -38,6 +42,7 @@ from approver_gui.tokens.voters import CRYPTO_USER
 from approver_gui.translations import resources
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
+from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.approver.window import ApproverController, MainWindow
 from approver_gui.ui.controls.theme import (
     install_translations,
@@ -45,42 +50,49 @@ from approver_gui.ui.controls.theme import (
     set_text_size,
     translate,
 )
+from approver_gui.ui.coordinator.certificate_dialogs import IssueCertificateDialog
 from approver_gui.ui.coordinator.controller import CEREMONY, CERTIFICATES, CLUSTER, SETUP
 from approver_gui.ui.practice.coordinator import ClusterPracticeGuide
 from approver_gui.ui.rehearsal.drivers import CoordinatorDriver
 from approver_gui.ui.rehearsal.window_driver import WindowDriver, dispose, offscreen_app
 
-PICTURES = Path(__file__).resolve().parents[1] / "pictures"
-README_SIZE = (1120, 700)
-README_SCHEMES = {
-    "inbox": "light",
-    "review": "light",
-    "confirmation": "light",
-    "ceremony": "light",
-    "plan": "light",
-    "certificates": "light",
-    "welcome": "dark",
-    "quorum": "dark",
-    "operation": "dark",
-    "request": "dark",
-    "executed": "dark",
-    "receipt": "dark",
-    "stop": "dark",
-    "cluster": "dark",
+PICTURES = Path(__file__).resolve().parents[2] / "resources" / "help" / "pictures"
+LANGUAGES = ("en", "de")
+DEFAULT_SIZE = (1120, 700)
+GUIDE_WIDTH = 1024
+GUIDE_HEIGHTS = {
+    "new-key": 0,
+    "inbox": 640,
+    "review": 660,
+    "confirmation": 640,
+    "receipt": 560,
+    "operation": 660,
+    "request": 600,
+    "ceremony": 640,
+    "executed": 600,
+    "issue-certificate": 0,
+    "certificates": 640,
+    "plan": 700,
+    "progress": 640,
 }
-"""The screens that the README shows, each with its colour scheme."""
+"""The screens that the guides show, each with its window's height. Dialogs keep their size."""
+FOLDER_PREFIX = "approver-screenshots-"
 SAMPLE_TIME = datetime(2023, 2, 11, 2, 3, 21, tzinfo=UTC)
 """Two minutes after the bundled sample token was issued."""
-NOTE = "Payroll confirmed the bonus and the new employee by phone."
+NOTES = {
+    "en": "Payroll confirmed the bonus and the new employee by phone.",
+    "de": "Die Personalabteilung hat den Bonus und die Neueinstellung telefonisch best\u00e4tigt.",
+}
 
 Size = tuple[int, int]
 
 
 @dataclass(frozen=True, slots=True)
 class Camera:
-    """Saves screenshots. If ``out`` is None, it saves only those that the README shows."""
+    """Saves screenshots. If ``out`` is None, it saves only those that the guides show."""
 
     driver: WindowDriver
+    language: str
     out: Path | None
     sizes: Sequence[Size]
     schemes: Sequence[str]
@@ -90,15 +102,24 @@ class Camera:
         if self.only and name not in self.only:
             return
         if self.out is None:
-            if scheme := README_SCHEMES.get(name):
-                self._save(window, README_SIZE, scheme, PICTURES / f"{name}.png")
+            if name in GUIDE_HEIGHTS:
+                self._save_for_guides(name, window)
             return
         for scheme in self.schemes:
             for width, height in self.sizes:
-                path = self.out / f"{name}-{width}x{height}-{scheme}.png"
-                self._save(window, (width, height), scheme, path)
+                image = self._grab(window, (width, height), scheme)
+                _save(image, self.out / f"{name}-{width}x{height}-{scheme}.png")
 
-    def _save(self, window: QWidget, size: Size, scheme: str, path: Path) -> None:
+    def _save_for_guides(self, name: str, window: QWidget) -> None:
+        """Save a small image of a window without its menu bar."""
+        image = self._grab(window, (GUIDE_WIDTH, GUIDE_HEIGHTS[name]), "light")
+        if text := _temporary_path_in(window):
+            sys.exit(f"The screen {name} shows a temporary path: {text}")
+        if isinstance(window, QMainWindow):
+            image = image.copy(image.rect().adjusted(0, window.menuBar().height(), 0, 0))
+        _save(with_small_palette(image), PICTURES / self.language / f"{name}.png")
+
+    def _grab(self, window: QWidget, size: Size, scheme: str) -> QImage:
         set_appearance(self.driver.app, scheme)
         if not isinstance(window, QDialog):
             window.resize(*size)
@@ -106,8 +127,23 @@ class Camera:
             focused.clearFocus()
         self.driver.settle(window)
         self.driver.look()
-        if not window.grab().save(str(path)):
-            sys.exit(f"Cannot write {path}")
+        return window.grab().toImage()
+
+
+def _save(image: QImage, path: Path) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    writer = QImageWriter(str(path))
+    writer.setCompression(100)
+    if not writer.write(image):
+        sys.exit(f"Cannot write {path}: {writer.errorString()}")
+
+
+def _temporary_path_in(window: QWidget) -> str | None:
+    """Return the first visible text that names the temporary folder, or None."""
+    visible = (widget for widget in window.findChildren(QWidget) if widget.isVisible())
+    texts = (str(widget.property(name)) for widget in visible for name in ("text", "currentText"))
+    parts = (FOLDER_PREFIX, tempfile.gettempdir())
+    return next((text for text in texts if any(part in text for part in parts)), None)
 
 
 class LockedKeyGuide(ClusterPracticeGuide):
@@ -147,7 +183,7 @@ def _open_approver(
 
 
 def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
-    """Show the welcome page, then a token whose metadata contradicts its signed data."""
+    """Show the welcome page, a token that contradicts its metadata, and a new key."""
     places = AppFolders.under(folder / "newcomer")
     journal = Journal(places.journal_file, _now)
     store = KeyStore(places.keys_folder, no_keyring, _now)
@@ -167,11 +203,21 @@ def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
     window.open_files([edited])
     camera.driver.wait(lambda: isinstance(controller.approve.state, TokenOpened), "the token")
     camera.take("stop", window)
+    controller.at_keys().make_key()
+    dialog, passphrase = camera.driver.dialog(window, NewKeyDialog), secrets.token_urlsafe()
+    dialog.name.setText("alex")
+    dialog.passphrase.first.setText(passphrase)
+    dialog.passphrase.again.setText(passphrase)
+    dialog.alone.setChecked(True)
+    dialog.primary.click()
+    steps = camera.driver.dialog(window, NewKeyStepsDialog)
+    camera.take("new-key", steps)
+    steps.close()
     dispose(window)
 
 
 def show_plan(camera: Camera, folder: Path) -> None:
-    """Show the Plan page for a rehearsal with two admins and three crypto users."""
+    """Plan a rehearsal with two admins and three crypto users, and run it to its first stop."""
     home = folder / "planner"
     ports = dependencies.setup_ports(AppFolders.under(home), dependencies.real_ports())
     coordinator = CoordinatorDriver(
@@ -186,6 +232,11 @@ def show_plan(camera: Camera, folder: Path) -> None:
         draft = draft.with_person(name, Role.CRYPTO_USER)
     setup.plan.show_draft(replace(draft, cluster_file="rehearsal.cluster"))
     camera.take("plan", coordinator.window)
+    cluster_file = str(home / "rehearsal.cluster")
+    setup.plan.started.emit(replace(draft, cluster_file=cluster_file).plan())
+    camera.driver.wait(lambda: setup.controller.stop, "the first stop of the set-up")
+    camera.driver.settle(coordinator.context)
+    camera.take("progress", coordinator.window)
     coordinator.close()
 
 
@@ -228,7 +279,7 @@ class CeremonyTour:
             content.ticks_changed.emit()
         self.page.review.approve.click()
         dialog = self.driver.dialog(self.approver, ApproveDialog)
-        dialog.own_note.setText(NOTE)
+        dialog.own_note.setText(NOTES[self.camera.language])
         dialog.passphrase.setText(self.passphrase)
         self.camera.take("accept", dialog)
         dialog.primary.click()
@@ -269,7 +320,7 @@ class CeremonyTour:
             for days, (name, data) in enumerate(payloads)
         )
         user, flow = self.session.user, self.session.user.flow
-        decision = Decision(user.name, user.name, CRYPTO_USER, NOTE)
+        decision = Decision(user.name, user.name, CRYPTO_USER, NOTES[self.camera.language])
         for path in (add_token(approved, now), accepted):
             opened = flow.open(path)
             signed = flow.approve(opened, decision, user.passphrase(), keep_unlocked=False)
@@ -290,6 +341,7 @@ class CeremonyTour:
         self._wait(lambda: controller.certificates.ca)
         controller.certificates.issued.view.choose(0)
         self.camera.take("certificates", self.coordinator)
+        self._show_certificate_form()
         payload = self.session.folder / file.name
         payload.write_bytes(file.data)
         controller.turn_to(CEREMONY)
@@ -297,6 +349,18 @@ class CeremonyTour:
         controller.operation.take_files([payload])
         self.driver.settle(self.coordinator)
         self.camera.take("operation", self.coordinator)
+
+    def _show_certificate_form(self) -> None:
+        write_csr(csr := self.session.folder / "portal.example.com.csr")
+        self._click(self.guide.controller.certificates.issue)
+        dialog = self.driver.dialog(self.coordinator, IssueCertificateDialog)
+        dialog.key.setCurrentIndex(0)
+        dialog.file.take(csr)
+        self._wait(dialog.subject.text)
+        dialog.kind.setCurrentIndex(0)
+        dialog.crl_url.setText("http://pki.example.com/root.crl")
+        self.camera.take("issue-certificate", dialog)
+        dialog.done(QDialog.DialogCode.Rejected)
 
     def close(self) -> None:
         self.guide.stop()
@@ -343,25 +407,28 @@ def main() -> int:
     parser.add_argument("--out", type=Path, metavar="DIR", help="save every screen in DIR")
     parser.add_argument("--size", type=window_size, nargs="+", metavar="WIDTHxHEIGHT")
     parser.add_argument("--schemes", nargs="+", choices=("light", "dark"))
-    parser.add_argument("--language", choices=("en", "de"))
+    parser.add_argument("--language", choices=LANGUAGES)
     parser.add_argument("--text-size", type=int, metavar="PERCENT")
     parser.add_argument("--only", nargs="+", default=(), metavar="NAME", help="screens to save")
     options = parser.parse_args()
-    if options.out:
-        options.out.mkdir(parents=True, exist_ok=True)
-    elif options.size or options.schemes or options.language or options.text_size:
-        parser.error("--size, --schemes, --language and --text-size require --out")
+    if not options.out:
+        if options.size or options.schemes or options.text_size:
+            parser.error("--size, --schemes and --text-size require --out")
+        if not options.language:  # one process each, because the language is set at start-up
+            command = (sys.executable, __file__, *sys.argv[1:], "--language")
+            runs = (subprocess.run((*command, code), check=False) for code in LANGUAGES)
+            return int(any(run.returncode for run in runs))
     settings = Settings(language=options.language or "en", text_size=options.text_size or 100)
     app = offscreen_app()
     install_translations(app, settings.language)
     set_text_size(app, settings.text_size)
-    sizes, schemes = options.size or [README_SIZE], options.schemes or ["light", "dark"]
-    camera = Camera(WindowDriver(app), options.out, sizes, schemes, options.only)
-    with tempfile.TemporaryDirectory(prefix="approver-screenshots-") as folder:
+    sizes, schemes = options.size or [DEFAULT_SIZE], options.schemes or ["light", "dark"]
+    camera = Camera(WindowDriver(app), settings.language, options.out, sizes, schemes, options.only)
+    with tempfile.TemporaryDirectory(prefix=FOLDER_PREFIX) as folder:
         show_welcome(camera, Path(folder), settings)
         show_plan(camera, Path(folder))
         show_ceremony(camera, Path(folder), settings)
-    print(f"Screenshots: {options.out or PICTURES}")
+    print(f"Screenshots: {options.out or PICTURES / settings.language}")
     return 0
 
 
