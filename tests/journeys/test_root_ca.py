@@ -222,9 +222,9 @@ def _working_folder(tmp_path, monkeypatch):
     Path("release.txt").write_bytes(b"Release 1.0\n")
 
 
-START = ("Export the public key", "Create the root certificate")
-ISSUE = ("Issue an intermediate certificate", "Publish the first CRL")
-REVOKE = ("Revoke a certificate", "The record")
+START = ("Export the public key", "Create the root with commands")
+ISSUE = ("Issue a certificate with commands", "Publish a CRL with commands")
+REVOKE = ("Revoke with commands", "The record")
 FINISH, CMS = "Create the result from a receipt", "Sign a file with CMS"
 
 
