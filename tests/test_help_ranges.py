@@ -33,7 +33,9 @@ def outdated_ranges(text: str, check_ids: set[str]) -> list[str]:
 @pytest.mark.parametrize("path", DOCUMENTS, ids=lambda path: str(path.relative_to(ROOT)))
 def test_ranges_match_the_check_ids_in_the_program(path, check_ids):
     # A guide has a heading for each check, which must not hide a range that is too short.
-    text = re.sub(r"^(#+|\|) [A-Z]\d+(:| \|(?!.*\.py))", "", path.read_text("utf-8"), flags=re.M)
+    text = re.sub(
+        r"^(#+|\|) [A-Z]\d+(:| \|(?!.*\.py))", "", path.read_text("utf-8"), flags=re.M
+    )
     assert not outdated_ranges(text, check_ids)
 
 

@@ -239,7 +239,7 @@ def guides(language: str) -> Iterator[tuple[str, str]]:
     for path in (ROOT / "README.md", *sorted(ROOT.glob("resources/help/**/*.md"))):
         if path.name.endswith(".de.md") == (language == "de"):
             text = re.sub(r"^    .*$|`[^`]*`", "`", path.read_text("utf-8"), flags=re.MULTILINE)
-            yield path.name, text.replace("**", "")
+            yield path.name, text.replace("**", "").replace("\n> ", "\n")
 
 
 @pytest.mark.parametrize("texts", [messages, guides])
