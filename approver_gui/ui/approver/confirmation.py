@@ -85,10 +85,12 @@ class ConfirmedToken(QWidget):
             inside.setAlignment(Qt.AlignmentFlag.AlignTop)
         layout.addWidget(TurningRow(self.decoded, self.words, narrowest=220))
         if (repeat := opened.repeat_warning) and not is_alone:
-            layout.addWidget(MessagePanel("doubt", words=translate(repeat.words)))
+            panel = MessagePanel("doubt", words=translate(repeat.words))
+            layout.addWidget(panel.link_checks([repeat.check_id]))
         if notes := prominent_notes(opened):
             text = "\n".join(translate(finding.words) for finding in notes)
-            layout.addWidget(MessagePanel("note", words=text))
+            panel = MessagePanel("note", words=text)
+            layout.addWidget(panel.link_checks(finding.check_id for finding in notes))
         if review.note:
             note = CaptionedValue(tr("Your note"), review.note)
             note.value.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -248,6 +250,7 @@ class ConfirmationView(QWidget):
         if count > len(tokens):
             text += "\n" + tr("Your approval allows {count} signatures.").format(count=count)
         self.banner.tell(text, "doubt" if repeats else "good", title)
+        self.banner.link_checks(repeat.check_id for repeat in repeats)
 
     # --- Approving ---
 

@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdi
 from approver_gui.errors import ApproverError, WrongPassphraseError
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel, badge_of_window
+from approver_gui.ui.controls.help_links import add_help_key
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     hbox,
@@ -46,10 +47,14 @@ _OPTIONAL = "approver_optional"
 class PlainDialog(QDialog):
     """A dialog that is deleted when closed and whose size scales with the font."""
 
+    has_help_key = True
+
     def __init__(self, title: str, parent: QWidget | None, *size: int) -> None:
         super().__init__(parent)
         self.setWindowTitle(title)
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        if self.has_help_key:
+            add_help_key(self)
         if size:
             self.resize(opening_size(self, *size))
 

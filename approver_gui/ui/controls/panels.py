@@ -2,8 +2,9 @@
 """Framed panels for messages, results, errors and dropped files."""
 
 import traceback
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
+from typing import Self
 
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QDragEnterEvent, QDragLeaveEvent, QDropEvent, QMoveEvent, QShowEvent
@@ -19,6 +20,7 @@ from PySide6.QtWidgets import (
 from approver_gui.errors import exception_chain
 from approver_gui.signing.messages import ApproverError, safe_text
 from approver_gui.text import MAX_SHOWN_CHARACTERS, verbatim_values
+from approver_gui.ui.controls.help_links import CheckLinks, add_help_key
 from approver_gui.ui.controls.layouts import clear, hbox, marked, vbox
 from approver_gui.ui.controls.page_stack import PINNED, enclosing_scroll_area
 from approver_gui.ui.controls.theme import tr, translate
@@ -110,6 +112,8 @@ class MessagePanel(Panel):
         if not acts:  # with buttons, the text and the icon are centred vertically
             line.setAlignment(self._mark, Qt.AlignmentFlag.AlignTop)
         self.setLayout(line)
+        self._line = line
+        self._check_links: CheckLinks | None = None
         self._set_message(words)
         if not words:
             self.hide()
@@ -122,6 +126,14 @@ class MessagePanel(Panel):
             self._caption.tell(caption)
         self._set_message(words)
         self.setVisible(bool(words))
+
+    def link_checks(self, check_ids: Iterable[str]) -> Self:
+        """Show links to the checks whose findings the panel reports, and return the panel."""
+        if self._check_links is None:
+            self._check_links = CheckLinks(self)
+            self._line.insertWidget(2, self._check_links, 0, Qt.AlignmentFlag.AlignTop)
+        self._check_links.show_checks(check_ids)
+        return self
 
     def _set_message(self, message: str) -> None:
         self.words.show_text(message)
@@ -227,6 +239,7 @@ def _open_box(
     message_box.setInformativeText(message)
     if details:
         message_box.setDetailedText(details)
+    add_help_key(message_box)
     message_box.open()
     return message_box
 

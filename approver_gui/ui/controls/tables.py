@@ -28,6 +28,7 @@ from PySide6.QtGui import (
     QFont,
     QFontMetrics,
     QIcon,
+    QKeyEvent,
     QKeySequence,
     QResizeEvent,
 )
@@ -49,12 +50,14 @@ from approver_gui.text import safe_text
 from approver_gui.tokens.findings import VERDICT_LABELS, sort_by_severity
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.fields import AT_A_GLANCE, FilterField
+from approver_gui.ui.controls.help_links import ask_for_help
 from approver_gui.ui.controls.layouts import hbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessageBar
 from approver_gui.ui.controls.theme import (
     MARK_PX,
     colour_of,
+    colours,
     drawn,
     fixed_font,
     mark,
@@ -69,6 +72,7 @@ from approver_gui.ui.controls.widgets import (
     button,
     button_words,
     copy_text,
+    is_enter,
     plain_tip,
     set_property,
     text_view,
@@ -225,6 +229,7 @@ class Table(QTableView, Generic[R]):
         self._needed: Sequence[int] = ()
         self._measured: Sequence[R] | None = None
         self._row = row
+        self._check_id: Callable[[R], str] | None = None
         self._heights: Sequence[int] = ()
         self._available_width = self._count = 0
         # the columns do not fit at their minimum widths and need a scroll bar
@@ -325,6 +330,29 @@ class Table(QTableView, Generic[R]):
         at = self.currentIndex().row()
         return self.rows.rows[at] if at >= 0 else None
 
+    def link_checks(self, check_id: Callable[[R], str], column: int) -> None:
+        """Open a row's check in the help on Enter, a double click or a click in ``column``."""
+        self._check_id = check_id
+        self.setAccessibleDescription(tr("Press Enter to read about the selected check."))
+        self.activated.connect(self._explain_check)
+        self.clicked.connect(lambda index: index.column() == column and self._explain_check())
+
+    def current_check_id(self) -> str:
+        """Return the check ID of the current row, or "" if it has none."""
+        row = self.current()
+        return self._check_id(row) if self._check_id and row is not None else ""
+
+    def _explain_check(self) -> None:
+        if check_id := self.current_check_id():
+            ask_for_help(self, check_id)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Keep Enter on a finding from also reaching the dialog or page."""
+        if is_enter(event) and self.current_check_id():
+            self._explain_check()
+        else:
+            super().keyPressEvent(event)
+
     def on_row_changed(self, callback: Callable[[], None]) -> None:
         self.selectionModel().currentRowChanged.connect(lambda *_rows: callback())
 
@@ -419,6 +447,13 @@ def _at_least(widths: Sequence[int], least: Sequence[int], room: int) -> list[in
     return [minimum + extra * kept // max(total, 1) for minimum, extra in pairs]
 
 
+def check_column(check_id: Callable[[R], str]) -> Column[R]:
+    """Return a column that shows check IDs as links. See :meth:`Table.link_checks`."""
+    font = fixed_font()
+    font.setUnderline(True)
+    return Column(tr("Check"), check_id, colour=lambda _row: colours().accent, font=font)
+
+
 class FindingsTable(Table[Finding]):
     """A table of check results, most severe first."""
 
@@ -435,11 +470,12 @@ class FindingsTable(Table[Finding]):
                     colour_of(finding.mark),
                 ),
             ),
-            Column(tr("Check"), lambda finding: finding.check_id, font=fixed_font()),
+            check_column(lambda finding: finding.check_id),
             Column(tr("Finding"), lambda finding: translate(finding.words), has_accounts=True),
         )
         name = tr("Checks")
         super().__init__(columns, name, headings=False, fewest=fewest, most=most, wraps=True)
+        self.link_checks(lambda finding: finding.check_id, column=1)
 
     def show_findings(self, findings: Sequence[Finding]) -> None:
         self.show_rows(sort_by_severity(findings))

@@ -126,7 +126,7 @@ class ApproverPreview(QWidget):
         for finding in preview.findings:
             if finding.mark != "good" and finding not in self.content.row_warnings:
                 panel = MessagePanel(finding.mark, words=translate(finding.words))
-                self._findings.addWidget(panel)
+                self._findings.addWidget(panel.link_checks([finding.check_id]))
 
     def _show_status(self) -> None:
         counts = [self._warning_counts.get(draft, 0) for draft in self._drafts]

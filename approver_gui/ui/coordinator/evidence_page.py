@@ -265,9 +265,8 @@ class ReceiptDialog(TaskDialog):
         self._findings.addWidget(panel)
         for finding in judged.findings:
             question = translate(judged.question(finding))
-            self._findings.addWidget(
-                MessagePanel(finding.mark, question, translate(finding.words))
-            )
+            panel = MessagePanel(finding.mark, question, translate(finding.words))
+            self._findings.addWidget(panel.link_checks([finding.check_id]))
 
     def act(self) -> None:
         if chosen := ask_file(self, tr("Open the signed file"), beside_last=True):

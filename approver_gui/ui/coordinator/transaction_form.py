@@ -290,7 +290,8 @@ class ConfirmStopDialog(TaskDialog):
         )
         self.note(tr("This key needs no approvals, so no one else will check the transaction."))
         for finding in stops[:MAX_STOPS]:
-            self.put_above(MessagePanel("stop", words=translate(finding.words)))
+            panel = MessagePanel("stop", words=translate(finding.words))
+            self.put_above(panel.link_checks([finding.check_id]))
         if len(stops) > MAX_STOPS:
             self.note(tr("And {count} more like these.").format(count=len(stops) - MAX_STOPS))
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)

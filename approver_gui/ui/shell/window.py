@@ -187,6 +187,7 @@ class BaseWindow(QMainWindow):
     """A window with tabs whose pages are created on first use and scroll if needed."""
 
     page_asked = Signal(int)
+    help_asked = Signal(str, QWidget)  # the topic, if any, and the window that asks
 
     def __init__(self, title: str, tabs: Sequence[str], menus: Sequence[str]) -> None:
         super().__init__()
@@ -301,6 +302,7 @@ class WindowController(QObject):
         self.window, self.context = window, context
         window.setWindowIcon(QIcon(str(resources() / "icons" / "app.svg")))
         window.page_asked.connect(self.turn_to)
+        window.help_asked.connect(self.open_help)
         context.settings_changed.connect(self._on_settings_changed)
         context.trouble.connect(self.report)
         context.worker.crashed.connect(self.explain_crash)
@@ -395,10 +397,26 @@ class WindowController(QObject):
         has_keys = self.guide == "approver"
         SettingsDialog(self.context, self.window, has_keys=has_keys).open()
 
-    def open_help(self, page: str) -> None:
-        from approver_gui.ui.help.window import HelpWindow  # noqa: PLC0415  # rarely needed
+    def open_help(self, page: str = "", source: QWidget | None = None) -> None:
+        """Open the help at a topic, by default the one for the current page or dialog.
 
-        HelpWindow(page, self.context.settings.language, self.window, self.guide).show()
+        The help window belongs to the ``source`` window, because a modal dialog would block it
+        otherwise.
+        """
+        from approver_gui.ui.help import topics, window  # noqa: PLC0415  # rarely needed
+
+        owner = source or self.window
+        topic = page or topics.current_topic(owner) or self.guide
+        children = owner.findChildren(window.HelpWindow)
+        shown = next((w for w in children if w.parent() is owner and w.isVisible()), None)
+        if shown:
+            shown.show_page(topic)
+        else:
+            shown = window.HelpWindow(topic, self.context.settings.language, owner, self.guide)
+        shown.setWindowState(shown.windowState() & ~Qt.WindowState.WindowMinimized)
+        shown.show()
+        shown.raise_()
+        shown.activateWindow()
 
     def open_about(self) -> None:
         from approver_gui.ui.help.window import AboutDialog  # noqa: PLC0415  # rarely needed

@@ -502,6 +502,7 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
             if item.verdict in (Verdict.DOUBT, Verdict.STOP)
         ]
         self.findings.tell("\n".join(dict.fromkeys(translate(item.words) for item in bad)))
+        self.findings.link_checks(item.check_id for item in bad)
         if stop.token.is_expired:
             for part in (self.caption, self._segments, self._people, self.findings):
                 part.hide()

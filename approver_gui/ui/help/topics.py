@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The section of the manual that F1 opens for each page, stage and dialog."""
+
+from PySide6.QtWidgets import QWidget
+
+from approver_gui.ui.controls.tables import Table
+
+TOPICS: dict[str, str] = {
+    # --- Approver ---
+    "NewKeyDialog": "approver#create-and-back-up-your-key",
+    "BackupDialog": "approver#create-and-back-up-your-key",
+    "NewKeyStepsDialog": "approver#register-your-key",
+    "CardDialog": "cards#set-up-a-card",
+    "KeyDialog": "approver-reference#key-protection",
+    "KeyProfileDialog": "approver-reference#key-profiles-and-baselines",
+    "BaselineDialog": "approver-reference#key-profiles-and-baselines",
+    "WithdrawAcceptanceDialog": "approver-reference#withdraw-or-approve-again",
+    "SignAllDialog": "approver-reference#several-requests-and-other-files",
+    "UnlistedFilesDialog": "approver-reference#several-requests-and-other-files",
+    "ReadCodeDialog": "approver-reference#qr-codes",
+    "RejectionCodeDialog": "approver-reference#qr-codes",
+    "SettingsDialog": "approver-reference#keyboard-and-accessibility",
+    "ReceiptMatchView": "approver#check-the-receipt",
+    "SavedView": "approver#return-your-reply",
+    "ConfirmationView": "approver#confirm-the-token",
+    "ReviewView": "approver#review-a-request",
+    "RequestList": "approver#your-inbox",
+    "ApprovePage": "approver#approvers-checklist",
+    "KeysPage": "approver#create-and-back-up-your-key",
+    "SealDialog": "journal#detect-tampering",
+    "PendingApprovalsDialog": "journal#list-approvals-without-a-receipt",
+    "JournalPage": "journal#search-the-journal",
+    # --- Set-up ---
+    "SignElsewhereView": "setup#signing-the-csr-on-another-computer",
+    "SignCsrDialog": "setup#signing-the-csr-on-another-computer",
+    "ImportSignedDialog": "setup#signing-the-csr-on-another-computer",
+    "HostView": "setup#connecting-the-host-to-the-hsms",
+    "UnknownRootView": "C4",
+    "WarningsView": "certificates",
+    "BackupView": "setup#backing-up-an-issuing-ca",
+    "RecoveryCodeView": "setup#backing-up-an-issuing-ca",
+    "AuthoritiesDialog": "setup#backing-up-an-issuing-ca",
+    "RequestCertificateDialog": "setup#using-a-ca-chain",
+    "SignCaRequestDialog": "setup#using-a-ca-chain",
+    "ImportCaCertificateDialog": "setup#using-a-ca-chain",
+    "ProgressPage": "setup#run-the-set-up",
+    "SetupPage": "setup#plan-the-set-up",
+    # --- Coordinator ---
+    "CreateRootDialog": "root-ca#create-the-root",
+    "IssueCertificateDialog": "root-ca#issue-a-certificate",
+    "PublishCrlDialog": "root-ca#publish-a-crl",
+    "CertificatesPage": "root-ca",
+    "AddressDialog": "transactions#create-the-key-and-get-its-addresses",
+    "TransactionForm": "transactions#sign-a-transaction",
+    "TransactionView": "transactions#sign-a-transaction",
+    "TransactionOutcomeView": "transactions#receipts",
+    "ShowCodeDialog": "coordinator-reference#qr-codes",
+    "RequestCodeDialog": "coordinator-reference#qr-codes",
+    "ReceiptCodeDialog": "coordinator-reference#qr-codes",
+    "RegisterAnchorForm": "coordinator-reference#mutual-tls",
+    "DeregisterAnchorForm": "coordinator-reference#mutual-tls",
+    "EnforcementForm": "coordinator-reference#mutual-tls",
+    "BatchView": "coordinator-reference#signing-several-files",
+    "ConfirmExecutionDialog": "coordinator#sign-and-return-the-receipt",
+    "OutcomeView": "coordinator#sign-and-return-the-receipt",
+    "RequestTokenDialog": "coordinator#request-the-token-and-collect-approvals",
+    "CeremonyView": "coordinator#request-the-token-and-collect-approvals",
+    "RequestView": "coordinator#send-the-request-and-collect-reviews",
+    "OperationPage": "coordinator#prepare-a-request",
+    "ConnectPage": "coordinator#connect-and-log-in",
+    "CoordinatorWelcome": "coordinator#get-a-cluster",
+    "CeremonyPage": "coordinator#coordinators-checklist",
+    "PolicyDialog": "sheets#approval-policy",
+    "PolicyApprovalsDialog": "sheets#approval-policy",
+    "PeoplePage": "coordinator-reference#managing-approvers",
+    "ClusterPage": "coordinator-reference#managing-keys",
+    "ReceiptDialog": "sheets#verify-a-receipt",
+    "RecordOutcomeDialog": "coordinator-reference#unknown-outcomes",
+    "EvidencePage": "coordinator-reference#comparing-the-audit-log",
+}
+"""Topics by the name of a widget's class. The first entry that is visible in a window applies.
+
+Names are used because importing the classes would load every page of both windows.
+"""
+
+
+def current_topic(window: QWidget) -> str:
+    """Return the topic for a window, or "" if there is none.
+
+    A selected finding has priority. A dialog without a topic uses its parent window's.
+    """
+    focus = window.focusWidget()
+    if isinstance(focus, Table) and (check_id := focus.current_check_id()):
+        return check_id
+    visible = {
+        kind.__name__
+        for widget in (window, *window.findChildren(QWidget))
+        if widget.isVisible() and widget.window() is window
+        for kind in type(widget).__mro__
+    }
+    topic = next((topic for name, topic in TOPICS.items() if name in visible), "")
+    parent = window.parentWidget()
+    return current_topic(parent.window()) if parent and not topic else topic
