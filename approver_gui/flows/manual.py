@@ -173,8 +173,12 @@ class Manual:
     def locate(self, topic: str) -> HelpLocation | None:
         """Return the location of a topic, or None if the manual does not have it."""
         if re.fullmatch(_CHECK_ID, topic):
-            checks = (check for guide in self.guides.values() for check in guide.checks)
-            return next((location for name, location in checks if name == topic), None)
+            # If two guides list a check, the one with more checks of its series defines it.
+            series = (
+                {name: location for name, location in guide.checks if name[0] == topic[0]}
+                for guide in self.guides.values()
+            )
+            return max((s for s in series if topic in s), key=len, default={}).get(topic)
         name, _hash, slug = topic.partition("#")
         return self._heading(name, slug, "en")
 

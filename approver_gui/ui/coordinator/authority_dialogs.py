@@ -9,6 +9,7 @@ from pathlib import Path
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QDialog, QLineEdit, QWidget
 
+from approver_gui.ui.controls.help_links import add_help_key
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.authority_management import (
     BACKUP_SUFFIX,
@@ -327,6 +328,7 @@ class AuthoritiesDialog(QDialog):
     ) -> None:
         super().__init__(parent)
         self.setWindowTitle(tr("Issuing CAs"))
+        add_help_key(self)
         self._context, self._changed = context, changed
         self.care = authority_manager(office)
         self.keyring = KeyringStatus(context.worker, self.care.keyring_name)

@@ -13,6 +13,7 @@ from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, 
 from PySide6.QtGui import (
     QColor,
     QGuiApplication,
+    QFocusEvent,
     QKeyEvent,
     QKeySequence,
     QMouseEvent,
@@ -38,6 +39,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from approver_gui.ui.controls.widgets import set_property
 from approver_gui import __version__
 from approver_gui.errors import ApproverError
 from approver_gui.flows.files import write_file
@@ -53,7 +55,7 @@ from approver_gui.flows.manual import (
 )
 from approver_gui.ui.controls.blocks import Rule, Surface, icon_button
 from approver_gui.ui.controls.dialogs import PlainDialog, ask_new_file
-from approver_gui.ui.controls.layouts import FlowLayout, hbox, set_tab_order, vbox
+from approver_gui.ui.controls.layouts import hbox, set_tab_order, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import EdgeFrame, MessagePanel
 from approver_gui.ui.controls.theme import colours, language_of, tr, translate
@@ -69,6 +71,7 @@ from approver_gui.ui.help.document import (
 WIDTH, HEIGHT = 1120, 700
 CONTENTS_PX, RESULTS_PX, THREE_COLUMNS_PX = 244, 264, 980
 """The widths of the side columns, and of a window that has space for both of them."""
+TEXT_SCALE, LONGEST_LINE_PX = 1.08, 800
 MAX_RESULTS = 50
 _PADDING = 8
 _LOCATION, _HTML = Qt.ItemDataRole.UserRole, Qt.ItemDataRole.UserRole + 1
@@ -95,7 +98,9 @@ class _RichRows(QStyledItemDelegate):
         document.setDefaultFont(QApplication.font())
         document.setDocumentMargin(0)
         document.setHtml(index.data(_HTML) or "")
-        document.setTextWidth(self._view.viewport().width() - 2 * _PADDING)
+        # Always leave space for the scroll bar, so that the rows keep their heights.
+        bar = self._view.verticalScrollBar().sizeHint().width()
+        document.setTextWidth(self._view.width() - bar - 2 * _PADDING - 4)
         return document
 
     def sizeHint(self, _option: QStyleOptionViewItem, index: _Index) -> QSize:
@@ -183,7 +188,7 @@ class HelpBrowser(QTextBrowser):
         return spans[0][0] if spans else None
 
     def scroll_to(self, position: int) -> None:
-        """Scroll a position to near the top, unless it is in the upper half of the first screen."""
+        """Scroll a position to the top, unless it is near the start of the section."""
         cursor, bar = QTextCursor(self.document()), self.verticalScrollBar()
         cursor.setPosition(position)
         self.document().size()  # completes the layout, which sets the scroll bar's range
@@ -195,11 +200,19 @@ class HelpBrowser(QTextBrowser):
         super().resizeEvent(event)
         self._fit_pictures()
 
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Draw the focus frame only after Tab, because each section starts with the focus."""
+        reasons = (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason)
+        set_property(self, "tabbed", event.reason() in reasons)
+        super().focusInEvent(event)
+
     def _fit_pictures(self) -> None:
         if self.page is not None:
             # The width must not depend on the scroll bar, or the bar could flicker.
             width = self.width() - self.verticalScrollBar().sizeHint().width() - 32
-            self.page.fit_pictures(width, self.devicePixelRatioF())
+            spare = max(0, width - scaled(LONGEST_LINE_PX))
+            self.setViewportMargins(0, 0, spare, 0)
+            self.page.fit_pictures(width - spare, self.devicePixelRatioF())
 
     def loadResource(self, _kind: int, _name: QUrl | str) -> None:
         """Refuse to load any file."""
@@ -343,6 +356,7 @@ class HelpWindow(PlainDialog):
         self.forward.setEnabled(self._at < len(self._history) - 1)
         self.browser.setAccessibleName(section.title)
         font, outline = QApplication.font(), self._manual.outline(section)
+        font.setPointSizeF(font.pointSizeF() * TEXT_SCALE)
         self.browser.show_document(HelpDocument(section, colours(), font, outline))
         self._render_contents()
         self._fit()
@@ -466,7 +480,7 @@ class HelpWindow(PlainDialog):
     # --- Events ---
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Handle the mouse's back and forward buttons, and the result keys in the search field."""
+        """Handle the mouse's back and forward buttons, and keys that choose a result."""
         if isinstance(event, QMouseEvent):
             buttons = Qt.MouseButton
             links = {buttons.BackButton: self.back, buttons.ForwardButton: self.forward}
@@ -474,11 +488,12 @@ class HelpWindow(PlainDialog):
             if link and event.type() == QEvent.Type.MouseButtonRelease:
                 link.click()
             return link is not None
-        is_press = event.type() == QEvent.Type.KeyPress
-        if is_press and isinstance(event, QKeyEvent) and watched is self.search:
-            if is_enter(event) or event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
-                self.results.keyPressEvent(event)
-                return True
+        if not (watched is self.search and isinstance(event, QKeyEvent)):
+            return False
+        is_for_results = is_enter(event) or event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down)
+        if is_for_results and event.type() == QEvent.Type.KeyPress:
+            self.results.keyPressEvent(event)
+            return True
         return False
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
