@@ -366,10 +366,13 @@ def _journal(stage: Stage) -> Iterator[Scene]:
 
 
 def _others(stage: Stage) -> Iterator[Scene]:
+    searched = HelpWindow("Q4", "de", stage.window)
+    searched.search.setText("Zertifikat")
     parts: tuple[tuple[str, QDialog], ...] = (
         ("settings", SettingsDialog(stage.context, stage.window)),
         ("help", HelpWindow("approver", "en", stage.window)),
         ("checks", HelpWindow("checks", "de", stage.window)),
+        ("help-search", searched),
         ("about", AboutDialog(stage.window)),
     )
     for name, dialog in parts:

@@ -372,6 +372,7 @@ def ask_to_discard(parent: QWidget, title: str, question: str, act: str = "") ->
     message_box.button(choices.Discard).setText(act or tr("Discard"))
     message_box.button(choices.Cancel).setText(tr("Go back"))
     message_box.setDefaultButton(choices.Cancel)
+    add_help_key(message_box)
     is_discarded = message_box.exec() == choices.Discard
     message_box.deleteLater()
     return is_discarded

@@ -32,7 +32,7 @@ from approver_gui.tokens.file_matching import unrelated_files_message
 from approver_gui.tokens.findings import VERDICT_LABELS
 from approver_gui.tokens.rejection import is_rejection
 from approver_gui.ui.controls.layouts import vbox
-from approver_gui.ui.controls.tables import Column, Table, verdict_column
+from approver_gui.ui.controls.tables import Column, Table, check_column, verdict_column
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.coordinator.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import CoordinatorContext
@@ -54,6 +54,7 @@ class CeremonyEvent:
     at: datetime
     verdict: Verdict | None
     words: Sentence
+    check_id: str = field(default="", kw_only=True, compare=False)  # if it is a finding
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,7 +147,12 @@ def new_events(
     old_findings, new = set(before.findings), set(names)
     message = say("{file}: {words}")
     more = [
-        CeremonyEvent(at, finding.verdict, message.put(file=finding.file, words=finding.words))
+        CeremonyEvent(
+            at,
+            finding.verdict,
+            message.put(file=finding.file, words=finding.words),
+            check_id=finding.check_id,
+        )
         for finding in after.findings
         if finding.file in new and finding not in old_findings
     ]
@@ -389,10 +395,12 @@ class EventTable(QWidget):
                 ),
                 lambda event: event.verdict,
             ),
+            check_column(lambda event: event.check_id),
             Column(tr("Event"), lambda event: translate(event.words)),
         )
         name = tr("Events")
         self.table = Table(columns, name, headings=False, fewest=ROWS_IN_FULL, wraps=True)
+        self.table.link_checks(lambda event: event.check_id, column=2)
         self.rows = self.table.rows
         # Otherwise the page reserves 192 pixels for the table and scrolls even when there is
         # enough space.

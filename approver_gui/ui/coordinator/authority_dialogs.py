@@ -9,7 +9,6 @@ from pathlib import Path
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QDialog, QLineEdit, QWidget
 
-from approver_gui.ui.controls.help_links import add_help_key
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.authority_management import (
     BACKUP_SUFFIX,
@@ -33,6 +32,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import safe_text, utc
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog, ask_file, ask_new_file
 from approver_gui.ui.controls.fields import ComboBox, FileField, NumberField
+from approver_gui.ui.controls.help_links import add_help_key
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
 from approver_gui.ui.controls.page_stack import ScrollArea, opening_size
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel

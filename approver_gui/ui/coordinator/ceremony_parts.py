@@ -401,7 +401,8 @@ class ProblemPanels(QWidget):
         clear(self._layout)
         for event in events[: -MAX_PROBLEMS - 1 : -1]:
             kind = "stop" if event.verdict is Verdict.STOP else "doubt"
-            self._layout.addWidget(MessagePanel(kind, "", translate(event.words)))
+            panel = MessagePanel(kind, "", translate(event.words))
+            self._layout.addWidget(panel.link_checks([event.check_id]))
         if len(events) > MAX_PROBLEMS:
             text = tr("Earlier problems in the activity log: {count}")
             self._layout.addWidget(

@@ -12,8 +12,8 @@ from dataclasses import dataclass, replace
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QSize, Qt, QUrl
 from PySide6.QtGui import (
     QColor,
-    QGuiApplication,
     QFocusEvent,
+    QGuiApplication,
     QKeyEvent,
     QKeySequence,
     QMouseEvent,
@@ -39,7 +39,6 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from approver_gui.ui.controls.widgets import set_property
 from approver_gui import __version__
 from approver_gui.errors import ApproverError
 from approver_gui.flows.files import write_file
@@ -59,7 +58,14 @@ from approver_gui.ui.controls.layouts import hbox, set_tab_order, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import EdgeFrame, MessagePanel
 from approver_gui.ui.controls.theme import colours, language_of, tr, translate
-from approver_gui.ui.controls.widgets import Icon, Label, button, is_enter, with_accessible_name
+from approver_gui.ui.controls.widgets import (
+    Icon,
+    Label,
+    button,
+    is_enter,
+    set_property,
+    with_accessible_name,
+)
 from approver_gui.ui.help.diagnostics import diagnostics
 from approver_gui.ui.help.document import (
     HelpDocument,

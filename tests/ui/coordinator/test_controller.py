@@ -140,7 +140,7 @@ def test_menu_items_open_their_dialogs_and_have_unique_shortcuts(opened):
         opened.settle()
     act(opened, "Guide").trigger()
     window = opened.dialog(HelpWindow)
-    assert "Guide for coordinators" in window.browser.toPlainText()
+    assert window.section.location.guide == "coordinator"
     window.close()
     opened.activate()
     for page in range(4):

@@ -1,22 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for the settings dialog, the help window and the About dialog."""
+"""Tests for the settings dialog and the About dialog."""
 
-import re
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QUrl
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QPushButton
 
 from approver_gui import __version__
 from approver_gui.settings import LONGEST_IDLE_LOCK_S, SHORTEST_IDLE_LOCK_S
-from approver_gui.tokens.statements import check
-from approver_gui.ui.controls.theme import DARK, LIGHT, colours, help_page, set_appearance
-from approver_gui.ui.help.window import AboutDialog, HelpWindow
+from approver_gui.ui.controls.theme import DARK, LIGHT, colours, set_appearance
+from approver_gui.ui.help.window import AboutDialog
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
-from tests.builders import NOW, a_service_token
 from tests.ui.findings import told
 
 
@@ -65,57 +61,11 @@ def test_appearance_and_idle_time_apply_immediately(approver, qapp):
     assert approver.controller.idle._limit().total_seconds() == 30
 
 
-# --- Help window ---
-
-
-@pytest.fixture
-def window(show) -> HelpWindow:
-    return show(HelpWindow("approver", "en", None))
+# --- About dialog ---
 
 
 def _press(window, label: str) -> None:
     next(b for b in window.findChildren(QPushButton) if b.text() == label).click()
-
-
-def _first_line(window: HelpWindow) -> str:
-    return window.browser.toPlainText().splitlines()[0]
-
-
-def test_help_window_switches_between_the_checks_page_and_the_guide(window, show):
-    guide = _first_line(window)
-    _press(window, "Checks")
-    assert _first_line(window) != guide
-    shown = window.browser.toPlainText()
-    check_ids = {
-        finding.check_id for finding in check(a_service_token(), NOW, lambda _d, _s: None)
-    }
-    for check_id in check_ids | {"T9", "T10", "T11", "T12", "T13", "T14"}:
-        assert re.search(rf"\b{check_id}\b", shown)
-    _press(window, "Guide")
-    assert _first_line(window) == guide
-    _press(window, "Close")
-    assert not window.isVisible()
-    other = show(HelpWindow("merging", "en", None, guide="coordinator"))
-    _press(other, "Guide")
-    assert _first_line(other) == "Guide for coordinators"
-    assert _first_line(show(HelpWindow("checks", "de", None))) != "Checks"
-
-
-INSIDE = ("checks.md", "checks.de.md", "file:///elsewhere/checks.md", "cluster.md")
-OUTSIDE = ("http://192.0.2.1/", "file:///etc/passwd", "javascript:1", "", "../x.md")
-
-
-def test_help_links_open_only_help_pages(window):
-    guide = window.browser.toPlainText()
-    for target in (*INSIDE, *OUTSIDE):
-        window.show_page("approver")
-        window.browser.anchorClicked.emit(QUrl(target))
-        assert (window.browser.toPlainText() != guide) == (target in INSIDE), target
-    assert not window.browser.openLinks()
-    assert not window.browser.openExternalLinks()
-    for page in ("approver", "checks", "cluster", "coordinator", "merging"):
-        for language in ("en", "de"):  # and no page embeds an image
-            assert not {"![", "<img"} & {*re.findall(r"!\[|<img", help_page(page, language))}
 
 
 def test_about_dialog_copies_diagnostics_without_the_home_folder(show):

@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the manual's sections, links, check IDs and search."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+import approver_gui
+from approver_gui.flows.manual import (
+    GUIDE_GROUPS,
+    HelpLocation,
+    Manual,
+    match_spans,
+    parse_guide,
+    picture_path,
+)
+from approver_gui.translations import resources
+
+GUIDE = """# Title
+Introduction.
+## Approver's `list`
+```sh
+## not a heading
+| T9 | not a check |
+```
+### Detail
+| Q1 | a check |
+## T1: Digest
+### Detail
+"""
+
+
+@pytest.fixture(params=["en", "de"])
+def manual(request) -> Manual:
+    return Manual(request.param)
+
+
+def test_guide_is_split_at_second_level_headings_outside_code():
+    guide = parse_guide("page", GUIDE)
+    assert [s.title for s in guide.sections] == ["Title", "Approver's list", "T1: Digest"]
+    assert [slug for slug, _location in guide.headings] == [
+        *("title", "approvers-list", "detail", "t1-digest", "detail-1")
+    ]
+    assert dict(guide.headings)["detail-1"] == HelpLocation("page", 2, "Detail")
+    assert dict(guide.checks) == {
+        "Q1": HelpLocation("page", 1, "Q1"),
+        "T1": HelpLocation("page", 2),
+    }
+
+
+def test_contents_list_every_guide_once():
+    files = {path.name.partition(".")[0] for path in (resources() / "help").glob("*.md")}
+    assert sorted(name for _title, names in GUIDE_GROUPS for name in names) == sorted(files)
+
+
+def test_every_check_id_in_the_source_leads_to_its_own_text(manual):
+    sources = (path.read_text() for path in Path(approver_gui.__file__).parent.rglob("*.py"))
+    check_ids = {c for text in sources for c in re.findall(r'"([TSXVKPMCQJ][1-9]\d?)"', text)}
+    assert {"T1", "S10", "M19", "C4", "Q4", "J1", "P1"} <= check_ids
+    assert [check_id for check_id in sorted(check_ids) if not manual.locate(check_id)] == []
+    for check_id in check_ids:
+        location = manual.locate(check_id)
+        title = location.anchor or manual.section(location).title
+        assert title.partition(":")[0] == check_id
+
+
+def test_every_link_between_guides_is_followed(manual):
+    broken = [
+        (section.location.guide, link)
+        for section in manual.sections
+        for link in re.findall(r"\]\(([^)]+)\)", section.markdown + manual.outline(section))
+        if not link.startswith(("https://", "pictures/"))
+        and not manual.follow(link, section.location)
+    ]
+    assert broken == []
+
+
+def test_english_topic_finds_the_german_section_by_position():
+    english, german = Manual("en"), Manual("de")
+    location = german.locate("checks#payment-rules")
+    assert german.section(location).title.startswith("S10")
+    assert location.anchor not in ("", english.locate("checks#payment-rules").anchor)
+
+
+@pytest.mark.parametrize(
+    "link", ["", "https://example.com/checks.md", "../checks.md", "x.md", "checks.md#missing"]
+)
+def test_link_outside_the_manual_has_no_target(manual, link):
+    assert manual.follow(link, HelpLocation("checks")) is None
+
+
+@pytest.mark.parametrize("source", ["../icons/app.svg", "pictures/en/missing.png", "checks.md"])
+def test_only_included_pictures_have_a_path(source):
+    assert picture_path(source) is None
+
+
+def test_search_for_a_check_id_puts_its_definition_first(manual):
+    for check_id in ("S10", "S1", "Q4", "M19"):
+        assert manual.search(f" {check_id.lower()} ")[0].location == manual.locate(check_id)
+
+
+def test_search_ranks_titles_first_and_requires_every_word():
+    manual = Manual("en")
+    results = manual.search("REVOKE certificate")
+    assert results[0].section.title == "Revoke a certificate"
+    assert len(results) > 1
+    for result in results:
+        text = f"{result.section.title} {result.section.text}".lower()
+        assert "revoke" in text
+        assert "certificate" in text
+        assert list(match_spans(result.excerpt, "revoke certificate"))
+    assert manual.search("revoke zzzzqq") == manual.search(" (* ") == []
+
+
+@pytest.mark.parametrize(
+    ("text", "query", "matches"),
+    [
+        ("Die Pr\u00fcfung", "PRUFUNG", ["Pr\u00fcfung"]),
+        ("Belegpr\u00fcfung", "pru\u0308fung", ["pr\u00fcfung"]),
+        ("Gr\u00f6\u00dfe", "grosse", ["Gr\u00f6\u00dfe"]),
+        ("S1, S10 and XS1", "s1", ["S1"]),
+        ("a CA is local", "ca", ["CA"]),
+    ],
+)
+def test_matches_ignore_case_and_accents(text, query, matches):
+    assert [text[start:end] for start, end in match_spans(text, query)] == matches
