@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 
 from approver_gui import dependencies
 from approver_gui.dependencies import Ports
-from approver_gui.headless.exit_codes import ExitCode, UsageError
+from approver_gui.errors import UsageError
+from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.missing_packages import (
     cannot_load,
     has_screen,

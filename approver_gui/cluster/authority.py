@@ -34,9 +34,10 @@ from approver_gui.cluster.x509 import CertificateRequest, Signed, name_text
 from approver_gui.errors import ApproverError, CertificateError, KeyStoreError, RefusedError
 from approver_gui.files import read_limited, sync_folder, write_atomically
 from approver_gui.keys.certifying import for_authority, for_request, request_for, self_signed
+from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.pem import parse_pem
 from approver_gui.keys.sealed import AUTHORITY, check_name, parse
-from approver_gui.keys.smart_cards import Card, SmartCardKey
+from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import (
     Backup,
     KeyInfo,

@@ -35,9 +35,10 @@ from approver_gui.flows.key_management import (
     show_or_discard,
 )
 from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
+from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, SUBJECT, refuse_secret_in
 from approver_gui.keys.sealed import AUTHORITY
-from approver_gui.keys.smart_cards import Card, SmartCardKey
+from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import Protection
 from approver_gui.signing.checks import Finding
 from approver_gui.signing.messages import Secret

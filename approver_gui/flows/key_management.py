@@ -13,6 +13,7 @@ from approver_gui.errors import JournalError, KeyStoreError, RefusedError
 from approver_gui.flows import files
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.journal import Act, Fact, Journal, Task, TaskOutcome, act_of, log_task
+from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
 from approver_gui.keys.pem import private_block
 from approver_gui.keys.sealed import (
@@ -22,7 +23,7 @@ from approver_gui.keys.sealed import (
     is_last_group,
     read_backup,
 )
-from approver_gui.keys.smart_cards import Card, SmartCardKey
+from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import (
     KEY_SUFFIX,
     KeyInfo,

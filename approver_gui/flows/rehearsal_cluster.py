@@ -28,7 +28,7 @@ from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupPorts, open_setup
 from approver_gui.flows.setup.login import Login, Sessions
 from approver_gui.flows.setup.target import AwsChoice, EmbeddedChoice, SetupTarget
-from approver_gui.flows.setup.tool import MadeKey, ToolSetup
+from approver_gui.flows.setup.tool_setup import MadeKey, ToolSetup
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.port import HsmSession

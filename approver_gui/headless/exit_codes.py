@@ -8,13 +8,10 @@ one JSON object.
 import traceback
 from collections.abc import Mapping, Sequence
 from enum import IntEnum
-from typing import TYPE_CHECKING
 
 from approver_gui import errors
-from approver_gui.errors import ApproverError, KeyStoreError, exception_chain
-
-if TYPE_CHECKING:
-    from approver_gui.headless.terminal import Terminal
+from approver_gui.errors import ApproverError, KeyStoreError, UsageError, exception_chain
+from approver_gui.headless.terminal import Terminal
 
 
 class ExitCode(IntEnum):
@@ -36,10 +33,6 @@ class ExitCode(IntEnum):
     TERMINATED = 143
     NOBODY_READS = 141
     """The output pipe was closed by its reader. Shells use this code for SIGPIPE."""
-
-
-class UsageError(ApproverError):
-    """The command cannot run with the given arguments or input."""
 
 
 _CODES: tuple[tuple[type[ApproverError], ExitCode], ...] = (
@@ -99,7 +92,7 @@ def error_fields(error: ApproverError) -> dict[str, str]:
 
 
 def fail(
-    terminal: "Terminal",
+    terminal: Terminal,
     error: ApproverError,
     answer: Mapping[str, object] | None,
     *,
@@ -119,7 +112,7 @@ def fail(
     return exit_code(error)
 
 
-def complete(terminal: "Terminal", argv: Sequence[str], code: int) -> None:
+def complete(terminal: Terminal, argv: Sequence[str], code: int) -> None:
     """Print a JSON object for a failed command, unless it has already printed one."""
     printed = terminal.said
     if printed.has_answered:

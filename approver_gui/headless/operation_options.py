@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import cast
 
-from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.ceremony import artefacts, batch, operations, review_requests
 from approver_gui.flows.ceremony.ceremony import (
     LoggedIn,
@@ -38,7 +38,6 @@ from approver_gui.flows.cluster_state import (
     public_half,
 )
 from approver_gui.flows.files import read_file, unreadable
-from approver_gui.headless.exit_codes import UsageError
 from approver_gui.headless.passphrases import ask_new_secret
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.answers import Key

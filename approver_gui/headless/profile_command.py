@@ -4,7 +4,7 @@
 from argparse import Namespace
 from datetime import datetime
 
-from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_options import (
     ProfileChange,
@@ -14,7 +14,7 @@ from approver_gui.flows.approving.profile_options import (
 )
 from approver_gui.flows.approving.profile_store import KeyProfile
 from approver_gui.flows.approving.profiles import KeyProfiles, read_baseline_files
-from approver_gui.headless.exit_codes import ExitCode, UsageError
+from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_rows
 from approver_gui.payloads.formats import Purpose

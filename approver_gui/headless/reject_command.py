@@ -4,12 +4,12 @@
 from contextlib import suppress
 from pathlib import Path
 
-from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.approving.flow import ApproveFlow, SignedRejection, save_rejection
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.signer import require_any_key
 from approver_gui.flows.files import require_writable
-from approver_gui.headless.exit_codes import ExitCode, UsageError
+from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.sign_command import ask_key_secret
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import (

@@ -13,6 +13,7 @@ from typing import Protocol
 from approver_gui.errors import (
     ApproverError,
     HsmOutcomeUnknownError,
+    UsageError,
 )
 from approver_gui.files import make_public_folder
 from approver_gui.flows.approving.flow import ApproveFlow
@@ -31,7 +32,6 @@ from approver_gui.flows.setup.registration import (
 )
 from approver_gui.flows.watched_folder import Files, WatchedFolder
 from approver_gui.headless import merge_command
-from approver_gui.headless.exit_codes import UsageError
 from approver_gui.headless.passphrases import ask_new_secret, ask_secret
 from approver_gui.headless.terminal import (
     Terminal,

@@ -18,7 +18,7 @@ from threading import Thread
 from typing import IO, Any
 
 from approver_gui.errors import KeyStoreError, WrongPassphraseError
-from approver_gui.keys.smart_cards import Card, CardKey, cannot_generate_error
+from approver_gui.keys.inserted_cards import Card, CardKey, cannot_generate_error
 from approver_gui.signing import rsa_key
 from approver_gui.signing.messages import Secret
 from approver_gui.system import IS_WINDOWS, install_command, package_manager

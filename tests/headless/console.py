@@ -15,8 +15,8 @@ from typing import Any, TextIO
 
 from approver_gui.app import main
 from approver_gui.dependencies import Ports
+from approver_gui.errors import UsageError
 from approver_gui.headless.command_line import parse_arguments
-from approver_gui.headless.exit_codes import UsageError
 from approver_gui.headless.terminal import Prompt, Terminal
 from approver_gui.keys.store import SecretStore
 from approver_gui.settings import AppFolders

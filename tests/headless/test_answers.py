@@ -4,8 +4,9 @@
 import pytest
 
 from approver_gui import errors
+from approver_gui.errors import UsageError
 from approver_gui.headless.command_line import COMMANDS
-from approver_gui.headless.exit_codes import UsageError, exit_code
+from approver_gui.headless.exit_codes import exit_code
 from approver_gui.text import say
 from tests.headless.codes import BUG, USAGE
 from tests.headless.console import SAMPLE

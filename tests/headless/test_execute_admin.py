@@ -11,9 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.errors import CertificateError, HsmRefusedError, RefusedError
+from approver_gui.errors import CertificateError, HsmRefusedError, RefusedError, UsageError
 from approver_gui.flows.approving.sheet import SHEET_ENDING
-from approver_gui.headless.exit_codes import UsageError
 from approver_gui.hsm import requests
 from approver_gui.hsm.types import MtlsLevel, Role
 from approver_gui.signing.messages import Secret

@@ -11,10 +11,9 @@ from cryptography.hazmat.primitives.asymmetric import ec, utils
 
 from approver_gui.coins.secp256k1 import ORDER, public_key_of
 from approver_gui.coins.transactions import read_transaction
-from approver_gui.errors import FileAccessError, HsmRefusedError, RefusedError
+from approver_gui.errors import FileAccessError, HsmRefusedError, RefusedError, UsageError
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.headless import execute_command, request_command
-from approver_gui.headless.exit_codes import UsageError
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Curve
 from approver_gui.keys.algorithms import KeyKind

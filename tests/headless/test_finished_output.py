@@ -9,11 +9,10 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows import receipt as receipts
 from approver_gui.headless import public_key_command
 from approver_gui.headless.execute_command import ExecuteContext
-from approver_gui.headless.exit_codes import UsageError
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.tokens.operation_file import parse_operation

@@ -18,9 +18,9 @@ from pathlib import Path
 import pytest
 from tooling.machine import WINDOW_LIBRARIES, packages_of_missing
 
-from approver_gui.errors import FileAccessError
+from approver_gui.errors import FileAccessError, UsageError
 from approver_gui.files import HANDED_ON
-from approver_gui.headless.exit_codes import ExitCode, UsageError
+from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import (
     MAX_LINE_BYTES,
     OutputClosedError,

@@ -12,9 +12,10 @@ import pytest
 from pkcs11 import MechanismFlag
 
 from approver_gui.errors import BadSignatureError, KeyStoreError, WrongPassphraseError
+from approver_gui.keys.inserted_cards import Card, CardKey
 from approver_gui.keys.signatures import digest_info
 from approver_gui.keys.smart_card_client import SmartCardClient
-from approver_gui.keys.smart_cards import Card, CardKey, SmartCardKey, SmartCardKeys
+from approver_gui.keys.smart_cards import SmartCardKey, SmartCardKeys
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.signing.key_file import Secret
 from tests.keys.conftest import refused

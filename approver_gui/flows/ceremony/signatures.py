@@ -23,7 +23,6 @@ from approver_gui.journal import Act, Journal
 from approver_gui.text import Sentence, say, verbatim
 
 if TYPE_CHECKING:
-    from approver_gui.flows.ceremony.operations import SignPayload
     from approver_gui.keys.signatures import SignatureEncodings
 
 FORMAT = "approver-gui/made/1"
@@ -96,33 +95,6 @@ class KeptSignature:
             if verifies(self.public_pem, *signed, is_digest=True, salt_bytes=self.salt_bytes):
                 return forms(self.signature, self.mechanism)
         return None
-
-
-def signature_to_keep(
-    ident: str,
-    cluster: str,
-    operation: "SignPayload",
-    *,
-    public_pem: bytes,
-    signature: bytes,
-    at: datetime,
-) -> KeptSignature:
-    payload = operation.payload
-    return KeptSignature(
-        ceremony=ident,
-        cluster=cluster,
-        at=at,
-        file=payload.name,
-        sha256=payload.sha256.hex(),
-        key=operation.key.short,
-        key_label=operation.key.label,
-        mechanism=payload.mechanism.value,
-        hash_function=payload.hash_function.value,
-        digest=payload.covered,
-        salt_bytes=payload.salt_bytes,
-        public_pem=public_pem,
-        signature=signature,
-    )
 
 
 class SignatureStore:

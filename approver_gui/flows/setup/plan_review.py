@@ -29,7 +29,7 @@ from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.plan import DEFAULT_HSMS, MOST_HSMS, MOST_SUBNETS, SUBNET_ID
 from approver_gui.flows.setup.plan_draft import AuthoritySource, PlanDraft, Where
 from approver_gui.flows.setup.target import aws, cluster_id_of
-from approver_gui.flows.setup.tool import require_same
+from approver_gui.flows.setup.tool_setup import require_same
 from approver_gui.hsm.types import KeyClass, Role, Service
 from approver_gui.keys.algorithms import ClusterMode, HsmType
 from approver_gui.keys.roster import SPARE

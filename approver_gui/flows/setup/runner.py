@@ -73,7 +73,7 @@ from approver_gui.flows.setup.stops import (
     VisitStop,
     WaitingStop,
 )
-from approver_gui.flows.setup.tool import quorum_cautions, require_enough_proved
+from approver_gui.flows.setup.tool_setup import quorum_cautions, require_enough_proved
 from approver_gui.flows.watched_folder import Files
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol, cast
 
 from PySide6.QtWidgets import QWidget
 
@@ -31,11 +31,13 @@ from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_notices import place_of
+from approver_gui.ui.approver.request_finder import RequestFinder
 from approver_gui.ui.controls.dialogs import (
     ask_folder,
     ask_new_file,
     ask_to_discard,
 )
+from approver_gui.ui.controls.panels import MessageBar
 from approver_gui.ui.controls.theme import tr
 
 if TYPE_CHECKING:
@@ -47,15 +49,39 @@ if TYPE_CHECKING:
         RejectDialog,
         SignAllDialog,
     )
-    from approver_gui.ui.approver.approve_page import ApprovePage
     from approver_gui.ui.approver.confirmation import ConfirmationView
+    from approver_gui.ui.approver.review import ReviewView
+
+
+class DecisionPage(Protocol):
+    """The widget that shows the file to decide on, and the results of the decisions."""
+
+    state: ApproveState
+    confirming: tuple[TokenOpened, ...]
+    finder: RequestFinder
+    trouble: MessageBar
+
+    @property
+    def review(self) -> "ReviewView": ...
+    def is_batch(self, opened: TokenOpened) -> bool: ...
+    def set_outcome(self, outcome: FileOutcome, path: Path) -> None: ...
+    def open_next(self) -> None: ...
+    def recheck(self, refusal: ApproverError | None = None) -> None: ...
+    def show_list(self) -> None: ...
+    def show_state(self, state: ApproveState) -> None: ...
+    def show_done(self, what: str, more: str = "") -> None: ...
+    def show_error(self, error: ApproverError | None) -> None: ...
+    def fail(self, error: ApproverError) -> None: ...
+    def render_state(self) -> None: ...
+    def render_queue(self) -> None: ...
 
 
 class DecisionSteps:
     """The dialogs and jobs that sign the Requests page's decisions, singly or as a batch."""
 
-    def __init__(self, page: "ApprovePage", context: ApproverContext) -> None:
+    def __init__(self, page: DecisionPage, context: ApproverContext) -> None:
         self._page, self._context = page, context
+        self._parent = cast("QWidget", page)  # a protocol cannot extend QWidget
         self._flow, self._run = context.approving, context.worker.run
         self._last_key = ""
         self.accepted: dict[Path, PendingSignature] = {}  # requests that are not signed yet
@@ -74,14 +100,14 @@ class DecisionSteps:
         ).format(count=len(self.accepted))
         return self.may_drop_signatures() and (
             not self.accepted
-            or ask_to_discard(self._page, tr("Accepted requests are not signed"), question)
+            or ask_to_discard(self._parent, tr("Accepted requests are not signed"), question)
         )
 
     def may_drop_signatures(self) -> bool:
         if not isinstance(self._page.state, TokenSigned):
             return True
         return ask_to_discard(
-            self._page,
+            self._parent,
             tr("Signed file not saved"),
             tr("The signed file has not been saved. Continue and discard the signature?"),
         )
@@ -99,7 +125,7 @@ class DecisionSteps:
             keys=self.own_keys(),
             propose=lambda username: self._flow.propose_path(opened, username),
             approve=self._approve,
-            parent=self._page,
+            parent=self._parent,
             ticked=self._page.review.ticked,
             defer=self._defer if opened.is_request and self._page.is_batch(opened) else None,
         )
@@ -136,7 +162,7 @@ class DecisionSteps:
         if items and keys.cards and self.may_drop_signatures():
             scopes = [(role_for(it.opened.token), named_cluster(it.opened)) for it in items]
             items = [it for it, scope in zip(items, scopes, strict=True) if scope == scopes[0]]
-            self._asked = SignAllDialog(items, keys, self.sign_batch, self._page)
+            self._asked = SignAllDialog(items, keys, self.sign_batch, self._parent)
             self._asked.finished.connect(partial(self._on_answered, self._asked))
             self._asked.open()
 
@@ -280,11 +306,11 @@ class DecisionSteps:
         if not isinstance(signed, TokenSigned):
             return
         if len(self.results) > 1 or signed.other_parts:
-            if folder := ask_folder(self._page, tr("Choose a folder for the signed files")):
+            if folder := ask_folder(self._parent, tr("Choose a folder for the signed files")):
                 self._save(self.results, folder=folder)
             return
         name = str(self._flow.propose_path(signed.opened, signed.decision.username))
-        if path := ask_new_file(self._page, tr("Save the signed file"), name):
+        if path := ask_new_file(self._parent, tr("Save the signed file"), name):
             self._save([signed], path)
 
     def ask_to_reject(self, opened: ApproveState) -> None:
@@ -293,7 +319,7 @@ class DecisionSteps:
         if isinstance(opened, TokenOpened):
             keys = self.own_keys()
             RejectDialog(
-                opened, self._reject, self._page, keys=keys if keys.cards else None
+                opened, self._reject, self._parent, keys=keys if keys.cards else None
             ).open()
 
     def _reject(self, dialog: "RejectDialog", reason: str) -> None:
@@ -333,7 +359,7 @@ class DecisionSteps:
         from approver_gui.ui.approver.approve_dialogs import WithdrawAcceptanceDialog
 
         name = review.payload_name or review.summary
-        dialog = WithdrawAcceptanceDialog(name, self._page)
+        dialog = WithdrawAcceptanceDialog(name, self._parent)
 
         def withdrawn(_none: None) -> None:
             dialog.succeed()
@@ -389,10 +415,10 @@ class DecisionSteps:
             self._report_rejection(name, result, code)
             self._page.trouble.setFocus()
 
-        if path := ask_new_file(self._page, tr("Save the signed file"), signed.path.name):
+        if path := ask_new_file(self._parent, tr("Save the signed file"), signed.path.name):
             self._run(lambda: save_rejection(signed.data, path), report, self._page.fail)
 
     def _show_rejection(self, code: bytes) -> None:
         from approver_gui.ui.controls.codes import RejectionCodeDialog  # rarely needed
 
-        RejectionCodeDialog(code, self._page).open()
+        RejectionCodeDialog(code, self._parent).open()

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.roster_keeper import FileRosterKeeper
     from approver_gui.flows.setup.flow import SetupPorts
     from approver_gui.flows.setup.runner import SetupRunner
-    from approver_gui.flows.setup.tool import ToolSetup
+    from approver_gui.flows.setup.tool_setup import ToolSetup
     from approver_gui.hsm.port import HsmSession, Request
 
 A = TypeVar("A")
@@ -148,7 +148,7 @@ class CoordinatorContext(WindowContext):
         if connection is None or recognition is None or isinstance(self.state, SignedOut):
             return None
         begin = partial(self._open_hsm, connection)
-        from approver_gui.flows.setup.tool import ToolSetup
+        from approver_gui.flows.setup.tool_setup import ToolSetup
 
         return ToolSetup(begin, recognition.journal, self.clock, self.keeper, recognition)
 

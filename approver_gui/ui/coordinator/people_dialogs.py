@@ -20,7 +20,7 @@ from approver_gui.flows.setup.registration import (
     VerifiedReply,
     pick_registration_files,
 )
-from approver_gui.flows.setup.tool import ToolSetup
+from approver_gui.flows.setup.tool_setup import ToolSetup
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.rsa_key import PublicKey

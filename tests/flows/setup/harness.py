@@ -29,7 +29,7 @@ from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.login import Login
 from approver_gui.flows.setup.steps import SetupStep, StepStatus, view
 from approver_gui.flows.setup.target import ByHandChoice, EmbeddedChoice, SetupTarget
-from approver_gui.flows.setup.tool import ToolSetup
+from approver_gui.flows.setup.tool_setup import ToolSetup
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.requests import Request

@@ -14,17 +14,23 @@ from approver_gui.errors import (
     JournalError,
     RefusedError,
 )
-from approver_gui.flows.ceremony.operations import KeyKind
+from approver_gui.flows.ceremony.operations import (
+    KeyKind,
+    key_cautions,
+    request,
+    require_possible,
+    require_users,
+)
 from approver_gui.flows.cluster_state import MAX_PAGES, ClusterState
-from approver_gui.flows.setup import tool
-from approver_gui.flows.setup.tool import (
+from approver_gui.flows.setup.facts import keys_sent, proved_admins
+from approver_gui.flows.setup.tool_setup import (
     ToolSetup,
     ToolState,
-    keys_sent,
-    proved_admins,
+    find,
     quorum_cautions,
     rehearsal_payload,
     require_enough_proved,
+    require_same,
 )
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import KeyPage, User
@@ -285,26 +291,26 @@ PEOPLE = tuple(a_user(name, "token-sign") for name in USERS)
 )
 def test_invalid_key_config_is_refused(change, message):
     with pytest.raises(RefusedError, match=message):
-        tool.require_possible(replace(WISH, **change))
+        require_possible(replace(WISH, **change))
 
 
 def test_new_key_is_refused_for_unknown_users_and_gets_a_caution_for_unregistered_ones():
-    tool.require_users(WISH, PEOPLE)
+    require_users(WISH, PEOPLE)
     with pytest.raises(RefusedError, match="user2, user3"):
-        tool.require_users(WISH, (a_user("user2", role="admin"), a_user("user1")))
+        require_users(WISH, (a_user("user2", role="admin"), a_user("user1")))
     alone = replace(WISH, manage=0, use=0, share_with=())
-    tool.require_possible(alone)
-    (caution,) = tool.key_cautions(alone, PEOPLE)
+    require_possible(alone)
+    (caution,) = key_cautions(alone, PEOPLE)
     assert "can sign without anyone else" in str(caution)
-    mute, scarce = map(str, tool.key_cautions(WISH, (PEOPLE[0], a_user("user2"), PEOPLE[2])))
+    mute, scarce = map(str, key_cautions(WISH, (PEOPLE[0], a_user("user2"), PEOPLE[2])))
     assert "user2" in mute
     assert "fewer than 4 approvers is risky" in scarce
     many = replace(WISH, share_with=("user2", "user3", "user4"))
-    assert tool.key_cautions(many, (*PEOPLE, a_user("user4", "token-sign"))) == ()
+    assert key_cautions(many, (*PEOPLE, a_user("user4", "token-sign"))) == ()
 
 
 def test_each_key_kind_maps_to_its_generation_parameters():
-    asked = [tool.request(replace(WISH, kind=kind)) for kind in KeyKind]
+    asked = [request(replace(WISH, kind=kind)) for kind in KeyKind]
     pairs = (2048, 3072, 4096, Curve.P256, Curve.P384, Curve.P521, Curve.K256)
     pairs += ("ML-DSA-44", "ML-DSA-65", "ML-DSA-87", Curve.ED25519)
     assert (
@@ -313,13 +319,13 @@ def test_each_key_kind_maps_to_its_generation_parameters():
 
 
 def test_key_comparison_ignores_size_that_is_not_reported():
-    tool.require_same(WISH, a_key())
+    require_same(WISH, a_key())
     rsa = replace(WISH, kind=KeyKind.RSA_2048)
     attributes = (("modulus-size-bits", "3072"),)
     with pytest.raises(RefusedError, match="Bits: 3072 instead of 2048"):
-        tool.require_same(rsa, a_key(key_type="rsa", attributes=attributes))
+        require_same(rsa, a_key(key_type="rsa", attributes=attributes))
     with pytest.raises(RefusedError, match="Shared with: none instead of user2, user3"):
-        tool.require_same(WISH, a_key(shared_with=()))
+        require_same(WISH, a_key(shared_with=()))
 
 
 def test_find_key_reads_each_page_once_and_ignores_ambiguous_public_key():
@@ -328,7 +334,7 @@ def test_find_key_reads_each_page_once_and_ignores_ambiguous_public_key():
             assert request.key_filter == KeyFilter(label="release-key")
             return page(request.start)
 
-        return tool.find(ask, "release-key")
+        return find(ask, "release-key")
 
     public = a_key(key_class="public-key", reference="0x0000000000000042")
     pages: dict[str | None, KeyPage] = {

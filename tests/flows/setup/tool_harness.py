@@ -12,7 +12,8 @@ from pathlib import Path
 from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
 from approver_gui.flows.cluster_identity import ClusterJournal
 from approver_gui.flows.roster_keeper import FileRosterKeeper
-from approver_gui.flows.setup.tool import Login, ToolSetup
+from approver_gui.flows.setup.tool import Login
+from approver_gui.flows.setup.tool_setup import ToolSetup
 from approver_gui.hsm.answers import User
 from approver_gui.hsm.requests import ListQuorumValues, ListUsers
 from approver_gui.hsm.types import Role
