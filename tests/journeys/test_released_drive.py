@@ -14,8 +14,6 @@ import pytest
 from PySide6.QtWidgets import QLineEdit
 
 from approver_gui.keys.store import Protection
-from tests.flows.harness import pem_of
-from tests.hsm.approvers import key_of
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.stage import Stage
@@ -27,7 +25,8 @@ RELEASED = Path(__file__).parents[1] / "data/released-drive-0.2.0"
 def computer(qtbot, tmp_path) -> Iterator[Stage]:
     stage = Stage(qtbot, tmp_path)
     stage.clock.now = datetime(2026, 3, 16, 12, 1, tzinfo=UTC)
-    stage.store.import_pem("user2", pem_of(key_of("user2")), None, secret(), Protection.KEYRING)
+    pem = (RELEASED / "user2.pem").read_bytes()
+    stage.store.import_pem("user2", pem, None, secret(), Protection.KEYRING)
     shutil.copytree(RELEASED / "state", stage.places.state, dirs_exist_ok=True)
     shutil.copytree(RELEASED / "drive", stage.stick, dirs_exist_ok=True)
     stage.drives = [stage.stick]

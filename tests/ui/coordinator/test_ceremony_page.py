@@ -349,7 +349,7 @@ def test_operation_that_needs_no_approvals_is_shown_without_a_ceremony(at):
     at.do(lambda flow: flow.run(signing))
     assert outcome.headline.text() == "Signed and verified"
     outcome.details.set_open(True)
-    assert "Operation " in told(outcome)
+    assert "ID in the journal: " in told(outcome)
     assert not outcome.away.isVisible()
     outcome.again.clicked.emit()
     at.settle()
