@@ -452,7 +452,7 @@ def key_pairs(keys: Iterable[Key]) -> dict[str, Key]:
             values = (
                 (_pairing_value(private, n), _pairing_value(public, n)) for n in _KEY_MATERIAL
             )
-            if not any(one and other and one != other for one, other in values):
+            if not any(first and second and first != second for first, second in values):
                 pairs[private.reference] = public
         paired = {*pairs, *(key.reference for key in pairs.values())}
         halves = [key for key in halves if key.reference not in paired]

@@ -14,12 +14,12 @@ from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.text import say
 
 
-def needs_baseline(enclosed: AttachedSheet | None) -> bool:
+def needs_baseline(attached: AttachedSheet | None) -> bool:
     """Return whether a payload has payments, and no earlier ones exist to compare them with."""
-    if enclosed is None or enclosed.picture is None or enclosed.compared is None:
+    if attached is None or attached.picture is None or attached.compared is None:
         return False
-    has_payments = bool(enclosed.picture.traits.payments) and not enclosed.picture.transaction
-    return has_payments and enclosed.compared.last_amounts is None
+    has_payments = bool(attached.picture.traits.payments) and not attached.picture.transaction
+    return has_payments and attached.compared.last_amounts is None
 
 
 def read_other_files(

@@ -45,12 +45,12 @@ _KINDS = {
 """The magic bytes expected for each file extension. Text files can start with anything."""
 
 
-def check_content(enclosed: AttachedSheet | None) -> Iterator[Finding]:
+def check_content(attached: AttachedSheet | None) -> Iterator[Finding]:
     """Run every check that needs only a sheet and its payload."""
-    if enclosed:
-        yield from check_operation(enclosed.file.sheet, enclosed.seen)
-        yield from check_payload(enclosed)
-        yield from _check_texts(enclosed.file.sheet)
+    if attached:
+        yield from check_operation(attached.file.sheet, attached.seen)
+        yield from check_payload(attached)
+        yield from _check_texts(attached.file.sheet)
 
 
 def check_payload(enclosed: AttachedSheet | None) -> Iterator[Finding]:

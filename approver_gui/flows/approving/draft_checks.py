@@ -108,13 +108,13 @@ def check_crl(enclosed: AttachedSheet | None) -> Iterator[Finding]:
         yield from _check_with_hashes(crl, last)
 
 
-def new_revocations(enclosed: AttachedSheet) -> frozenset[str] | None:
+def new_revocations(attached: AttachedSheet) -> frozenset[str] | None:
     """Return the serial numbers that the last approved CRL lacks.
 
     Returns None if there is no other CRL to compare with.
     """
-    crl, last = enclosed.crl, enclosed.last_crl
-    if crl is None or not isinstance(last, ApprovedCrl) or enclosed.is_last_crl:
+    crl, last = attached.crl, attached.last_crl
+    if crl is None or not isinstance(last, ApprovedCrl) or attached.is_last_crl:
         return None
     return crl.serials.difference(last.serials.split())
 

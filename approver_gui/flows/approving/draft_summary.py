@@ -137,9 +137,9 @@ def _summarise_crl(draft: DraftFacts, crl: CrlFacts, new: int | None) -> DraftSu
     )
 
 
-def preview_with_names(enclosed: AttachedSheet) -> PayloadPreview | None:
+def preview_with_names(attached: AttachedSheet) -> PayloadPreview | None:
     """Return a sheet's preview. A CRL's table also names the certificates approved here."""
-    preview, compared = enclosed.picture, enclosed.compared
+    preview, compared = attached.picture, attached.compared
     if not (preview and compared and compared.revoked_names and preview.traits.kind == "crl"):
         return preview
     names, (table, *rest) = compared.revoked_names, preview.parts
@@ -149,14 +149,14 @@ def preview_with_names(enclosed: AttachedSheet) -> PayloadPreview | None:
 
 
 def _with_revoked_names(
-    summary: DraftSummary, crl: CrlFacts, enclosed: AttachedSheet
+    summary: DraftSummary, crl: CrlFacts, attached: AttachedSheet
 ) -> DraftSummary:
     """Name the newly revoked certificates in the headline, if any were approved here."""
-    known = enclosed.compared.revoked_names if enclosed.compared else {}
-    new = new_revocations(enclosed)
+    known = attached.compared.revoked_names if attached.compared else {}
+    new = new_revocations(attached)
     serials = crl.serials if new is None else new
     names = sorted(known[serial] for serial in serials if serial in known)[:_MOST_VALUES]
-    if not names or enclosed.is_last_crl:
+    if not names or attached.is_last_crl:
         return summary
     rest = len(serials) - len(names)
     headline = say("Revoke {names} and {count} more") if rest else say("Revoke {names}")

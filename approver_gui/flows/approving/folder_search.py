@@ -235,9 +235,9 @@ def find_related_files(path: Path) -> Reading:
     where, combined, several = _combined(matching, path)
     sheet = combined.sheet
     payload, seen, preview = yield from _payload(token_path, sheet, hashed)
-    enclosed = AttachedSheet(where, combined, seen, payload, preview, several)
+    attached = AttachedSheet(where, combined, seen, payload, preview, several)
     if sheet.is_transaction:
-        enclosed = _with_other_parts(enclosed, token, files)
+        attached = _with_other_parts(attached, token, files)
         limits = tuple(
             _folder_limits(token_path, files, sheet_names, MOST_READ_FOR_TRANSACTION)
         )
@@ -245,7 +245,7 @@ def find_related_files(path: Path) -> Reading:
         limits += tuple(_hashing_limit(token_path, sheet.payload))
     # This token's own payload is identified only by its digest, not by its size.
     strays = tuple(name for name in strays if payload is None or name != payload.name)
-    return RelatedFiles(token_path, token, enclosed, strays=strays, limits=limits)
+    return RelatedFiles(token_path, token, attached, strays=strays, limits=limits)
 
 
 def _combined(
@@ -264,7 +264,7 @@ def _combined(
 
 
 def _with_other_parts(
-    enclosed: AttachedSheet, own: ServiceToken, files: Sequence[Path]
+    attached: AttachedSheet, own: ServiceToken, files: Sequence[Path]
 ) -> AttachedSheet:
     """Attach the tokens in the same folder that belong to the same transaction.
 
@@ -282,7 +282,7 @@ def _with_other_parts(
             elif isinstance(token := parse(untrusted), ServiceToken):
                 digest = hashlib.sha256(token.approval_data).digest()
                 tokens.setdefault(digest, []).append((path, token))
-    sheet, signers = enclosed.file.sheet, _signers(own)
+    sheet, signers = attached.file.sheet, _signers(own)
     own_sheets = sheets_by_token.pop(sheet.token, ())
     candidates = []
     for digest, copies in sheets_by_token.items():
@@ -304,8 +304,8 @@ def _with_other_parts(
         else:
             parts[number] = part
     return replace(
-        enclosed,
-        several=len({enclosed.file.body, *(file.body for _where, file in own_sheets)}),
+        attached,
+        several=len({attached.file.body, *(file.body for _where, file in own_sheets)}),
         other_parts=tuple(parts[number] for number in sorted(parts)),
         spare_tokens=tuple(spare),
     )
@@ -321,8 +321,8 @@ def _with_request_payload(
     wanted = request.sheet.payload
     payload, seen, preview = yield from _payload(path, request.sheet, hashed)
     limits = tuple(_hashing_limit(path, wanted)) if wanted and payload is None else ()
-    enclosed = AttachedSheet(path, request.as_sheet, seen, payload, preview)
-    return RelatedFiles(path, request, enclosed, limits=limits)
+    attached = AttachedSheet(path, request.as_sheet, seen, payload, preview)
+    return RelatedFiles(path, request, attached, limits=limits)
 
 
 def _folder_limits(
@@ -381,9 +381,9 @@ def with_payload(related: RelatedFiles, path: Path) -> Reading:
         TokenFileError: The sheet names no payload, or the file's size or SHA-256 differs.
         FileAccessError: The file cannot be read.
     """
-    enclosed = related.enclosed
-    expected = enclosed.file.sheet.payload if enclosed else None
-    if enclosed is None or expected is None:
+    attached = related.enclosed
+    expected = attached.file.sheet.payload if attached else None
+    if attached is None or expected is None:
         raise TokenFileError(
             say("This request does not specify a payload"),
             say(
@@ -396,12 +396,12 @@ def with_payload(related: RelatedFiles, path: Path) -> Reading:
     if size is not None and size != expected.size:
         detail = say("{name} has {size} bytes, but the sheet names a payload of {count} bytes.")
         raise _wrong_payload(detail.put(name=path.name, size=size, count=expected.size))
-    preview = yield from _checked_preview(path, enclosed.file.sheet, expected, None)
+    preview = yield from _checked_preview(path, attached.file.sheet, expected, None)
     if preview is None:
         detail = say("The SHA-256 of {name} differs from the one in the sheet.")
         raise _wrong_payload(detail.put(name=path.name))
-    attached = replace(
-        enclosed,
+    completed = replace(
+        attached,
         seen=PayloadFacts.SAME,
         payload=path,
         picture=preview,
@@ -409,7 +409,7 @@ def with_payload(related: RelatedFiles, path: Path) -> Reading:
         is_own_copy=True,
     )
     strays = tuple(name for name in related.strays if related.path.with_name(name) != path)
-    return replace(related, enclosed=attached, strays=strays)
+    return replace(related, enclosed=completed, strays=strays)
 
 
 def _wrong_payload(detail: Sentence) -> TokenFileError:

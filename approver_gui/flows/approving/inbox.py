@@ -216,11 +216,11 @@ class _InboxBuilder:
         return self.operations.setdefault(key, _ListedOperation())
 
     def add_files(
-        self, found: Sequence[ListedRequest], queued: Sequence[ListedRequest]
+        self, files: Sequence[ListedRequest], queued: Sequence[ListedRequest]
     ) -> list[InboxRow]:
         """Group the requests and tokens, and return a row for each other opened file."""
         unsigned = {row.digest for row in queued if row.outcome is FileOutcome.UNSIGNED}
-        candidates = [row for row in (*found, *queued) if row.digest]
+        candidates = [row for row in (*files, *queued) if row.digest]
         # Of several copies, the one with a sheet and with all of its transaction is listed.
         candidates.sort(key=lambda row: (not row.content, -len(row.other_digests)))
         unique, seen = [], set[str]()

@@ -29,17 +29,17 @@ def key_of(related: RelatedFiles) -> ClusterKey | None:
     return ClusterKey("", references[0], "", "") if references else None
 
 
-def purpose_of_operation(enclosed: AttachedSheet) -> Purpose | None:
+def purpose_of_operation(attached: AttachedSheet) -> Purpose | None:
     """Return the purpose that an operation implies for its key.
 
     Returns None if the payload is missing, or is the key's own CSR or a set-up test.
     """
-    preview = enclosed.picture
-    if enclosed.file.sheet.is_transaction:
+    preview = attached.picture
+    if attached.file.sheet.is_transaction:
         return Purpose.TRANSACTIONS
     if preview is None or is_setup_test(preview.raw):
         return None
-    draft = checked_draft(enclosed) if preview.traits.kind == "csr" else None
+    draft = checked_draft(attached) if preview.traits.kind == "csr" else None
     return None if draft and draft.is_for_signing_key else purpose_of(preview)
 
 
@@ -85,11 +85,11 @@ def _check_requester(related: RelatedFiles, profiles: list[KeyProfile]) -> Itera
         yield good("T16", say("The requester is the one in your profile for this key."))
 
 
-def _check_purpose(enclosed: AttachedSheet, profile: KeyProfile) -> Iterator[Finding]:
-    expected, actual = profile.purpose, purpose_of_operation(enclosed)
+def _check_purpose(attached: AttachedSheet, profile: KeyProfile) -> Iterator[Finding]:
+    expected, actual = profile.purpose, purpose_of_operation(attached)
     if expected is None or actual is None or expected in (Purpose.ANY, actual):
         return
-    kind = enclosed.picture.kind if enclosed.picture else PURPOSE_LABELS[actual]
+    kind = attached.picture.kind if attached.picture else PURPOSE_LABELS[actual]
     message = say(
         "Your profile says that this key is for {purpose}, but this file is not: {kind}. Ask"
         " why this key was chosen. If the key has several purposes, change its profile."

@@ -196,14 +196,14 @@ class KeyProfiles:
         return True
 
     def note_decision(
-        self, enclosed: AttachedSheet, *, is_approved: bool, creates: bool
+        self, attached: AttachedSheet, *, is_approved: bool, creates: bool
     ) -> None:
         """Create a key's profile if ``creates``, and let an approval set a missing purpose."""
-        sheet = enclosed.file.sheet
+        sheet = attached.file.sheet
         if sheet.key is None:
             return
         stored = self.find(key := ClusterKey.of(sheet, sheet.key))
-        purpose = purpose_of_operation(enclosed) if is_approved else None
+        purpose = purpose_of_operation(attached) if is_approved else None
         is_needed = purpose and not stored.profile.purpose if stored.profile else creates
         if not is_needed or stored.damaged:
             return

@@ -273,24 +273,24 @@ def with_key_name(related: RelatedFiles, earlier: Sequence[KeyUse]) -> RelatedFi
     It is set to the sheet's key label if the last approval had the same label, and is empty
     otherwise.
     """
-    enclosed = related.enclosed
-    if enclosed is None or enclosed.file.sheet.key is None:
+    attached = related.enclosed
+    if attached is None or attached.file.sheet.key is None:
         return related
-    label = enclosed.file.sheet.key.label
-    last = [use.names[1] for use in _uses_in_cluster(enclosed.file.sheet, earlier)][-1:]
+    label = attached.file.sheet.key.label
+    last = [use.names[1] for use in _uses_in_cluster(attached.file.sheet, earlier)][-1:]
     name = label if last == [label] else ""
-    if name == enclosed.key_name:
+    if name == attached.key_name:
         return related  # the same object, so that the window does not redraw it
-    return replace(related, enclosed=replace(enclosed, key_name=name))
+    return replace(related, enclosed=replace(attached, key_name=name))
 
 
-def check_key(enclosed: AttachedSheet | None, earlier: Sequence[KeyUse]) -> Iterator[Finding]:
+def check_key(attached: AttachedSheet | None, earlier: Sequence[KeyUse]) -> Iterator[Finding]:
     """Yield warnings if the key or cluster has changed since its last approval."""
     seen = dict.fromkeys(use.cluster for use in earlier)
     clusters = tuple(cluster for cluster in seen if cluster not in ("", "?"))
-    if enclosed is None or not clusters:
+    if attached is None or not clusters:
         return
-    sheet = enclosed.file.sheet
+    sheet = attached.file.sheet
     here = _uses_in_cluster(sheet, earlier)
     if not here:
         message = say(
@@ -372,18 +372,18 @@ def _changes(sheet: OperationRequest, last: KeyUse) -> Iterator[tuple[str, Sente
 
 def check_missing(related: RelatedFiles, earlier: Sequence[KeyUse]) -> Iterator[Finding]:
     """Yield findings about a missing sheet or payload, and about unrelated files."""
-    enclosed, is_missing = related.enclosed, False
+    attached, is_missing = related.enclosed, False
     with_sheet = [use for use in earlier if use.cluster]
     with_payload = [use for use in earlier if use.has_payload]
-    if enclosed is None and not related.misfit and with_sheet:
+    if attached is None and not related.misfit and with_sheet:
         is_missing = True
         message = say(
             "This token has no sheet, so the operation cannot be shown. The similar request"
             " that you approved at {when} had one. Ask the coordinator for the sheet."
         )
         yield doubt("S13", message, when=with_sheet[-1].at)
-    elif enclosed and enclosed.seen is PayloadFacts.ABSENT and enclosed.file.sheet.payload:
-        name = enclosed.file.sheet.payload.name
+    elif attached and attached.seen is PayloadFacts.ABSENT and attached.file.sheet.payload:
+        name = attached.file.sheet.payload.name
         if with_payload:
             is_missing = True
             message = say(
@@ -439,15 +439,15 @@ def known_operations(
 
 
 def check_history(
-    enclosed: AttachedSheet | None, earlier: Sequence[KeyUse], *, has_warning: bool = False
+    attached: AttachedSheet | None, earlier: Sequence[KeyUse], *, has_warning: bool = False
 ) -> Iterator[Finding]:
     """Yield the differences from the payloads approved for the same key.
 
     ``has_warning`` means that S10 already warns about the key's profile.
     """
-    if enclosed is None or enclosed.file.sheet.payload is None:
+    if attached is None or attached.file.sheet.payload is None:
         return
-    if comparison := enclosed.compared:
+    if comparison := attached.compared:
         yield from (doubt("S10", message) for message in comparison.doubts)
         yield from (note("S10", message) for message in comparison.notes)
         if comparison.within_limit:
@@ -463,7 +463,7 @@ def check_history(
                     " this key."
                 ),
             )
-    requester = enclosed.file.sheet.requester
+    requester = attached.file.sheet.requester
     requesters = tuple(dict.fromkeys(use.requester for use in earlier if use.requester))
     if requesters and requester not in requesters:
         message = say(

@@ -194,9 +194,9 @@ def list_chosen(
         raise too_many_files(len(files))
     rows = list_files(files, journal, now)
     if any(row.digest for row in rows):  # Receipts in a folder must not delay its tokens.
-        found = [row for row in rows if not row.digest and row.path not in chosen]
-        awaited = (row for row in found if row.path and _is_awaited(row.path, journal))
-        rows = (*(row for row in rows if row not in found), *awaited)
+        unidentified = [row for row in rows if not row.digest and row.path not in chosen]
+        awaited = (row for row in unidentified if row.path and _is_awaited(row.path, journal))
+        rows = (*(row for row in rows if row not in unidentified), *awaited)
     if len(rows) > MAX_FILES:
         raise too_many_files(len(rows))
     return rows

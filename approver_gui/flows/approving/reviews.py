@@ -157,11 +157,11 @@ def check_reviews(
 
     If ``key_name`` is given, only the reviews that were signed with that key count.
     """
-    token, enclosed = related.token, related.enclosed
-    if enclosed is None or not isinstance(token, ServiceToken | ReviewRequest):
+    token, attached = related.token, related.enclosed
+    if attached is None or not isinstance(token, ServiceToken | ReviewRequest):
         return ReviewResult()
     sheet, records, own = (
-        enclosed.file.sheet,
+        attached.file.sheet,
         records_of(journal),
         frozenset(related.all_digests),
     )
@@ -175,7 +175,7 @@ def check_reviews(
         review = next((review for review in same if review.request in own), None)
         result = _review_of_request(review, _replaceable(records, sheet, now))
     elif review := next((review for review in same if now < review.until), None):
-        findings = (*_check_match(review, sheet), *_check_same_checks_ran(review, enclosed))
+        findings = (*_check_match(review, sheet), *_check_same_checks_ran(review, attached))
         has_code = _has_undocumented_code(token, sheet)
         result = ReviewResult(review, findings, has_announced_code=has_code)
     else:
@@ -275,26 +275,26 @@ def approval_facts(
     return facts
 
 
-def history_facts(enclosed: AttachedSheet | None) -> dict[str, Fact]:
+def history_facts(attached: AttachedSheet | None) -> dict[str, Fact]:
     """Return the journal fact that a request's payload was compared with a readable history."""
-    compared = enclosed.compared if enclosed else None
+    compared = attached.compared if attached else None
     if compared and compared.has_history and compared.is_writable and not compared.is_damaged:
         return {"history_compared": True}
     return {}
 
 
 def _check_same_checks_ran(
-    review: AcceptedRequest, enclosed: AttachedSheet
+    review: AcceptedRequest, attached: AttachedSheet
 ) -> Iterator[Finding]:
     """Yield a warning if checks that ran at the review cannot run now."""
     facts, payload, compared = (
         review.entry.facts,
-        enclosed.file.sheet.payload,
-        enclosed.compared,
+        attached.file.sheet.payload,
+        attached.compared,
     )
     if payload is None or payload.size > MAX_DRAWN_BYTES:  # The content was never checked.
         return
-    if "payload_kind" in facts and enclosed.seen is PayloadFacts.ABSENT:
+    if "payload_kind" in facts and attached.seen is PayloadFacts.ABSENT:
         message = say(
             "The payload {name} is no longer on this computer, so the checks from your review"
             " could not run again. Ask the coordinator for it."

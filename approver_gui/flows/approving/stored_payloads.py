@@ -152,22 +152,22 @@ class ReviewedPayloads:
 
         The copy takes precedence over a file that only has the payload's name.
         """
-        enclosed = related.enclosed
-        payload = enclosed.file.sheet.payload if enclosed else None
-        if enclosed is None or payload is None or enclosed.seen is PayloadFacts.SAME:
+        attached = related.enclosed
+        payload = attached.file.sheet.payload if attached else None
+        if attached is None or payload is None or attached.seen is PayloadFacts.SAME:
             return related
         for path in self._copies(payload.sha256.hex()):
             with suppress(OSError):
                 data = read_limited(path, MAX_DRAWN_BYTES)
                 if (len(data), hashlib.sha256(data).digest()) == (payload.size, payload.sha256):
-                    attached = replace(
-                        enclosed,
+                    completed = replace(
+                        attached,
                         seen=PayloadFacts.SAME,
                         payload=path,
-                        picture=preview_for(enclosed.file.sheet, data),
+                        picture=preview_for(attached.file.sheet, data),
                         is_own_copy=True,
                     )
-                    return replace(related, enclosed=attached)
+                    return replace(related, enclosed=completed)
         return related
 
     def sweep(self, journal: Journal, now: datetime) -> None:

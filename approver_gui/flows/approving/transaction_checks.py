@@ -28,8 +28,8 @@ def with_named_assets(related: RelatedFiles, profile: KeyProfile | None) -> Rela
 
     The same object is returned if they have not changed.
     """
-    enclosed = related.enclosed
-    if enclosed is None or enclosed.picture is None or not enclosed.picture.transaction:
+    attached = related.enclosed
+    if attached is None or attached.picture is None or not attached.picture.transaction:
         return related
     from approver_gui.coins.networks import AssetNames
 
@@ -38,11 +38,11 @@ def with_named_assets(related: RelatedFiles, profile: KeyProfile | None) -> Rela
         names = AssetNames(
             *(tuple(map(astuple, it)) for it in (profile.chains, profile.tokens))
         )
-    if names == enclosed.asset_names:
+    if names == attached.asset_names:
         return related
-    review = transaction_review(enclosed := replace(enclosed, asset_names=names))
-    preview = review.preview if review else enclosed.picture
-    return replace(related, enclosed=replace(enclosed, picture=preview))
+    review = transaction_review(attached := replace(attached, asset_names=names))
+    preview = review.preview if review else attached.picture
+    return replace(related, enclosed=replace(attached, picture=preview))
 
 
 def transaction_review(enclosed: AttachedSheet) -> "TransactionReview | None":
@@ -115,20 +115,20 @@ def check_token_set(related: RelatedFiles, now: datetime) -> Iterator[Finding]:
 
     A spare token that has expired is ignored, because it remains from an earlier attempt.
     """
-    enclosed = related.enclosed
-    if enclosed is None or isinstance(related.token, ReviewRequest):
+    attached = related.enclosed
+    if attached is None or isinstance(related.token, ReviewRequest):
         return
-    sheet = enclosed.file.sheet
+    sheet = attached.file.sheet
     if not sheet.is_transaction:
         return
-    count = 1 + len(enclosed.other_parts)
+    count = 1 + len(attached.other_parts)
     if count < sheet.parts:
         message = say(
             "The transaction needs {parts} tokens, but this folder has only {count} of them"
             " with their sheets. Ask the coordinator for the complete folder."
         )
         yield stop("X1", message, parts=sheet.parts, count=count)
-    spare = (part for part in enclosed.spare_tokens if now < part.file.sheet.valid_until)
+    spare = (part for part in attached.spare_tokens if now < part.file.sheet.valid_until)
     if names := tuple(part.path.name for part in spare):
         message = say(
             "The folder has more tokens for this transaction than it needs: {files}. Each"

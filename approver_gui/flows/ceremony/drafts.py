@@ -93,8 +93,8 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
     if draft.payload:
         content = draft.payload.preview()
         seen = PayloadFacts.SAME if content else PayloadFacts.ABSENT
-    enclosed = AttachedSheet(Path(), new(draft.sheet), seen, picture=content)
-    findings = tuple(check_content(enclosed))
+    attached = AttachedSheet(Path(), new(draft.sheet), seen, picture=content)
+    findings = tuple(check_content(attached))
     if draft.sheet.key and draft.sheet.key.fingerprint is None:
         message = say(
             "The public key has not been read from the cluster yet. Approvers will see the"
@@ -104,4 +104,4 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
     purpose = payload_purpose(draft.payload) if draft.payload else None
     if warning := purpose_warning(draft.key_purposes, purpose):
         findings = (Finding("S10", Verdict.DOUBT, warning), *findings)
-    return DraftPreview(enclosed, overview(enclosed), findings)
+    return DraftPreview(attached, overview(attached), findings)

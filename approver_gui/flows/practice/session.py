@@ -333,12 +333,12 @@ class PracticeSession:
             if sample.previous:
                 file = sample.previous(at.date())
                 path = _write_request(self._draft(file, "", at), file, archive)
-                enclosed = reader.open(path).enclosed
+                attached = reader.open(path).enclosed
                 # A colleague would not approve a first certificate after only payments.
-                is_draft = enclosed and enclosed.picture and enclosed.picture.draft
+                is_draft = attached and attached.picture and attached.picture.draft
                 for approver in (self.user, *(self._colleagues if is_draft else ())):
                     history = EarlierPayloads.beside(approver.journal.path)
-                    history.remember(enclosed, approver.key_info.fingerprint, at)
+                    history.remember(attached, approver.key_info.fingerprint, at)
 
 
 def _for_transaction(sheet: OperationRequest, file: SampleFile) -> OperationRequest:

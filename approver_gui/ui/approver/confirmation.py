@@ -169,7 +169,7 @@ class ConfirmationView(QWidget):
         if _identity(before) != _identity(self.tokens) or any(
             old.findings != new.findings for old, new in zip(before, self.tokens, strict=True)
         ):
-            self._draw_tokens(review)
+            self._render_tokens(review)
         key_info = next((key for key in keys.cards if key.name == review.key_name), None)
         self._has_key, self._is_locked = key_info is not None, keys.unlocked != review.key_name
         self._is_on_card = key_info is not None and key_info.protection is Protection.CARD
@@ -201,7 +201,7 @@ class ConfirmationView(QWidget):
         self.area.verticalScrollBar().setValue(0)
         (self.banner if self.passphrase.isHidden() else self.passphrase).setFocus()
 
-    def _draw_tokens(self, review: AcceptedRequest) -> None:
+    def _render_tokens(self, review: AcceptedRequest) -> None:
         tokens, is_alone = self.tokens, len(self.tokens) == 1
         clear(self._entries)
         self.entries = [ConfirmedToken(opened, is_alone=is_alone) for opened in tokens]
@@ -210,7 +210,7 @@ class ConfirmationView(QWidget):
             entry.show()  # now, so that the card is measured with it
             entry.review_again.clicked.connect(partial(self._ask, index, is_review=True))
             entry.reject.clicked.connect(partial(self._ask, index, is_review=False))
-        self._draw_banner(review)
+        self._render_banner(review)
         repeats = any(opened.repeat_warning for opened in tokens)
         self.repeat.setVisible(repeats)
         self.limit.show_text("\n".join(dict.fromkeys(map(approval_limit, tokens))))
@@ -225,7 +225,7 @@ class ConfirmationView(QWidget):
         self._issued = first_issued(*tokens)
         set_tab_order([*reading_order(self._summary), *reading_order(self._answer)])
 
-    def _draw_banner(self, review: AcceptedRequest) -> None:
+    def _render_banner(self, review: AcceptedRequest) -> None:
         """Show the banner that says that the tokens match the reviewed requests.
 
         A short window has space for one message, so a warning about a repeated approval
@@ -350,7 +350,7 @@ class ConfirmationView(QWidget):
         self._card.ensurePolished()
         was_low, self._is_low = self._is_low, is_low(self)
         if self.tokens and was_low != self._is_low:
-            self._draw_banner(_review_of(self.tokens[0]))
+            self._render_banner(_review_of(self.tokens[0]))
         is_roomy = self.height() >= scaled(_ROOMY_HEIGHT)
         padding = _PADDING if is_roomy else _LOW_PADDING
         self._inside.setContentsMargins(padding, padding, padding, padding)

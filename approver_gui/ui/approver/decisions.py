@@ -213,8 +213,8 @@ class DecisionSteps:
         from approver_gui.ui.approver.approve_dialogs import OwnKeys
 
         unlocked = self._context.unlocked.name if self._context.unlocked else ""
-        cards, settings = self._context.inventory.cards, self._context.settings
-        return OwnKeys(cards, settings, unlocked, unlocked or self._last_key)
+        key_infos, settings = self._context.inventory.cards, self._context.settings
+        return OwnKeys(key_infos, settings, unlocked, unlocked or self._last_key)
 
     def update_dialog(self, opened: TokenOpened) -> None:
         """Pass new check results to the approval dialog, if it shows that file."""

@@ -168,8 +168,8 @@ class RequestFinder(QObject):
                 yield build(scanner)
 
         def take(batch: Sequence[_Found | None]) -> None:
-            if found := next(filter(None, reversed(batch)), None):
-                self.inbox, self.old_scans = found
+            if latest := next(filter(None, reversed(batch)), None):
+                self.inbox, self.old_scans = latest
                 self.is_requested, self.is_reading = is_requested, True
                 self.changed.emit()
 

@@ -154,12 +154,12 @@ class SavedView(QWidget):
         replies = (
             *(
                 OutgoingReply(
-                    one.opened,
-                    (has_codes and answer_to(one)) or b"",
+                    reply.opened,
+                    (has_codes and answer_to(reply)) or b"",
                     files=_token_names(result),
-                    key_fingerprint=one.card.fingerprint,
+                    key_fingerprint=reply.card.fingerprint,
                 )
-                for one, result in zip(signed, results, strict=True)
+                for reply, result in zip(signed, results, strict=True)
             ),
             *(OutgoingReply(*pair, is_rejection=True) for pair in rejections if has_codes),
         )
@@ -189,7 +189,7 @@ class SavedView(QWidget):
             if is_request
             else ""
         )
-        errors = (translate(one.history_error) for one in signed if one.history_error)
+        errors = (translate(reply.history_error) for reply in signed if reply.history_error)
         self.problem.tell("\n".join(dict.fromkeys(errors)))
         self.where.show_text(_technical_details(signed[0], saved))
         label = tr("Review the next file ({count} waiting)").format(count=waiting)

@@ -322,7 +322,7 @@ class AuthoritiesDialog(QDialog):
     def __init__(
         self,
         context: CoordinatorContext,
-        office: SetupPorts,
+        ports: SetupPorts,
         changed: Callable[[], None],
         parent: QWidget | None,
     ) -> None:
@@ -330,7 +330,7 @@ class AuthoritiesDialog(QDialog):
         self.setWindowTitle(tr("Issuing CAs"))
         add_help_key(self)
         self._context, self._changed = context, changed
-        self.care = authority_manager(office)
+        self.care = authority_manager(ports)
         self.keyring = KeyringStatus(context.worker, self.care.keyring_name)
         columns: tuple[Column[AuthorityRow], ...] = (
             Column(tr("Name"), lambda row: row.name),
@@ -341,7 +341,7 @@ class AuthoritiesDialog(QDialog):
         )
         title, nothing = tr("Issuing CAs on this computer"), tr("There are no CAs yet.")
         self.list = TitledTable(title, columns, nothing)
-        self.list.view.selectionModel().selectionChanged.connect(lambda *_: self._draw())
+        self.list.view.selectionModel().selectionChanged.connect(lambda *_: self._render())
         self.said = MessagePanel("good")
         self.warning = MessagePanel("doubt")
         self.unusable = MessagePanel("doubt")
@@ -373,7 +373,7 @@ class AuthoritiesDialog(QDialog):
         line = FlowLayout(self.make, self.ask, self.bring, self.restore, self.finish, apart=1)
         vbox(self, ScrollArea(content), line, spacing=16, margin=24, grows=0)
         self.resize(opening_size(self, *WIDE))
-        self._draw()
+        self._render()
         self.look()
 
     def look(self) -> None:
@@ -414,9 +414,9 @@ class AuthoritiesDialog(QDialog):
             for problem in inventory.troubles
         )
         self.unusable.tell("\n".join(problems))
-        self._draw()
+        self._render()
 
-    def _draw(self) -> None:
+    def _render(self) -> None:
         line = self.chosen
         ca_info = line.card if line else None
         is_waiting = line is not None and line.is_waiting

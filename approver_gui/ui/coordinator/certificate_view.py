@@ -172,7 +172,7 @@ class CertificateCard(Surface):
         more = Disclosure(tr("Technical details"), vbox(None, self.serial, digest, self.file))
         links = vbox(None, hbox(self.view, None), hbox(self.receipt, None), more, spacing=0)
         facts = (self.subject, self.names, self.kind, self.validity, self.approvers)
-        self._one = widget_of(vbox(None, *facts, None, links))
+        self._single = widget_of(vbox(None, *facts, None, links))
         self._several = Label(wrap=True)
         self._hint = Label(
             tr("To revoke several in one CRL, select them with Ctrl or Shift."),
@@ -187,7 +187,7 @@ class CertificateCard(Surface):
         self.copy = button(tr("Copy"), lambda: copy_text(self._pem.decode(), self.copy))
         self.copy.setToolTip(tr("Copy the certificate as PEM"))
         self.revoke = button(tr("Revoke..."), role="stop")
-        content = vbox(None, self._one, self._several, None, self._hint)
+        content = vbox(None, self._single, self._several, None, self._hint)
         content.setStretch(0, 100)
         area = ScrollArea(content)
         area.setObjectName("content")
@@ -205,7 +205,7 @@ class CertificateCard(Surface):
 
     def show_rows(self, rows: Sequence[IssuedRow]) -> None:
         details = rows[0].details if len(rows) == 1 else None
-        for widget in (self._one, self.status, self.export, self.copy):
+        for widget in (self._single, self.status, self.export, self.copy):
             widget.setVisible(details is not None)
         self._hint.setVisible(not rows)
         self._several.tell("" if details else "\n".join(row.name for row in rows))

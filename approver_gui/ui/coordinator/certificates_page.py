@@ -253,9 +253,9 @@ class CertificatesPage(Page):
         self._context.worker.run(find, show, failed)
 
     def _on_receipt(self) -> None:
-        if found := self._receipt:
-            opened = OpenedReceipt(found.path.name, found.receipt, found.result)
-            ReceiptDialog(opened, found.roster, self._context.worker, self).open()
+        if receipt := self._receipt:
+            opened = OpenedReceipt(receipt.path.name, receipt.receipt, receipt.result)
+            ReceiptDialog(opened, receipt.roster, self._context.worker, self).open()
 
     def _on_view(self) -> None:
         if len(self._shown) == 1 and (row := self._shown[0]).details:

@@ -87,9 +87,11 @@ class DefaultKey(QObject):
         self._pending, self._purposes = None, ()
         self._select()
 
-    def _finish(self, job: object, found: tuple[Sequence[Purpose | None], KeyPurposes]) -> None:
+    def _finish(
+        self, job: object, result: tuple[Sequence[Purpose | None], KeyPurposes]
+    ) -> None:
         if job is self._pending:
-            self._pending, (self._purposes, self.keys) = None, found
+            self._pending, (self._purposes, self.keys) = None, result
             self._select()
             self.changed.emit()
 

@@ -102,12 +102,12 @@ class DriveWatch(FolderWatch):
         names = {drive: drive_name(drive) for drive in media}
         if watch is None:
             return _DriveScan(media, names, FoundFolders(None, {}, {}), [])
-        found = FoundFolders(watch.folder if is_available(watch.folder) else None, {}, {})
+        located = FoundFolders(watch.folder if is_available(watch.folder) else None, {}, {})
         with suppress(JournalError):  # The next action reports it.
-            found = find_folders(watch.folder, media, ids, self._context.journal)
+            located = find_folders(watch.folder, media, ids, self._context.journal)
         if not collecting:
-            return _DriveScan(media, names, found, [])
-        own = [folder for op_id in collecting for folder in found.present.get(op_id, ())]
+            return _DriveScan(media, names, located, [])
+        own = [folder for op_id in collecting for folder in located.present.get(op_id, ())]
         folders = dict.fromkeys((*own, *(folder.parent for folder in own)))
         folders.pop(watch.folder, None)
         known = {other.folder: other for other in others}
@@ -119,7 +119,7 @@ class DriveWatch(FolderWatch):
             for other in others
             if other.unread and other.folder not in folders and other.folder.name not in present
         )
-        return _DriveScan(media, names, found, [*map(scan_folder, (watch, *contents))])
+        return _DriveScan(media, names, located, [*map(scan_folder, (watch, *contents))])
 
     def _take_scan(self, asked: FolderContent | None, result: _DriveScan) -> None:
         self._is_scanning, self.media = False, result.media
@@ -142,5 +142,5 @@ class DriveWatch(FolderWatch):
             own = {(path.name, data) for path, data in self._own}
             if replies := [file for file in fresh if file not in own]:
                 self.fresh.emit(replies)
-        if troubles := [trouble for scan in scans for trouble in scan.watch.troubles]:
-            self.unreadable.emit(troubles)
+        if errors := [error for scan in scans for error in scan.watch.troubles]:
+            self.unreadable.emit(errors)

@@ -429,10 +429,10 @@ class PeoplePage(Page):
         self.bar.show_rows(members)
         self.table.fit_to(members)
 
-    def _show_warnings(self, found: Sequence[Sentence]) -> None:
-        lines = [translate(warning) for warning in found[:MAX_WARNINGS]]
-        if len(found) > MAX_WARNINGS:
-            lines.append(tr("And {count} more.").format(count=len(found) - MAX_WARNINGS))
+    def _show_warnings(self, warnings: Sequence[Sentence]) -> None:
+        lines = [translate(warning) for warning in warnings[:MAX_WARNINGS]]
+        if len(warnings) > MAX_WARNINGS:
+            lines.append(tr("And {count} more.").format(count=len(warnings) - MAX_WARNINGS))
         self.warnings.tell("\n".join(lines))
 
     def _select_chosen(self) -> None:

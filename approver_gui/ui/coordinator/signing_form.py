@@ -227,7 +227,7 @@ class SignForm(OperationForm):
         self.mechanism.currentIndexChanged.connect(lambda _at: self._offer_hashes())
         self.hash.currentIndexChanged.connect(lambda _at: self._hash_again())
         self.is_digest.toggled.connect(lambda _on: self._hash_again())
-        self._draw()
+        self._render()
 
     def _add_notes(self) -> None:
         self._prepared: PreparedDraft | None = None
@@ -249,7 +249,7 @@ class SignForm(OperationForm):
     def _on_key(self) -> None:
         self._offer_mechanisms()
         self._choose_draft_algorithm()
-        self._draw_transaction_note()
+        self._render_transaction_note()
         self.changed.emit()
 
     def _choose_draft_algorithm(self) -> None:
@@ -258,7 +258,7 @@ class SignForm(OperationForm):
             self.hash.choose(self._algorithm[1])
 
     def _on_output(self) -> None:
-        self._draw()
+        self._render()
         self.changed.emit()
 
     def _offer_mechanisms(self) -> None:
@@ -394,7 +394,7 @@ class SignForm(OperationForm):
         ):
             self._inspect(first)
             return
-        self._draw()
+        self._render()
         self.changed.emit()
         if self.files.only and self.files.only.trouble:
             self.failed.emit(self.files.only.trouble)
@@ -438,7 +438,7 @@ class SignForm(OperationForm):
 
         self._run(lambda: read_file(path, MAX_PEM_BYTES), done)
 
-    def _draw_transaction_note(self) -> None:
+    def _render_transaction_note(self) -> None:
         key, text = self._chosen(), ""
         sources = (file.source for file in self.files.picks)
         if any(source and looks_like_transaction(source.data or b"") for source in sources):
@@ -454,8 +454,8 @@ class SignForm(OperationForm):
         self.transaction_note.tell(text)
         self.form.setRowVisible(self._transaction_row, bool(text))
 
-    def _draw(self) -> None:
-        self._draw_transaction_note()
+    def _render(self) -> None:
+        self._render_transaction_note()
         only = self.files.only
         source, payload = (only.source, only.payload) if only else (None, None)
         draft = self._prepared

@@ -599,18 +599,18 @@ class ContentTable(QTableView):
         at = {column.kind: index for index, column in enumerate(model.columns)}
         address, amount, status = at["account"], at["amount"], at.get("status", -1)
         # The scroll bar's width is always reserved, because taller rows could make it appear.
-        room = self.contentsRect().width() - self.verticalScrollBar().sizeHint().width()
-        if status in widths and sum(widths.values()) > room:  # one word on each line
+        available = self.contentsRect().width() - self.verticalScrollBar().sizeHint().width()
+        if status in widths and sum(widths.values()) > available:  # one word on each line
             bold = self.font()
             bold.setWeight(QFont.Weight.DemiBold)
             metrics = QFontMetrics(bold)
             words = {word for row in positions for word in model.shown(row, status).split()}
             widest = max(map(metrics.horizontalAdvance, words), default=0)
             widths[status] = widest + _ICON_WIDTH + _PADDING
-        if sum(widths.values()) - widths[address] * 2 // 5 > room:
+        if sum(widths.values()) - widths[address] * 2 // 5 > available:
             del widths[amount]  # the address would need more than two lines next to it
         widths[address] = max(
-            widths[address] + room - sum(widths.values()), scaled(_LEAST_NAME)
+            widths[address] + available - sum(widths.values()), scaled(_LEAST_NAME)
         )
         model.text_widths = {
             index: width - _PADDING - _ICON_WIDTH * (index == status)
@@ -632,8 +632,8 @@ class ContentTable(QTableView):
         widths = {at: self._needed[at] for at, kind in enumerate(kinds) if kind != "optional"}
         available = self.viewport().width()
         # The scroll bar is ignored here, because taller rows could make it appear.
-        room = self.width() - self.verticalScrollBar().sizeHint().width()
-        self._stack("name" in kinds and sum(widths.values()) > room)
+        full_width = self.width() - self.verticalScrollBar().sizeHint().width()
+        self._stack("name" in kinds and sum(widths.values()) > full_width)
         flexible = [at for at in widths if kinds[at] in ("name", "text")]
         least, self.rows.findings_place = scaled(_LEAST_NAME), None
         if self.rows.is_stacked:
@@ -659,7 +659,7 @@ class ContentTable(QTableView):
             self.rows.set_font(self.font(), scale)
             least = int((least - _PADDING) * scale) + _PADDING
             if "status" in kinds:
-                self._place_findings(widths, kinds.index("status"), room - others, least)
+                self._place_findings(widths, kinds.index("status"), full_width - others, least)
         fixed = sum(width for at, width in widths.items() if at not in flexible)
         shares = share_width([widths[at] for at in flexible], available - fixed)
         for at, share in zip(flexible, shares, strict=True):
@@ -679,13 +679,13 @@ class ContentTable(QTableView):
                 )
 
     def _place_findings(
-        self, widths: dict[int, int], status: int, room: int, least: int
+        self, widths: dict[int, int], status: int, available: int, least: int
     ) -> None:
         """Wrap findings that do not fit, or move them below the payee if space is very short.
 
-        ``room`` is the width for both columns, and ``least`` is the payee's minimum.
+        ``available`` is the width for both columns, and ``least`` is the payee's minimum.
         """
-        left = room - 2 * self.frameWidth() - least
+        left = available - 2 * self.frameWidth() - least
         if widths[status] <= left:
             return
         if left >= scaled(_LEAST_FINDINGS):
