@@ -22,6 +22,7 @@ from approver_gui.flows.cluster_state import Drill
 from approver_gui.text import local_time, safe_text
 from approver_gui.tokens.approval_count import ApprovalState, ApproverStatus
 from approver_gui.tokens.codec import comparison_digest
+from approver_gui.ui.controls.help_links import check_link
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.tables import Column, Table
@@ -204,7 +205,9 @@ class CeremonyView(LiveView):
         self.act, self.missing = self.bar.act, self.bar.missing
         self.read_aloud = button(tr("Read aloud"))
         self.technical.addLayout(hbox(self.read_aloud, None))
-        top = vbox(None, self.counted, self.headline, self._demand, spacing=0)
+        self._demand_link = check_link("M19")
+        unmet = hbox(self._demand, self._demand_link, grows=0)
+        top = vbox(None, self.counted, self.headline, unmet, spacing=0)
         self.lay_out_cards(top, self.seats, self.bar)
         self.move_links_to_side()
 
@@ -220,6 +223,7 @@ class CeremonyView(LiveView):
         self.counted.show_text(translate(progress(ceremony)))
         self.segments.show_count(len(ceremony.tally.votes), ceremony.tally.needed)
         self._demand.tell(translate(demand(ceremony)))
+        self._demand_link.setVisible(not self._demand.isHidden())
         self.seats.show_lines(approver_lines(ceremony, scene.chronicle, scene.reviewed))
         self.phrase.show_digest(
             comparison_digest(ceremony.token, ceremony.sheet),

@@ -20,6 +20,7 @@ from approver_gui.flows.ceremony.transactions import UnsignedTransaction, compar
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.blocks import ComparisonPhrase, StatusLine, Surface
+from approver_gui.ui.controls.help_links import check_link
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, marked, vbox, widget_of
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
@@ -107,7 +108,9 @@ class TransactionView(LiveView):
         self.act, self.missing = self.bar.act, self.bar.missing
         self.read_aloud = button(tr("Read aloud"))
         self.technical.addLayout(hbox(self.read_aloud, None))
-        top = vbox(None, self.counted, self.headline, self.signatures, self._demand, spacing=0)
+        self._demand_link = check_link("M19")
+        unmet = hbox(self._demand, self._demand_link, grows=0)
+        top = vbox(None, self.counted, self.headline, self.signatures, unmet, spacing=0)
         self.lay_out_cards(top, self.seats, self.bar)
         self.move_links_to_side()
 
@@ -124,6 +127,7 @@ class TransactionView(LiveView):
         self.signatures.tell(text.format(count=count) if count > 1 else "")
         self.segments.show_count(len(slowest.tally.votes), slowest.tally.needed)
         self._demand.tell(translate(demand(slowest)))
+        self._demand_link.setVisible(not self._demand.isHidden())
         self.seats.show_lines(transaction_lines(status, state))
         self.phrase.show_digest(
             comparison_digest(slowest, _ceremonies(status)),

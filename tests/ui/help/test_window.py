@@ -32,8 +32,10 @@ def window(show) -> HelpWindow:
 
 
 def _activated(widget):
+    QApplication.processEvents()
     widget.activateWindow()
-    assert QTest.qWaitForWindowActive(widget)
+    QApplication.processEvents()
+    assert QApplication.activeWindow() is widget
     return widget
 
 
@@ -199,8 +201,7 @@ def test_f1_opens_the_section_for_the_current_page_in_one_window(approver):
     approver.open()
     for page, topic in ((0, "approver#review-a-request"), (2, "journal#search-the-journal")):
         approver.turn_to(page)
-        approver.activate()
-        QTest.keySequence(approver.window, "F1")
+        QTest.keySequence(_activated(approver.window), "F1")
         [window] = approver.dialogs(HelpWindow)
         assert _shows(window, topic)
 
