@@ -141,6 +141,8 @@ class HelpDocument(QTextDocument):
         for cursor, style in self._runs(block):
             colour = self._scheme.muted if is_caption else self._scheme.text
             style.setForeground(QColor(self._scheme.accent if style.isAnchor() else colour))
+            if style.fontWeight() > QFont.Weight.DemiBold:  # the bundled font has no bold
+                style.setFontWeight(QFont.Weight.DemiBold)
             if level:
                 size = 1 if is_caption else SIZES["headline" if level == 1 else "question"]
                 style.clearProperty(_PROPERTY.FontSizeAdjustment)

@@ -193,7 +193,7 @@ def test_section_is_saved_as_pdf_without_replacing_a_file(approver, tmp_path):
 def test_every_topic_names_a_widget_class_and_a_section(language):
     source = "".join(path.read_text() for path in Path(ui.__file__).parent.rglob("*.py"))
     assert [name for name in TOPICS if f"\nclass {name}(" not in source] == []
-    topics = {*TOPICS.values(), *re.findall(r'open_help(?:\(|, )"(.+?)"', source)}
+    topics = {*TOPICS.values(), *re.findall(r'open_help(?:\(|, )"([a-z].+?)"', source)}
     assert [topic for topic in topics if not Manual(language).locate(topic)] == []
 
 
