@@ -119,7 +119,7 @@ def test_every_link_points_to_existing_file():
 
 def test_guides_are_linked_from_the_readme_and_do_not_mention_the_source_tree():
     linked = re.findall(
-        r"\]\(resources/help/([^)]+)\)", (ROOT / "README.md").read_text("utf-8")
+        r"\]\(resources/help/([^)]+\.md)\)", (ROOT / "README.md").read_text("utf-8")
     )
     assert {*linked} == {f"{page}.md" for page in ENGLISH}
     for page in PAGES.glob("*.md"):
