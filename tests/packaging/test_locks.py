@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from packaging.requirements import Requirement
 from release.tree import pinned
-from tooling import chains_check, npm_source
+from tooling import chains_check, mutation_check, npm_source
 from tooling.environment import LOCKS
 from tooling.pki_check import PKILINT_LOCK
 from windows import conda_source
@@ -99,6 +99,12 @@ def test_pki_tools_are_pinned_by_hash_without_urls():
     assert re.search(r"^pkilint==\S+ \\\n +--hash=sha256:", pkilint, re.M)
     assert [package.name for package in conda_source.locked(openssl)] == ["openssl"]
     assert "://" not in pkilint + openssl
+
+
+def test_mutmut_is_pinned_by_hash_without_urls():
+    lock = mutation_check.LOCK.read_text("utf-8")
+    assert re.search(r"^mutmut==\S+ \\\n +--hash=sha256:", lock, re.M)
+    assert "://" not in lock
 
 
 def test_blockchain_tools_are_pinned_by_hash_without_urls():

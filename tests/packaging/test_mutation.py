@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the sampling, test selection and results of ``dev.py mutate``."""
+
+import os
+import signal
+from pathlib import Path
+
+import pytest
+from tooling.mutant_source import draw
+from tooling.mutation_run import BaselineRun, Mutant, MutantResult, nearest_tests, run_forked
+
+# The test process may have threads, but the children only exit or wait.
+pytestmark = pytest.mark.filterwarnings("ignore:.*multi-threaded.*:DeprecationWarning")
+ROOT = Path(__file__).parents[2]
+
+
+def test_sample_depends_only_on_the_seed_and_has_no_duplicates():
+    sample = draw(range(1000), 7, 200)
+    assert sample == draw(range(1000), 7, 200) == sorted(set(sample))
+    assert len(sample) == 200
+    assert sample != draw(range(1000), 8, 200)
+
+
+def test_sample_larger_than_the_population_contains_every_mutant():
+    assert draw("abc", 1, 200) == ["a", "b", "c"]
+
+
+def test_every_target_exists_and_has_tests_without_windows():
+    nearest = nearest_tests(ROOT)
+    assert "tests/flows/evidence/test_receipt.py" in nearest["approver_gui/flows/receipt.py"]
+    assert not [file for files in nearest.values() for file in files if "/ui/" in file]
+
+
+def test_target_that_was_moved_is_an_error(tmp_path):
+    with pytest.raises(FileNotFoundError):
+        nearest_tests(tmp_path)
+
+
+def test_change_has_the_first_changed_line_and_a_diff():
+    assert Mutant("f", 1, "a\nx\nc\n").change("a\nb\nc\n") == (2, ["-b", "+x"])
+
+
+@pytest.mark.parametrize(
+    ("line", "tests"),
+    [(1, ["a::fast", "a::slow"]), (2, ["a::slow"]), (3, ["a::fast", "a::slow"])],
+    ids=["runs during the import", "reached by one test", "never reached"],
+)
+def test_mutant_runs_the_nearest_tests_that_reach_it_fastest_first(line, tests):
+    lines = {"1": ["", "a::slow"], "2": ["a::slow", "b::far"]}
+    baseline = BaselineRun({"a::slow": 2, "a::fast": 1, "b::far": 0}, {"f": lines})
+    assert baseline.tests_for("f", [line], ["a"]) == tests
+
+
+@pytest.mark.parametrize(
+    ("action", "timeout_s", "result"),
+    [
+        (lambda: pytest.ExitCode.OK, 600, MutantResult.SURVIVED),
+        (lambda: pytest.ExitCode.TESTS_FAILED, 600, MutantResult.CAUGHT),
+        (lambda: pytest.ExitCode.NO_TESTS_COLLECTED, 600, MutantResult.CRASHED),
+        (lambda: os.kill(os.getpid(), signal.SIGKILL), 600, MutantResult.CRASHED),
+        (lambda: 1 / 0, 600, MutantResult.CRASHED),
+        (signal.pause, 0, MutantResult.TIMED_OUT),
+    ],
+)
+def test_only_a_failed_test_counts_as_caught(tmp_path, action, timeout_s, result):
+    assert run_forked(action, tmp_path, timeout_s) is result
