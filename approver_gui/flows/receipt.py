@@ -234,7 +234,8 @@ def parse(untrusted: bytes) -> ReceiptFile:
     try:
         return records.read(ReceiptFile, value)
     except TokenFileError as error:
-        _refuse(error.detail, error)
+        detail = say("The file cannot be read as a receipt. {why}").put(why=error.detail)
+        raise _invalid(detail) from error
     except RecordError as error:
         _refuse(error.what, error)
     except ValueError as error:
@@ -242,13 +243,15 @@ def parse(untrusted: bytes) -> ReceiptFile:
 
 
 def _refuse(what: Sentence, cause: Exception | None = None) -> NoReturn:
-    raise TokenFileError(
-        say("Invalid receipt"),
-        say("The file cannot be read as a receipt: {what}.").put(what=what),
-        say(
-            "Get a new copy of the receipt from where it was saved. This file was not changed."
-        ),
-    ) from cause
+    detail = say("The file cannot be read as a receipt: {what}.").put(what=what)
+    raise _invalid(detail) from cause
+
+
+def _invalid(detail: Sentence) -> TokenFileError:
+    hint = say(
+        "Get a new copy of the receipt from where it was saved. This file was not changed."
+    )
+    return TokenFileError(say("Invalid receipt"), detail, hint)
 
 
 # --- Verification ---
