@@ -5,13 +5,25 @@ import hashlib
 
 import pytest
 from cryptography import x509
-from cryptography.hazmat.primitives import serialization
-from cryptography.hazmat.primitives.asymmetric import mldsa
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec, mldsa
+from cryptography.hazmat.primitives.asymmetric.utils import decode_dss_signature
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, pkcs7
 
 from approver_gui.errors import RefusedError
-from approver_gui.pki.finishing import Finisher, chain_pem
-from tests.pki.foreign_drafts import STRANGER, certificate_draft, certificate_of, crl_draft
+from approver_gui.pki.finishing import Finisher, chain_pem, cms_signature
+from tests.coins.wallet import KEY
+from tests.pki.foreign_drafts import (
+    END,
+    START,
+    STRANGER,
+    certificate_draft,
+    certificate_of,
+    crl_draft,
+    csr_draft,
+    name,
+)
+from tests.recorded import RecordedResults
 
 
 def pem_of(private) -> bytes:
@@ -19,6 +31,8 @@ def pem_of(private) -> bytes:
 
 
 PUBLIC = pem_of(STRANGER)
+HSM_KEY = ec.derive_private_key(41, ec.SECP256R1())
+P256 = pem_of(HSM_KEY)
 ED25519 = ("ed25519", "sha512")
 ROOT = certificate_draft(PUBLIC)
 
@@ -72,3 +86,66 @@ def test_chain_pem_omits_a_private_key_in_the_file():
     )
     with pytest.raises(RefusedError):
         chain_pem(PUBLIC)
+
+
+@pytest.mark.parametrize("hash_name", ["sha256", "sha384", "sha512"])
+def test_ecdsa_certificate_and_cms_use_the_hash_of_the_signature(hash_name):
+    algorithm = getattr(hashes, hash_name.upper())()
+    draft = certificate_draft(P256, hash_name=hash_name)
+    der = HSM_KEY.sign(draft, ec.ECDSA(algorithm))
+    raw = b"".join(half.to_bytes(32) for half in decode_dss_signature(der))
+    finisher = Finisher(P256, ("ecdsa", hash_name), certificate_of(P256))
+    certificate = x509.load_pem_x509_certificate(finisher.pem("root.der", draft, raw))
+    certificate.verify_directly_issued_by(certificate)
+    cms = finisher.cms(hashlib.new(hash_name, draft).digest(), raw)
+    assert cms_signature(cms) == der
+    number = {"sha256": "01", "sha384": "02", "sha512": "03"}[hash_name]
+    assert cms.count(bytes.fromhex(f"06096086480165030402{number}")) == 2
+    with pytest.raises(ValueError, match="not SignedData"):
+        cms_signature(cms.replace(bytes.fromhex("f70d010702"), bytes.fromhex("f70d010703")))
+
+
+def checked(draft, certificate=b"", public=PUBLIC, algorithm=ED25519):
+    return lambda: Finisher(public, algorithm, certificate).check_pem("a.der", draft).kind
+
+
+def crl_for(serial):
+    issuer = [x509.DirectoryName(name("Parent"))]
+    builder = x509.CertificateRevocationListBuilder(name("Root"), START, END)
+    builder = builder.add_extension(x509.AuthorityKeyIdentifier(None, issuer, serial), False)
+    return builder.sign(STRANGER, None).tbs_certlist_bytes
+
+
+OWN = certificate_of(PUBLIC)
+OWN_DER = x509.load_pem_x509_certificate(OWN).public_bytes(Encoding.DER)
+RESULTS = RecordedResults(
+    "finishing",
+    {
+        "root": checked(ROOT),
+        "CSR": checked(csr_draft(PUBLIC)),
+        "CRL with a DER certificate": checked(crl_draft(PUBLIC), OWN_DER),
+        "CRL without a certificate": checked(crl_draft(PUBLIC)),
+        "other issuer": checked(crl_draft(PUBLIC), certificate_of(PUBLIC, "Other")),
+        "other key identifier": checked(
+            certificate_draft(PUBLIC, "Leaf", key=P256, authority=P256), OWN
+        ),
+        **{f"issuer serial {n}": checked(crl_for(n), OWN) for n in (4711, 4712)},
+        "certificate of another key": checked(ROOT, certificate_of(P256)),
+        "unreadable certificate": checked(ROOT, b"x"),
+        "not a draft": checked(b"x"),
+        "draft for another key": checked(certificate_draft(P256)),
+        "unsupported mechanism": checked(ROOT, algorithm=("ed25519ph", "sha512")),
+        "mechanism of another key": checked(ROOT, algorithm=("ecdsa", "sha256")),
+        "secp256k1": checked(ROOT, public=KEY.pem, algorithm=("ecdsa", "sha256")),
+        "CMS without a certificate": lambda: Finisher(PUBLIC, ED25519, b"").cms(b"", b""),
+        "CMS": lambda: Finisher(PUBLIC, ED25519, OWN).cms(b"data", STRANGER.sign(b"data")),
+        "bad CMS signature": lambda: Finisher(PUBLIC, ED25519, OWN).cms(b"data", bytes(64)),
+        "bad signature": lambda: Finisher(PUBLIC, ED25519, b"").pem("a", ROOT, bytes(64)),
+        "pem of no draft": lambda: Finisher(PUBLIC, ED25519, b"").pem("a.der", b"x", b""),
+    },
+)
+
+
+@RESULTS.each_case
+def test_result_equals_the_recorded_result(case):
+    assert RESULTS.actual(case) == RESULTS.expected[case]

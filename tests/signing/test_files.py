@@ -11,7 +11,7 @@ from unicodedata import normalize
 
 import pytest
 
-from approver_gui.signing.files import HANDED_ON, read_limited, write_atomically
+from approver_gui.signing.files import HANDED_ON, give_name, read_limited, write_atomically
 from tests.kill_nine import STEPS
 
 OLD, NEW = b"old" * 1000, b"new" * 5000
@@ -277,3 +277,15 @@ def test_atomic_write_succeeds_in_write_only_folder(tmp_path, monkeypatch):
     monkeypatch.setattr(os, "open", open_)
     write_atomically(tmp_path / "signed.json", NEW, replace=False)
     assert (tmp_path / "signed.json").read_bytes() == NEW
+
+
+def test_atomic_write_joins_the_pieces_of_an_iterable(tmp_path):
+    write_atomically(tmp_path / "file", iter([OLD, b"", NEW]), replace=False)
+    assert (tmp_path / "file").read_bytes() == OLD + NEW
+
+
+@pytest.mark.parametrize(("keep", "names"), [(True, ["new", "old"]), (False, ["new"])])
+def test_give_name_keeps_the_old_name_only_on_request(tmp_path, keep, names):
+    (tmp_path / "old").write_bytes(OLD)
+    give_name(tmp_path / "old", tmp_path / "new", keep=keep)
+    assert (names_in(tmp_path), (tmp_path / "new").read_bytes()) == (names, OLD)

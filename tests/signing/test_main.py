@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for ``python -m approver_gui.signing`` in a pseudo-terminal."""
 
+import os
+import re
+import stat
+import subprocess
 import sys
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -10,6 +14,7 @@ import pexpect
 import pytest
 
 from approver_gui.keys.sealed import new_recovery_code, parse_code
+from approver_gui.signing.approval import Decision
 from approver_gui.signing.key_file import KeyFileHeader, UnlockFactors, dump, encrypt_key
 from approver_gui.signing.token_file import parse
 from tests.builders import a_file, a_service_token
@@ -46,6 +51,7 @@ class Harness:
         self.output = ""
         for question, answer in answers:
             child.expect_exact(question)
+            self.output += child.before
             child.expect_exact("to cancel): ")
             self.output += child.before
             child.sendline(answer)
@@ -146,3 +152,64 @@ def test_overruling_a_stop_needs_a_separate_prompt(approver, typed, more, code):
     answers = [NAME, WHY, ("To overrule it", typed), *more]
     assert approver.run(key=UnlockFactors.PASSPHRASE_ONLY, answers=answers) == code
     assert bool(approver.files()) == (code == 0)
+
+
+def test_transcript_has_the_digest_prompts_decision_and_file_in_order(approver):
+    out, code = approver.folder / "out.json", CODE.reveal().decode()
+    misread = code.replace("0", "o").replace("1", "l").replace("-", " ")
+    (approver.folder / "token.json").write_bytes(a_file(a_service_token(digest=bytes(32))))
+    prompts = (
+        NAME,
+        ("Your reason for signing anyway", "a warning"),
+        ("A check reports STOP: do not sign. To overrule it, type a reason", "a stop"),
+        OPEN,
+        ("Recovery code of this backup", misread),
+    )
+    answers = [(f"\n{question} (leave empty ", answer) for question, answer in prompts]
+    options = "--role", "admin", "--out", str(out)
+    assert approver.run(*options, key=UnlockFactors.RECOVERY_CODE, answers=answers) == 0
+    decision = Decision("mine", "user1", "admin", "a warning", "a stop")
+    assert approver.output.startswith("Digest to sign:" + " 0000" * 16 + "\r\n")
+    assert re.search(rf"\n\S+Z token-signed {re.escape(str(decision))}\r", approver.output)
+    assert approver.output.endswith(f"\nSigned file: {out}\r\n")
+    assert stat.S_IMODE(out.stat().st_mode) == 0o644
+
+
+def test_passphrase_in_the_name_of_the_output_file_is_refused(approver):
+    options = "--as", "user1", "--out", str(approver.folder / f"{PASSPHRASE}.signed.json")
+    assert approver.run(*options, key=UnlockFactors.PASSPHRASE_ONLY, answers=[WHY, OPEN]) == 3
+    assert approver.files() == set()
+
+
+def run_without_terminal(*arguments):
+    command = [sys.executable, "-m", "approver_gui.signing", *map(str, arguments)]
+    options = {"cwd": ROOT, "env": {**os.environ, "COLUMNS": "200"}, "text": True}
+    done = subprocess.run(command, input="", capture_output=True, check=False, **options)
+    return done.returncode, done.stdout, done.stderr
+
+
+def test_errors_are_written_to_standard_error(approver):
+    token, key = approver.folder / "token.json", approver.folder / "PASSPHRASE_ONLY.json"
+    missing = approver.folder / "none"
+    assert run_without_terminal(missing) == (5, "", f"No such file or directory: {missing}\n")
+    assert run_without_terminal(token, "--key", key)[::2] == (
+        130,
+        "\nCancelled. No signed file was written.\n",
+    )
+    assert run_without_terminal(token, "--key", approver.folder / "KEYRING.json")[::2] == (
+        3,
+        "This key only works on its original desktop: Unlocking it requires a secret from that"
+        " desktop's keyring. Sign on that desktop with approver-gui, or use the key's backup"
+        " file here.\n",
+    )
+
+
+def test_help_describes_each_option():
+    text = " ".join(run_without_terminal("--help")[1].split())
+    assert text.startswith("usage: python -m approver_gui.signing [-h]")
+    for part in (
+        "token Review and sign. positional",
+        "--key KEY your key file; if omitted, nothing is signed --as USERNAME your HSM user",
+        "name --role {crypto-user,admin} --out OUT the signed file to create",
+    ):
+        assert f" {part} " in f"{text} "

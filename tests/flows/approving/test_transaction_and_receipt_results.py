@@ -1,0 +1,188 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests the complete findings for a transaction's sheet and for a returned receipt."""
+
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from approver_gui.coins.ethereum_transaction import checksum_address
+from approver_gui.flows.approving.profile_store import KeyProfile, NamedChain, NamedToken
+from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
+from approver_gui.flows.approving.transaction_checks import (
+    check_payees,
+    check_token_set,
+    check_transaction,
+    transaction_review,
+    with_named_assets,
+)
+from approver_gui.flows.receipt import ReceiptFile, dump
+from approver_gui.tokens.operation_file import new
+from tests.builders import NOW
+from tests.coins.batches import transfer
+from tests.coins.wallet import COSIGNER, PAYEE, SAFE, bitcoin_payment
+from tests.flows.approving.operation import AT_ANY_RATE, USER, key_token
+from tests.flows.approving.test_receipt_matching import approve, receive, with_other_sheet
+from tests.flows.approving.test_transaction_checks import LOOK_ALIKE, ether, open_new
+from tests.flows.approving.test_transaction_receipts import receipts
+from tests.flows.approving.transactions import Transaction
+from tests.flows.harness import Harness
+from tests.recorded import RecordedResults
+
+TWO = Transaction(bitcoin_payment(inputs=2))
+
+
+def with_approver(case):
+    def run():
+        with TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+            return case(Harness(Path(folder)))
+
+    return run
+
+
+def sheets(approver):
+    attached = open_new(approver, TWO).enclosed
+    changes = {"parts": "3"}, {"part": "2"}, {"public_key": COSIGNER.point.hex()}
+    variants = [
+        attached,
+        *(replace(attached, file=new(TWO.sheet(1, **change))) for change in changes),
+        replace(attached, file=new(replace(TWO.sheet(), key=None))),
+        replace(attached, picture=None),
+        replace(attached, picture=replace(attached.picture, size=9 << 20)),
+    ]
+    return [
+        (next(check_transaction(it)), getattr(transaction_review(it), "fee", None))
+        for it in variants
+    ]
+
+
+def token_sets(approver):
+    related = open_new(approver, TWO).related
+    attached, until = related.enclosed, TWO.sheet().valid_until
+    moved = replace(attached, other_parts=(), spare_tokens=attached.other_parts)
+    return [
+        list(check_token_set(replace(related, enclosed=it), time))
+        for it in (attached, moved)
+        for time in (until - timedelta(seconds=1), until)
+    ]
+
+
+def payees(approver):
+    first = open_new(approver, ether())
+    approver.approve(first, AT_ANY_RATE)
+    later = (open_new(approver, it) for it in (ether(nonce=8), ether(LOOK_ALIKE)))
+    return [list(check_payees(opened.enclosed)) for opened in (first, *later)]
+
+
+def unlisted_payee(approver):
+    attached = open_new(approver, ether()).enclosed
+    return list(
+        check_payees(replace(attached, compared=replace(attached.compared, addresses={})))
+    )
+
+
+def named_assets(approver):
+    related = open_new(
+        approver, ether(SAFE, chain=987, value=0, data=transfer(PAYEE, 5)[2])
+    ).related
+    chains = (NamedChain(987, "Mine", "ABC"),)
+    tokens = (NamedToken(987, checksum_address(bytes.fromhex(SAFE[2:])), "TOK", 1),)
+    results = []
+    for names in ({"chains": chains}, {"tokens": tokens}, {}):
+        profile = KeyProfile(None, **names)
+        related = with_named_assets(related, profile)
+        assert with_named_assets(related, profile) is related
+        attached = related.enclosed
+        results.append((attached.picture.summary, list(check_transaction(attached))[1:]))
+    unreadable = replace(attached, file=new(TWO.sheet()))
+    renamed = with_named_assets(
+        replace(related, enclosed=unreadable), KeyProfile(None, chains=chains)
+    )
+    assert renamed.enclosed.picture is attached.picture
+    return results
+
+
+def signature_ids(approver):
+    """Return the recorded IDs of signatures whose first halves begin with other bytes."""
+    receipt = approve(approver)
+    match = receive(approver, receipt)
+    for start in (b"", b"\0", b" ", b"X"):
+        changed = replace(receipt, signature=start + b"r" + b"s" * len(start) + b"s")
+        record_match(replace(match, receipt=changed, recorded_at=None), approver.journal)
+    return [entry.text("result_id") for entry in approver.journal.find("receipt_matched")[1:]]
+
+
+def shown(match):
+    return match.findings, match.headline, match.status, match.limits, match.claims
+
+
+def recorded_facts(approver, act):
+    """Return the facts of the journal's entries for an event, without the file's folder."""
+    return [
+        {
+            **entry.facts,
+            "file": Path(entry.text("file")).name,
+            "result_id": len(entry.text("result_id")),
+        }
+        for entry in approver.journal.find(act)
+    ]
+
+
+def matching_receipt(approver):
+    receipt = replace(approve(approver), rejections=(b"x",))
+    (path := approver.stick / "first.json").write_bytes(dump(receipt))
+    statuses = [shown(match_receipt(path, it, []))[:3] for it in (None, approver.journal)]
+    match = receive(approver, receipt)
+    reused = replace(approve(approver, "again", hsms=2), signature=receipt.signature)
+    return (
+        statuses,
+        shown(match),
+        receive(approver, reused).findings[-1],
+        recorded_facts(approver, "receipt_matched"),
+        recorded_facts(approver, "receipt_noted"),
+    )
+
+
+def changed_receipts(approver):
+    receipt = approve(approver)
+    variants = (
+        with_other_sheet(receipt),
+        replace(receipt, token=key_token(hsms=1)),
+        replace(receipt, token=replace(receipt.token, approvals=())),
+    )
+    return [shown(receive(approver, variant))[:3] for variant in variants]
+
+
+def receipt_without_a_signature(approver):
+    signed = approver.approve(USER.opened(approver), AT_ANY_RATE)
+    return shown(receive(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created.")))
+
+
+def receipt_with_another_file(approver):
+    (path := approver.folder / "other.csv").write_bytes(b"other")
+    return receive(approver, approve(approver), path)
+
+
+def transaction_receipt(approver):
+    return shown(receive(approver, receipts(approver, TWO)[1]))[:2]
+
+
+CASES = (
+    *(
+        sheets,
+        token_sets,
+        payees,
+        unlisted_payee,
+        named_assets,
+        signature_ids,
+        matching_receipt,
+        changed_receipts,
+    ),
+    *(receipt_without_a_signature, receipt_with_another_file, transaction_receipt),
+)
+RESULTS = RecordedResults("approver", {case.__name__: with_approver(case) for case in CASES})
+
+
+@RESULTS.each_case
+def test_result_equals_the_recorded_result(case):
+    assert RESULTS.actual(case) == RESULTS.expected[case]
