@@ -67,3 +67,11 @@ def ssh_server(tmp_path_factory):
     if why := why_no_ssh():
         pytest.skip(why)
     return SshServer(tmp_path_factory.mktemp("ssh"))
+
+
+@pytest.fixture(scope="session")
+def terminal_server(ssh_server):
+    """The SSH server, for tests that run cloudhsm-cli in a remote terminal."""
+    if why := ssh_server.why_no_terminal():
+        pytest.skip(why)
+    return ssh_server

@@ -3,6 +3,7 @@
 
 import getpass
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -67,3 +68,17 @@ class SshServer:
         )
         arguments = [word for option in options for word in ("-o", option)]
         return ("ssh", "-F", "none", *arguments, f"{getpass.getuser()}@127.0.0.1")
+
+    def why_no_terminal(self) -> str | None:
+        """Request a terminal, and return the reason if the system denies sshd one, or None.
+
+        sshd assigns each terminal to the group tty. An ordinary user cannot do that, so it
+        fails unless /dev/pts is mounted with that group. Other failures are left to the tests.
+        """
+        program, *arguments = self.prefix()
+        argv = (program, "-tt", "-o", "BatchMode=yes", *arguments, "true")
+        subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, check=False)
+        log = self.folder / "server.log"
+        if log.exists() and (error := re.search(r"chown\(/dev/pts/.*", log.read_text())):
+            return f"sshd cannot allocate a terminal, as /dev/pts has no tty group: {error[0]}"
+        return None

@@ -42,7 +42,7 @@ ADMIN, CU = Role.ADMIN, Role.CRYPTO_USER
 def cluster(request, tmp_path_factory):
     """A cluster shared by all tests, with the approvers user1, user2 and user3."""
     path = tmp_path_factory.mktemp("cluster") / "cluster.db"
-    prefix = () if why_no_ssh() else request.getfixturevalue("ssh_server").prefix()
+    prefix = () if why_no_ssh() else request.getfixturevalue("terminal_server").prefix()
     with closing(ChildCluster(path, prefix, NEWEST)) as cluster:
         activated(cluster)
         with_approvers(cluster, "user1", "user2", "user3")

@@ -45,7 +45,7 @@ STEPS = (
 
 
 def test_password_never_appears_in_processes_transcripts_or_files(request, tmp_path):
-    prefix = () if why_no_ssh() else request.getfixturevalue("ssh_server").prefix()
+    prefix = () if why_no_ssh() else request.getfixturevalue("terminal_server").prefix()
     state, transcript = tmp_path / "state", Transcript()
     state.mkdir()
     cluster = ChildCluster(state / "cluster.db", prefix)
