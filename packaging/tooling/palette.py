@@ -5,7 +5,7 @@ from collections import Counter
 
 from PySide6.QtGui import QImage
 
-COLOURS = 32
+COLOURS = 40
 
 
 def with_small_palette(image: QImage) -> QImage:

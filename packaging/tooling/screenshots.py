@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from PySide6.QtGui import QImage, QImageWriter
-from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QMainWindow, QWidget
+from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QLabel, QMainWindow, QWidget
 from tooling.palette import with_small_palette
 from tooling.sample_ca import write_ca_folder, write_csr
 from tooling.sample_operation import add_token, supplier_payment, write_operation
@@ -59,21 +59,21 @@ from approver_gui.ui.rehearsal.window_driver import WindowDriver, dispose, offsc
 PICTURES = Path(__file__).resolve().parents[2] / "resources" / "help" / "pictures"
 LANGUAGES = ("en", "de")
 DEFAULT_SIZE = (1120, 700)
-GUIDE_WIDTH = 1024
+GUIDE_WIDTH = 1100
 GUIDE_HEIGHTS = {
     "new-key": 0,
-    "inbox": 640,
-    "review": 660,
-    "confirmation": 640,
-    "receipt": 560,
-    "operation": 660,
+    "inbox": 690,
+    "review": 690,
+    "confirmation": 650,
+    "receipt": 520,
+    "operation": 720,
     "request": 600,
     "ceremony": 640,
     "executed": 600,
     "issue-certificate": 0,
     "certificates": 640,
     "plan": 700,
-    "progress": 640,
+    "progress": 760,
 }
 """The screens that the guides show, each with its window's height. Dialogs keep their size."""
 FOLDER_PREFIX = "approver-screenshots-"
@@ -123,7 +123,7 @@ class Camera:
         set_appearance(self.driver.app, scheme)
         if not isinstance(window, QDialog):
             window.resize(*size)
-        if isinstance(focused := window.focusWidget(), QAbstractButton):
+        if isinstance(focused := window.focusWidget(), QAbstractButton | QLabel):
             focused.clearFocus()
         self.driver.settle(window)
         self.driver.look()
@@ -216,13 +216,14 @@ def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
     dispose(window)
 
 
-def show_plan(camera: Camera, folder: Path) -> None:
+def show_plan(camera: Camera, folder: Path, settings: Settings) -> None:
     """Plan a rehearsal with two admins and three crypto users, and run it to its first stop."""
     home = folder / "planner"
-    ports = dependencies.setup_ports(AppFolders.under(home), dependencies.real_ports())
+    ports = dependencies.setup_ports(AppFolders.under(home), replace(dependencies.real_ports(), open_box=no_keyring))
     coordinator = CoordinatorDriver(
         camera.driver, home, open_hsm=ports.open_hsm, clock=_now, setup_ports=lambda: ports
     )
+    coordinator.context.settings = settings
     coordinator.controller.turn_to(SETUP)
     setup = coordinator.controller.setup
     camera.driver.wait(lambda: setup.stack.currentWidget() is setup.plan, "the Plan page")
@@ -332,7 +333,7 @@ class CeremonyTour:
         self.camera.take("inbox", self.approver)
 
     def show_other_pages(self) -> None:
-        controller, file = self.guide.controller, SAMPLES[0].build(_now().date())
+        controller, file = self.guide.controller, changed_salaries(_now().date())
         controller.turn_to(CLUSTER)
         self.camera.take("cluster", self.coordinator)
         write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
@@ -426,7 +427,7 @@ def main() -> int:
     camera = Camera(WindowDriver(app), settings.language, options.out, sizes, schemes, options.only)
     with tempfile.TemporaryDirectory(prefix=FOLDER_PREFIX) as folder:
         show_welcome(camera, Path(folder), settings)
-        show_plan(camera, Path(folder))
+        show_plan(camera, Path(folder), settings)
         show_ceremony(camera, Path(folder), settings)
     print(f"Screenshots: {options.out or PICTURES / settings.language}")
     return 0

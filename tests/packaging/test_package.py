@@ -57,6 +57,7 @@ def test_package_keeps_only_files_needed_at_run_time():
         "keyring/backends/macOS/__init__.py",
         "keyring-25.7.0.dist-info/entry_points.txt",
         "approver_gui/_resources/i18n/approver_gui_de.ts",
+        "approver_gui/_resources/help/pictures/de/review.png",
     )
     gone = (
         "PySide6/QtNetwork.abi3.so",
