@@ -16,7 +16,8 @@ RANGE = re.compile(r"\b([A-Z])(\d+)\s+(?:to|bis)\s+\1(\d+)\b")
 
 @pytest.fixture(scope="module")
 def check_ids() -> set[str]:
-    return in_the_program(r'"([A-Z]\d\d?)"')
+    """Return the IDs of findings, and those that an error message gives in brackets."""
+    return in_the_program(r'["(]([A-Z]\d\d?)[")]')
 
 
 def outdated_ranges(text: str, check_ids: set[str]) -> list[str]:
