@@ -306,8 +306,8 @@ def stall(home: Path) -> None:
     driver.wait(lambda: heart.longest_ms > 0, "the first timer tick")
     heart.begin()
     begun = time.perf_counter()
-    page.adder.add(ceremony.id, files)
-    driver.wait(lambda: not page.adder.is_adding, "all files")
+    page.replies.importer.add(ceremony.id, files)
+    driver.wait(lambda: not page.replies.importer.is_adding, "all files")
     _end(heart.longest_ms, time.perf_counter() - begun)
 
 

@@ -76,7 +76,9 @@ class Coordinator:
 
     def settle(self) -> None:
         self.stage.settle()
-        self.stage.bot.waitUntil(lambda: not self.page.adder.is_adding, timeout=20_000)
+        self.stage.bot.waitUntil(
+            lambda: not self.page.replies.importer.is_adding, timeout=20_000
+        )
         self.stage.settle()
 
     def press(self, button: QAbstractButton) -> None:

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Creation of receipts for executed ceremonies, saved without overwriting files."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
 
@@ -74,3 +75,15 @@ def save(deed: Ceremony | DirectOperation, path: Path, journal: Journal) -> None
     if receipt is None:
         raise ValueError("only an approved and executed operation has a receipt")
     write_and_record(path, dump(receipt), journal, Act.RECEIPT_SAVED, ceremony=deed.id)
+
+
+def named_receipts(
+    executions: Collection[Ceremony | DirectOperation],
+) -> dict[str, ReceiptFile]:
+    """Return the executions' receipts, under file names that sort in the same order."""
+    name = "{part:03}-{name}" if len(executions) > 1 else "{name}"
+    return {
+        name.format(part=part, name=propose_name(execution)): receipt
+        for part, execution in enumerate(executions, 1)
+        if (receipt := receipt_of(execution))
+    }

@@ -1,49 +1,54 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The steps of a batch, which run in the background one file or signature at a time."""
+"""The execution stage. A batch runs in the background, one file or signature at a time."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
+from functools import partial
+from itertools import count
+
+from PySide6.QtCore import Signal
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.ceremony.batch import (
-    Batch,
-    BatchStatus,
-    BatchStep,
-    execute_one,
-    overview,
-    request_next_token,
+from approver_gui.flows.ceremony.batch import Batch, BatchStep
+from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.flows.ceremony.event_log import CeremonyEventLog
+from approver_gui.flows.ceremony.executing import (
+    BatchRun,
+    execute_ceremony,
+    needing_confirmation,
 )
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.objections import Acknowledgement
+from approver_gui.flows.ceremony.page_state import batch_status, idle_batch
 from approver_gui.flows.ceremony.returned_files import FinalReader
-from approver_gui.ui.coordinator.adding_files import CeremonyEventLog
-from approver_gui.ui.coordinator.ceremony_list import CeremonyPageState
-from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony_model import CeremonyModel, PagePart
 
 
-@dataclass(frozen=True, slots=True)
-class BatchRunner:
-    """Requests or executes the tokens of a batch, and updates the Ceremony page's state."""
+class BatchRunner(PagePart):
+    """Requests or executes the tokens of a batch."""
 
-    context: CoordinatorContext
-    state: Callable[[], CeremonyPageState]
-    set_state: Callable[[CeremonyPageState], None]
-    ended: Callable[[str], None]  # takes the ID of the batch
-    stopped: set[str] = field(default_factory=set)  # batches that the user has asked to stop
-    # creates the reader that checks the watched folder before each signature
-    new_reader: Callable[[], FinalReader] = field(
-        default=lambda: FinalReader(None), kw_only=True
-    )
+    ended = Signal(str)  # ID of the batch
 
-    def status(self, batch_id: str) -> BatchStatus:
-        board = self.state()
-        return overview(next(b for b in board.batches if b.id == batch_id), board.deeds)
+    def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
+        super().__init__(model)
+        self._new_reader, self._numbers = new_reader, count(1)
+        self._stopped: set[str] = set()  # batches that the user has asked to stop
 
-    def retry(self, status: BatchStatus) -> None:
+    def add(self, batch: Batch) -> None:
+        """Add a batch to the list, and request tokens for its remaining files."""
+        self.begin(replace(batch, id=f"files {next(self._numbers)}"))
+
+    def retry(self) -> None:
         """Request new tokens for the unsigned files, or for every part of a transaction."""
-        if status.batch.transaction:  # The log would describe approvals that no longer count.
-            self.set_state(self.state().with_chronicle(status.batch.id, CeremonyEventLog()))
-        self.begin(status.batch.again(status.undone))
+        if status := idle_batch(self._state):
+            if (
+                status.batch.transaction
+            ):  # The log would describe approvals that no longer count.
+                self._model.set(self._state.with_chronicle(status.batch.id, CeremonyEventLog()))
+            self.begin(status.batch.again(status.undone))
+
+    def stop(self) -> None:
+        self._stopped.add(self._state.chosen)
 
     def begin(
         self,
@@ -52,49 +57,76 @@ class BatchRunner:
         acknowledged: Acknowledgement | None = None,
     ) -> None:
         """Execute the items in ``ready``. If ``ready`` is None, request the missing tokens."""
-        self.stopped.discard(batch.id)
-        board = self.state().with_batch(batch)
-        self.set_state(replace(board, stepping=board.stepping | {batch.id}, trouble=None))
-        self._take_step(batch.id, ready, acknowledged, self.new_reader())
+        self._stopped.discard(batch.id)
+        state = self._state.with_batch(batch)
+        self._model.set(replace(state, stepping=state.stepping | {batch.id}, trouble=None))
+        self._continue(batch.id, BatchRun(self._new_reader(), ready, acknowledged))
 
-    def _take_step(
-        self,
-        batch_id: str,
-        ready: Sequence[int] | None,
-        acknowledged: Acknowledgement | None,
-        reader: FinalReader,
-    ) -> None:
-        """Run the next step of a batch, and continue until no steps remain.
-
-        A step either signs the first file that is ready or requests the next token.
-        """
-        status = self.status(batch_id)
-        batch = status.batch
-        if batch.is_sequential and not ready:
-            ready = None  # signing may have freed a slot for the next token
-        is_over = not status.can_request if ready is None else not ready
-        if is_over or batch_id in self.stopped:
+    def _continue(self, batch_id: str, previous: BatchRun) -> None:
+        status = batch_status(self._state, batch_id)
+        run = previous.remaining(status)
+        if run is None or batch_id in self._stopped:
             self._end(batch_id, None)
             return
 
-        def step(flow: CoordinateFlow) -> BatchStep:
-            if ready:
-                reader.read(flow)
-                return execute_one(flow, batch, ready[0], acknowledged=acknowledged)
-            return request_next_token(flow, batch)
-
-        def done(taken: BatchStep) -> None:
-            self.set_state(self.state().with_batch(self.status(batch_id).batch.after(taken)))
-            if taken.halt:
-                self._end(batch_id, taken.halt)
+        def done(step: BatchStep) -> None:
+            batch = batch_status(self._state, batch_id).batch.after(step)
+            self._model.set(self._state.with_batch(batch))
+            if step.halt:
+                self._end(batch_id, step.halt)
             else:
-                self._take_step(
-                    batch_id, None if ready is None else ready[1:], acknowledged, reader
-                )
+                self._continue(batch_id, run.after_step())
 
-        self.context.do(step, done, lambda error: self._end(batch_id, error))
+        self._context.do(
+            partial(run.take_step, batch=status.batch), done, partial(self._end, batch_id)
+        )
 
-    def _end(self, batch_id: str, halt: ApproverError | None) -> None:
-        board = self.state()
-        self.set_state(replace(board, stepping=board.stepping - {batch_id}, trouble=halt))
-        self.ended(batch_id)
+    def _end(self, batch_id: str, error: ApproverError | None) -> None:
+        state = self._state
+        self._model.set(replace(state, stepping=state.stepping - {batch_id}, trouble=error))
+        self.ended.emit(batch_id)
+
+
+class ExecutionStage(PagePart):
+    """The stage that executes the selection, after a confirmation if there are objections.
+
+    The flow refuses to execute if a further objection arrives after the confirmation.
+    """
+
+    executed = Signal(object)  # the Ceremony in its final stage
+
+    def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
+        super().__init__(model)
+        self._new_reader, self.batches = new_reader, BatchRunner(model, new_reader)
+
+    def execute(self) -> None:
+        ceremony = self._state.ceremony
+        if ceremony and not self._state.acting:
+            self._confirm([ceremony], partial(self._execute, ceremony))
+
+    def execute_batch(self) -> None:
+        if status := idle_batch(self._state):
+            self._confirm(status.live, partial(self.batches.begin, status.batch, status.ready))
+
+    def _confirm(
+        self, ceremonies: Sequence[Ceremony], execute: Callable[[Acknowledgement], None]
+    ) -> None:
+        if ready := needing_confirmation(ceremonies):
+            ConfirmExecutionDialog(ready, execute, self._page).open()
+        else:
+            execute(Acknowledgement())
+
+    def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
+        self._model.set(replace(self._state, acting=ceremony.id, trouble=None))
+        reader = self._new_reader()
+
+        def done(_result: object) -> None:
+            self._model.set(replace(self._state, acting=""))
+            if execution := self._state.find(ceremony.id):
+                self.executed.emit(execution)
+
+        self._context.do(
+            lambda flow: execute_ceremony(flow, ceremony, acknowledged, reader),
+            done,
+            self._model.fail,
+        )

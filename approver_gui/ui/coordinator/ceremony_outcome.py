@@ -15,10 +15,13 @@ from approver_gui.flows.ceremony.ceremony import (
     Receipt,
     SignatureUnverified,
     TokenUnusable,
-    VoidReason,
     status_of,
 )
-from approver_gui.flows.ceremony.operations import PasswordOperation, SignPayload
+from approver_gui.flows.ceremony.drive_copies import HandOverState
+from approver_gui.flows.ceremony.event_log import CeremonyEventLog
+from approver_gui.flows.ceremony.executing import may_repeat
+from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.page_state import template_of
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.text import grouped_hex
@@ -35,14 +38,10 @@ from approver_gui.ui.controls.widgets import (
     set_property,
     text_view,
 )
-from approver_gui.ui.coordinator.adding_files import (
-    CeremonyEventLog,
-)
 from approver_gui.ui.coordinator.ceremony_parts import (
     DRIVE_CHARACTERS,
     CeremonyStep,
     Footer,
-    HandOverState,
     ScrolledView,
 )
 from approver_gui.ui.coordinator.ceremony_words import (
@@ -216,22 +215,11 @@ class OutcomeView(ScrolledView):
         self.new.setVisible(is_logged_in)
         self.again.setVisible(may_ask_again)
         self.away.setVisible(is_logged_in and isinstance(execution, Ceremony))
-        self.like.setVisible(is_logged_in and isinstance(execution.operation, SignPayload))
+        self.like.setVisible(is_logged_in and template_of(execution.operation) is not None)
         is_unknown = isinstance(stage, OutcomeUnknown | SignatureUnverified)
         has_signature = self._receipt is not None and self._receipt.forms is not None
         is_plain = is_unknown or has_signature or may_ask_again
         set_property(self.new, "role", "" if is_plain else "primary")
-
-
-def may_repeat(deed: Deed) -> bool:
-    """Return whether a new token can be requested immediately for the same operation.
-
-    This is allowed only if it is certain that the operation was not executed.
-    """
-    if isinstance(deed.operation, PasswordOperation):
-        return False  # the password is wiped with its ceremony and must be re-entered
-    stage = deed.stage
-    return isinstance(stage, TokenUnusable) and stage.reason is not VoidReason.DRILLED
 
 
 def _approvers_text(execution: Deed) -> str:

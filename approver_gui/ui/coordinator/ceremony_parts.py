@@ -24,6 +24,8 @@ from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     Deadline,
 )
+from approver_gui.flows.ceremony.drive_copies import HandOverState
+from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.objections import (
     override_words,
     rejection_words,
@@ -59,11 +61,7 @@ from approver_gui.ui.controls.widgets import (
     progress_bar,
     set_property,
 )
-from approver_gui.ui.coordinator.adding_files import (
-    CeremonyEventLog,
-    EventTable,
-    ImportProgress,
-)
+from approver_gui.ui.coordinator.adding_files import EventTable, ImportProgress
 from approver_gui.ui.coordinator.ceremony_words import (
     expiry_message,
     facts,
@@ -223,17 +221,6 @@ class StepBar(QWidget):
         needed = sum(label.sizeHint().width() + scaled(52) for label in self.labels)
         for at, label in enumerate(self.labels):
             label.setVisible(at == self._current or needed <= self.width())
-
-
-@dataclass(frozen=True, slots=True)
-class HandOverState:
-    """Where an operation's files are, and where they can be copied with one click."""
-
-    destination: str = ""  # the name of the drive or folder, or "" if it must be chosen
-    message: Sentence | None = None
-    is_due: bool = False  # whether the message asks for a copy that has not been made
-    needs_receipt: bool = False  # whether a receipt is not in the operation's folder yet
-    receipt_drive: str = ""  # the name of the drive or folder that has the receipts
 
 
 class CeremonyStepBar(StepBar):
@@ -557,6 +544,8 @@ class ScrolledView(QWidget):
         self.whereabouts.show_status(mark, translate(state.message))
         name = button_words(state.destination, DRIVE_CHARACTERS)
         text = tr("Save receipt to {drive}") if name else tr("Save receipt...")
+        if state.has_several_receipts:
+            text = tr("Save receipts to {drive}") if name else tr("Save receipts...")
         self.save_receipt.setText(text.format(drive=name))
         self.save_receipt.setVisible(state.needs_receipt)
         self._hand_over.setVisible(state.message is not None)

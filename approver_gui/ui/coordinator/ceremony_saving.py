@@ -1,55 +1,119 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Saving a ceremony's result and its receipt to files that the coordinator chooses."""
+"""The outcome stage: saving results and receipts, and repeating or removing an operation."""
 
-from collections.abc import Callable, Collection
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtCore import Signal
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import receipts
-from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_transaction
-from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
+from approver_gui.flows.ceremony.batch import (
+    Batch,
+    Deed,
+    overview,
+    save_transaction,
+)
+from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
+from approver_gui.flows.ceremony.executing import may_repeat, request_again
 from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.ceremony.signatures import OutputForm, free_path, propose_name, save
+from approver_gui.flows.ceremony.page_state import idle_batch
+from approver_gui.flows.ceremony.signatures import free_path, propose_name, save
 from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.files import free_name, portable_file_name
-from approver_gui.signing.checks import Verdict
-from approver_gui.text import Sentence, say
+from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.ceremony_dialogs import SaveBatchDialog, ask_to_remove
+from approver_gui.ui.coordinator.ceremony_model import CeremonyModel, PagePart
+from approver_gui.ui.coordinator.ceremony_outcome import OutcomeView
+from approver_gui.ui.coordinator.ceremony_words import deciding_part
+from approver_gui.ui.coordinator.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
+from approver_gui.ui.coordinator.request_actions import OpenRequests, ReviewStage
 
 
-@dataclass(frozen=True, slots=True)
-class ResultSaver:
-    """Asks for a file name, then writes the file in the context's worker."""
+class OutcomeStage(PagePart):
+    """The stage after a ceremony, a batch or a direct operation has ended."""
 
-    parent: QWidget
-    context: CoordinatorContext
-    start_folder: Callable[[], Path | None]
-    add_event: Callable[[str, Verdict, Sentence], None]  # takes the execution's ID first
-    fail: Callable[[ApproverError], None]
+    removed = Signal()  # an item left the list, possibly with an unsaved signature
+    like_asked = Signal(object)  # sign more files with this SignPayload's settings
+    report_asked = Signal(str)  # ID of the ceremony or direct operation
+
+    def __init__(
+        self, model: CeremonyModel, requests: OpenRequests, review: ReviewStage
+    ) -> None:
+        super().__init__(model)
+        self._requests, self._review = requests, review
+
+    def show(self, view: OutcomeView, execution: Deed) -> None:
+        state, ceremony = self._state, self._state.ceremony
+        view.show_outcome(
+            execution,
+            state.chronicle(execution.id),
+            is_logged_in=isinstance(self._context.state, LoggedIn),
+            content=self._model.contents.select_ceremony(),
+            is_unsaved=state.is_unsaved(execution.id),
+            is_reviewed=bool(ceremony and ceremony.review),
+            is_request_open=bool(ceremony and self._requests.is_open(ceremony)),
+        )
+
+    def request_again(self) -> None:
+        ceremony = self._state.ceremony
+        if ceremony and ceremony.review:
+            self._review.reissue(ceremony)
+        elif ceremony and may_repeat(ceremony):
+            self._model.run(partial(request_again, ceremony=ceremony))
+
+    def sign_more(self) -> None:
+        batch, execution = self._state.batch, self._state.deed
+        operation = batch.items[0].wish if batch else execution and execution.operation
+        if isinstance(operation, SignPayload):
+            self.like_asked.emit(operation)
+
+    def show_report(self) -> None:
+        state = self._state
+        batch = state.batch
+        if execution := deciding_part(overview(batch, state.deeds)) if batch else state.deed:
+            self.report_asked.emit(execution.id)
+
+    def remove(self) -> None:
+        """Remove the selection from the list, after a warning if a result is unsaved."""
+        state = self._state
+        ids = [execution.id for execution in state.shown]
+        unsaved = sum(map(state.is_unsaved, ids))
+        if unsaved and not ask_to_remove(self._page, unsaved, is_batch=state.has_files):
+            return
+        self._model.clear_error()
+
+        def done(_result: object) -> None:
+            batches = tuple(batch for batch in self._state.batches if batch.id != state.chosen)
+            self._model.refresh(replace(self._state, batches=batches))
+            self.removed.emit()
+
+        self._context.do(lambda flow: [*map(flow.forget, ids)], done, self._model.fail)
+
+
+class ResultSaver(PagePart):
+    """Asks for a file name, then writes the selection's result or receipt in the background."""
+
+    def __init__(self, model: CeremonyModel, watch: DriveWatch) -> None:
+        super().__init__(model)
+        self._watch = watch
 
     def _ask_path(self, title: str, name: str) -> Path | None:
-        folder = self.start_folder()
-        return ask_new_file(self.parent, title, str(folder / name) if folder else name)
+        folder = self._watch.folder
+        return ask_new_file(self._page, title, str(folder / name) if folder else name)
 
-    def save_result(
-        self,
-        execution: Ceremony | DirectOperation,
-        form: OutputForm,
-        artefact_title: str,
-        saved: Callable[[Path], None],
-        folder: Path | None = None,
-    ) -> None:
+    def save_result(self, view: OutcomeView, folder: Path | None = None) -> None:
         """Save a signature or a finished artefact, and the receipt next to it.
 
         If ``folder`` is given, it already has the receipt, and no file name is asked for.
         """
+        if (execution := self._state.deed) is None:
+            return
+        form, artefact_title = view.form.form(), view.save.text().removesuffix("...")
         forms = execution.stage.receipt.forms if isinstance(execution.stage, Executed) else None
         if forms is None or not isinstance(execution.operation, SignPayload):
             return
@@ -59,7 +123,7 @@ class ResultSaver:
         target = folder or self._ask_path(title, name)
         if target is None:
             return
-        journal, signatures = self.context.journal, self.context.made
+        journal, signatures = self._context.journal, self._context.made
 
         def step() -> tuple[Path, Path | None]:
             path = target
@@ -74,23 +138,40 @@ class ResultSaver:
             path, receipt_path = paths
             if receipt_path:
                 message = say("The receipt was saved next to the signature: {name}")
-                self.add_event(execution.id, Verdict.GOOD, message.put(name=receipt_path.name))
-            saved(path)
+                self._model.log_success(execution.id, message.put(name=receipt_path.name))
+            self.mark_saved(execution.id, path)
 
-        self.context.worker.run(step, done, self.fail)
+        self._context.worker.run(step, done, self._model.fail)
 
-    def save_transaction(
-        self, status: BatchStatus, saved: Callable[[Batch], None], chosen: Path | None = None
-    ) -> None:
+    def mark_saved(self, execution_id: str, path: Path) -> None:
+        """Record that an execution's signature or artefact has been saved."""
+        self._model.set(self._state.with_saved_result(execution_id, path))
+        message = say("The signature was saved to {path}, read back and compared.")
+        if path.suffix in (".pem", ".csr", ".crl"):
+            message = say("The result was saved to {path}, read back and compared.")
+        self._model.log_success(execution_id, message.put(path=str(path)))
+
+    def save_batch(self) -> None:
+        if status := idle_batch(self._state):
+            SaveBatchDialog(
+                self._context, status, self._watch, self._on_batch_saved, self._page
+            ).open()
+
+    def _on_batch_saved(self, batch: Batch) -> None:
+        self._model.set(self._state.with_saved_batch(batch))
+
+    def save_transaction(self, chosen: Path | None = None) -> None:
         """Save a signed transaction as one file, and its receipts next to it.
 
         If the folder ``chosen`` is given, it has the receipts, and no name is asked for.
         """
-        first, context = status.batch.items[0], self.context
+        if (status := idle_batch(self._state)) is None:
+            return
+        first, context = status.batch.items[0], self._context
         executions = [entry.deed for entry in status.places if entry.deed]
         items = tuple(replace(item, saved=None) for item in status.batch.items)
         batch = replace(status.batch, items=items)  # a further copy can be saved
-        folder = (self.start_folder() or Path.home()) if first.review else first.path.parent
+        folder = (self._watch.folder or Path.home()) if first.review else first.path.parent
 
         def propose() -> Path:
             signed = finished_transaction(first.wish, executions)
@@ -100,7 +181,7 @@ class ResultSaver:
 
         def ask(proposed: Path) -> None:
             title = tr("Save the result")
-            if path := proposed if chosen else ask_new_file(self.parent, title, str(proposed)):
+            if path := proposed if chosen else ask_new_file(self._page, title, str(proposed)):
                 job = partial(
                     save_transaction,
                     batch,
@@ -110,41 +191,40 @@ class ResultSaver:
                     with_receipts=not chosen,
                 )
                 context.worker.run(
-                    partial(job, journal=context.journal, made=context.made), done, self.fail
+                    partial(job, journal=context.journal, made=context.made),
+                    done,
+                    self._model.fail,
                 )
 
         def done(after: Batch) -> None:
             if path := after.items[0].saved:
-                saved(after)
+                self._on_batch_saved(after)
                 message = say("The result was saved to {path}, read back and compared.")
-                self.add_event(batch.id, Verdict.GOOD, message.put(path=str(path)))
+                self._model.log_success(batch.id, message.put(path=str(path)))
             if error := after.items[0].trouble:
-                self.fail(error)
+                self._model.fail(error)
 
-        context.worker.run(propose, ask, self.fail)
+        context.worker.run(propose, ask, self._model.fail)
 
-    def show_receipt_code(self, executions: Collection[Ceremony | DirectOperation]) -> None:
-        """Show a receipt, or those of a transaction, under names that sort in this order."""
-        name = "{part:03}-{name}" if len(executions) > 1 else "{name}"
-        files = {
-            name.format(part=part, name=receipts.propose_name(execution)): receipt
-            for part, execution in enumerate(executions, 1)
-            if (receipt := receipts.receipt_of(execution))
-        }
-        if files:
+    def show_receipt_code(self) -> None:
+        batch = self._state.batch  # Earlier attempts of a transaction are left out.
+        executions = batch.among(self._state.deeds).values() if batch else self._state.shown
+        if self._model.has_codes() and (files := receipts.named_receipts(executions)):
             try:
-                ReceiptCodeDialog(files, self.parent).open()
+                ReceiptCodeDialog(files, self._page).open()
             except ApproverError as error:
-                self.fail(error)
+                self._model.fail(error)
 
-    def save_receipt(self, execution: Ceremony | DirectOperation) -> None:
-        journal = self.context.journal
+    def save_receipt(self) -> None:
+        if (execution := self._state.deed) is None:
+            return
+        journal = self._context.journal
         if path := self._ask_path(tr("Save receipt"), receipts.propose_name(execution)):
             message = say("The receipt was saved to {path}, read back and compared.")
-            self.context.worker.run(
+            self._context.worker.run(
                 lambda: receipts.save(execution, path, journal),
-                lambda _none: self.add_event(
-                    execution.id, Verdict.GOOD, message.put(path=str(path))
+                lambda _none: self._model.log_success(
+                    execution.id, message.put(path=str(path))
                 ),
-                self.fail,
+                self._model.fail,
             )

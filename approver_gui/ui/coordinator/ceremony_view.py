@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     ReadyToExecute,
 )
+from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.operations import (
     SignPayload,
 )
@@ -34,9 +35,6 @@ from approver_gui.ui.controls.widgets import (
     plain_tip,
     set_accessible,
     set_property,
-)
-from approver_gui.ui.coordinator.adding_files import (
-    CeremonyEventLog,
 )
 from approver_gui.ui.coordinator.ceremony_parts import (
     ApproverCards,

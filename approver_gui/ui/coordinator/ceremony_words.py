@@ -30,6 +30,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.objections import rejected_by
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
+from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.flows.ceremony.payload import PayloadSource
 from approver_gui.flows.ceremony.transactions import SignTransaction
 from approver_gui.flows.cluster_state import Drill
@@ -356,3 +357,11 @@ def row_of(
         return name_of_batch(status), batch_status_text(status, now), verdict_of(status)
     verdict = Verdict.STOP if _live_rejected_by(one) else status_of(one.stage).verdict
     return one.operation.title(), status_text(one, now), verdict
+
+
+def headline_in_list(ceremony: Ceremony, state: CeremonyPageState) -> Sentence:
+    """Return the headline for a ceremony, or for its batch if it has one."""
+    batch = state.batch_of(ceremony.id)
+    if batch is None:
+        return headline(ceremony)
+    return headline_of(overview(batch, state.deeds), is_acting=batch.id in state.stepping)

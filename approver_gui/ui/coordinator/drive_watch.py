@@ -51,6 +51,11 @@ class DriveWatch(FolderWatch):
             self.watch = FolderContent(Path(remembered))
 
     @property
+    def folder(self) -> Path | None:
+        """The chosen folder, even if it is not available, or None."""
+        return self.watch.folder if self.watch else None
+
+    @property
     def destination(self) -> Path | None:
         """The chosen folder if it is available, otherwise the only connected drive, or None."""
         return self.found.root or (self.media[0] if len(self.media) == 1 else None)
@@ -69,7 +74,7 @@ class DriveWatch(FolderWatch):
 
     def choose(self, folder: Path | None) -> None:
         root = drive_folder(folder) if folder else None
-        if root != (self.watch.folder if self.watch else None):
+        if root != self.folder:
             self.found, self.others = FoundFolders(None, {}, self.found.last), ()
             self._is_outdated = self._is_scanning
         super().choose(root)

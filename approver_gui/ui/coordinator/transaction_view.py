@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
 from approver_gui.flows.ceremony.ceremony import Ceremony, OutcomeUnknown, status_of
+from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.flows.ceremony.transactions import UnsignedTransaction, comparison_digest
@@ -34,7 +35,6 @@ from approver_gui.ui.coordinator.ceremony_parts import (
     CeremonyViewState,
     DropBox,
     Footer,
-    HandOverState,
     LiveView,
     ScrolledView,
 )

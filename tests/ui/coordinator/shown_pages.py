@@ -51,7 +51,9 @@ class CoordinatorEnv:
     def settle(self) -> None:
         """Wait until all imports and background jobs have finished."""
         self.stage.settle()
-        self.stage.bot.waitUntil(lambda: not self.page.adder.is_adding, timeout=20_000)
+        self.stage.bot.waitUntil(
+            lambda: not self.page.replies.importer.is_adding, timeout=20_000
+        )
         self.stage.settle()
 
     def look(self) -> None:
@@ -63,7 +65,7 @@ class CoordinatorEnv:
         """The events on the visible page, newest first."""
         views = (self.page.view, self.page.outcome)
         (rows,) = (view.happenings.rows for view in views if view.isVisible())
-        return column(rows, 2)
+        return column(rows, 3)
 
     @property
     def ending(self):

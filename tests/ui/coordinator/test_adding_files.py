@@ -14,19 +14,20 @@ from approver_gui.flows.ceremony.ceremony import (
     ReadyToExecute,
     Receipt,
 )
+from approver_gui.flows.ceremony.event_log import (
+    MAX_EVENTS,
+    CeremonyEventLog,
+    NewEvents,
+    first_events,
+    new_events,
+)
+from approver_gui.flows.ceremony.importing import FileToImport, import_files
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import say
 from approver_gui.ui.coordinator.adding_files import (
     FIRST_PORTION,
-    MAX_HAPPENINGS,
-    CeremonyEventLog,
     FileImporter,
-    FileToImport,
-    NewEvents,
-    _add,
-    first_events,
-    new_events,
 )
 from tests.builders import NOW, a_file, a_registration_token
 from tests.flows.cluster_harness import CoordinatorHarness, a_who
@@ -48,7 +49,7 @@ def told(log: NewEvents | CeremonyEventLog) -> list[str]:
 def add(coordinator, ceremony_id, *files, is_found=False):
     """Add files as a single chunk."""
     items = [FileToImport(ceremony_id, file, is_found=is_found) for file in files]
-    return _add(coordinator.flow, items, NOW)
+    return import_files(coordinator.flow, items, NOW)
 
 
 def test_readable_files_are_added_and_unreadable_ones_reported(coordinator, tmp_path):
@@ -209,9 +210,9 @@ def test_event_log_stays_short_by_grouping_and_limiting_events():
     assert told(log) == ["Not for this token: a, b, c and 1 more", "An approval."]
     assert log.of_stage(Collecting(), ReadyToExecute(), NOW) is log
     stage = Executed(Receipt(NOW, say("It was done.")))
-    many = replace(log, happenings=log.happenings * MAX_HAPPENINGS)
+    many = replace(log, happenings=log.happenings * MAX_EVENTS)
     after = many.of_stage(ReadyToExecute(), stage, NOW)
-    assert len(after.happenings) == MAX_HAPPENINGS
+    assert len(after.happenings) == MAX_EVENTS
     assert told(after)[-1] == "It was done."
     assert after.of_stage(stage, stage, NOW) is after
 

@@ -96,7 +96,7 @@ def test_pasted_approval_is_counted_and_invalid_text_is_shown_in_the_problem_lis
     ceremony, view = at.begin(), at.page.view
     for text in (at.stage.signed_by(ceremony, "user2").decode(), "{damaged"):
         QGuiApplication.clipboard().setText(text)
-        at.page.paste()
+        at.page.replies.paste()
         at.settle()
     assert view.counted.text() == "1 of 2 approvals"
     assert not view.happenings.isVisible()

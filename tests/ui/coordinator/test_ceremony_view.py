@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.flows.ceremony.ceremony import Ceremony, TokenUnusable, VoidReason
+from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.text import say
 from approver_gui.tokens.approval_count import Approver, Policy, count
-from approver_gui.ui.coordinator.adding_files import CeremonyEventLog
 from approver_gui.ui.coordinator.ceremony_parts import MAX_SEATS, ApproverCards
 from approver_gui.ui.coordinator.ceremony_view import approver_lines
 from tests.ui.findings import HOSTILE_NAME, MARKUP, SHOWN_NAME, told

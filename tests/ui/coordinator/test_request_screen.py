@@ -39,7 +39,7 @@ def send(window, *operations):
     errors = []
     window.stage.do(
         lambda flow: context.reviews.create(flow, wanted),
-        window.page.show_request,
+        window.page.review.select_created,
         errors.append,
     )
     assert errors == []
@@ -127,7 +127,7 @@ def test_reply_in_a_qr_code_is_counted(window):
         role="crypto-user",
         signatures=(signature(stored, "user2").signature,),
     )
-    window.page._take_code(window.stage.dialog(ReadCodeDialog), CodeContent({}, answer))
+    window.page.replies.take_code(window.stage.dialog(ReadCodeDialog), CodeContent({}, answer))
     window.settle()
     assert view.counted.text() == "1 of 2 ready"
 
@@ -143,6 +143,22 @@ def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
     window.stage.answer(QMessageBox.StandardButton.Discard)
     restarted.press(restarted.page.request_view.give_up)
     assert restarted.page.board.requests == ()
+
+
+@pytest.mark.parametrize("logs_out", [True, False])
+def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
+    (stored,), view = send(window), window.page.request_view
+    window.add(reply(stored, "user2"), reply(stored, "user3"))
+    assert not view.caution.isVisible()
+    window.press(view.act)
+    if logs_out:
+        window.do(lambda flow: flow.log_out())
+    restarted = CoordinatorEnv(window.stage.restart())
+    restarted.settle()
+    view = restarted.page.request_view
+    assert view.caution.isVisible()
+    assert "belongs to an earlier session" in told(view.caution)
+    assert view.act.isEnabled()
 
 
 def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(window):

@@ -258,7 +258,7 @@ def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_re
         for part in parts
     )
     answer = replace(first, other_parts=tuple(others))
-    window.page._take_code(stage.dialog(ReadCodeDialog), CodeContent({}, answer))
+    window.page.replies.take_code(stage.dialog(ReadCodeDialog), CodeContent({}, answer))
     window.settle()
     assert window.view.counted.text() == "1 of 2 approvals"
     assert not window.view.objections.isVisible()

@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The flow steps that the Ceremony page runs to execute or repeat an operation."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from approver_gui.flows.ceremony.batch import (
+    Batch,
+    BatchStatus,
+    BatchStep,
+    Deed,
+    execute_one,
+    request_next_token,
+)
+from approver_gui.flows.ceremony.ceremony import (
+    Ceremony,
+    ReadyToExecute,
+    TokenUnusable,
+    VoidReason,
+)
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.objections import Acknowledgement
+from approver_gui.flows.ceremony.operations import PasswordOperation
+from approver_gui.flows.ceremony.returned_files import FinalReader
+from approver_gui.flows.cluster_state import Drill
+
+
+def needing_confirmation(ceremonies: Sequence[Ceremony]) -> list[Ceremony]:
+    """Return the ceremonies that are ready to execute if any has an objection, or else none."""
+    ready = [
+        ceremony
+        for ceremony in ceremonies
+        if isinstance(ceremony.stage, ReadyToExecute)
+        and not isinstance(ceremony.operation, Drill)
+    ]
+    return ready if any(c.verified_rejections or c.token_only for c in ready) else []
+
+
+def execute_ceremony(
+    flow: CoordinateFlow, ceremony: Ceremony, acknowledged: Acknowledgement, reader: FinalReader
+) -> object:
+    """Read the latest replies and execute a ceremony, or finish it if it is a drill."""
+    if isinstance(ceremony.operation, Drill):
+        return flow.finish_drill(ceremony.id)
+    reader.read(flow)
+    return flow.execute(ceremony.id, acknowledged=acknowledged)
+
+
+def may_repeat(execution: Deed) -> bool:
+    """Return whether a new token can be requested immediately for the same operation.
+
+    This is allowed only if it is certain that the operation was not executed.
+    """
+    if isinstance(execution.operation, PasswordOperation):
+        return False  # the password is wiped with its ceremony and must be re-entered
+    stage = execution.stage
+    return isinstance(stage, TokenUnusable) and stage.reason is not VoidReason.DRILLED
+
+
+def request_again(flow: CoordinateFlow, ceremony: Ceremony) -> object:
+    """Request a new token, with the same reason, for a ceremony that had no review."""
+    if isinstance(ceremony.operation, Drill):
+        return flow.start_drill(ceremony.operation)
+    return flow.request(
+        ceremony.operation, ceremony.sheet.sheet.reason if ceremony.sheet else ""
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class BatchRun:
+    """The remaining steps of a batch. Each step signs one file or requests one token."""
+
+    reader: FinalReader  # checks the watched folder before each signature
+    ready: Sequence[int] | None = None  # the files to sign; None requests the missing tokens
+    acknowledged: Acknowledgement | None = None
+
+    def remaining(self, status: BatchStatus) -> "BatchRun | None":
+        """Return the run that continues a batch, or None if no step remains."""
+        # In a sequential batch, signing may have freed a slot for the next token.
+        if self.ready is None or (status.batch.is_sequential and not self.ready):
+            return replace(self, ready=None) if status.can_request else None
+        return self if self.ready else None
+
+    def take_step(self, flow: CoordinateFlow, batch: Batch) -> BatchStep:
+        if not self.ready:
+            return request_next_token(flow, batch)
+        self.reader.read(flow)
+        return execute_one(flow, batch, self.ready[0], acknowledged=self.acknowledged)
+
+    def after_step(self) -> "BatchRun":
+        return self if self.ready is None else replace(self, ready=self.ready[1:])

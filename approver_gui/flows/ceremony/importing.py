@@ -1,0 +1,163 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Reading the files, folders and QR codes that approvers return, and logging the result."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import datetime
+from pathlib import Path
+from typing import NamedTuple
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.approving.token_queue import with_batch_folders
+from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.event_log import (
+    CeremonyEvent,
+    NewEvents,
+    error_event,
+    new_events,
+)
+from approver_gui.flows.ceremony.page_state import CeremonyPageState
+from approver_gui.flows.ceremony.request_groups import RequestGroup
+from approver_gui.flows.ceremony.returned_files import AddedReply, ReturnedFile, add_returned
+from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
+from approver_gui.flows.ceremony.sheets import answer_files, answered
+from approver_gui.flows.code_exchange import CodeContent, is_image_file
+from approver_gui.flows.files import read_file
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.token_file import MAX_FILE_BYTES
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.rejection import is_rejection
+
+MAX_FILES = 50_000
+MAX_IMAGES = 64
+"""The number of dropped files that are checked for being an image of a QR code."""
+File = tuple[str, bytes]
+_NOT_A_REPLY = say("These files are damaged or are not replies to an open request: {files}")
+
+
+class FileToImport(NamedTuple):
+    """A file that is queued for import.
+
+    ``asked`` is the ID of the ceremony, batch or request that the file was added to. The file
+    may belong to another one.
+    """
+
+    asked: str
+    file: Path | File
+    is_found: bool = False  # found in a folder rather than selected by the user
+
+
+def import_files(
+    flow: CoordinateFlow,
+    portion: Sequence[FileToImport],
+    now: datetime,
+    reviews: ReviewRequests | None = None,
+    replies: list[AddedReply] | None = None,
+) -> tuple[Mapping[str, NewEvents], Sequence[FileToImport]]:
+    """Import one chunk of files, and append the replies to open requests to ``replies``.
+
+    Returns two values: the new events, keyed by ceremony ID, and further files to import. The
+    further files are the contents of any folders in the chunk.
+    """
+    notices: dict[str, list[CeremonyEvent]] = defaultdict(list)
+    unrelated: dict[str, list[str]] = defaultdict(list)
+    files: list[ReturnedFile] = []
+    more: list[FileToImport] = []
+    for asked, file, is_found in portion:
+        if not isinstance(file, Path):
+            files.append(ReturnedFile(*file, asked, is_found))
+        elif file.is_dir():
+            more += [FileToImport(asked, path, is_found=True) for path in candidate_files(file)]
+        else:
+            try:
+                data = read_file(file, MAX_FILE_BYTES)
+                files.append(ReturnedFile(file.name, data, asked, is_found))
+            except FileAccessError as error:
+                notices[asked].append(error_event(file.name, error, now))
+    delivery = add_returned(flow, files, reviews)
+    if replies is not None:
+        replies += delivery.replies
+    for returned, verdict, words in delivery.notices:
+        message = say("{file}: {words}").put(file=returned.name, words=words)
+        notices[returned.target].append(CeremonyEvent(now, verdict, message))
+    requests = _request_ids(flow, reviews) if delivery.unrelated else ()
+    for returned in delivery.unrelated:
+        if returned.is_found or returned.target not in requests:
+            unrelated[returned.target].append(returned.name)
+        else:
+            message = _NOT_A_REPLY.put(files=returned.name)
+            notices[returned.target].append(CeremonyEvent(now, Verdict.DOUBT, message))
+    news = {}
+    for target in dict.fromkeys((*delivery.counted, *notices, *unrelated)):
+        events = NewEvents(now, ())
+        if counted := delivery.counted.get(target):
+            events = new_events(counted.before, counted.after, counted.names, now)
+        all_events = (*notices[target], *events.happenings)
+        news[target] = replace(
+            events, happenings=all_events, strangers=tuple(unrelated[target])
+        )
+    return news, more
+
+
+def _request_ids(flow: CoordinateFlow, reviews: ReviewRequests | None) -> Collection[str]:
+    """Return the IDs under which the open requests and their batches are listed."""
+    requests = reviews.open_requests(flow.require_login().face).requests if reviews else ()
+    return {stored.batch or stored.id for stored in requests}
+
+
+def add_late_rejections(flow: CoordinateFlow, files: Sequence[Path | File]) -> list[Sentence]:
+    """Record the rejections among files that were added while no ceremony was selected."""
+    contents = [file for file in files if isinstance(file, tuple)]
+    for chosen in (file for file in files[:MAX_FILES] if isinstance(file, Path)):
+        for path in candidate_files(chosen) if chosen.is_dir() else [chosen]:
+            with suppress(FileAccessError):
+                contents.append((path.name, read_file(path, MAX_FILE_BYTES)))
+    rejections = [ReturnedFile(*f, is_found=False) for f in contents if is_rejection(f[1])]
+    delivery = add_returned(flow, rejections)
+    added = (
+        f.words
+        for c in delivery.counted.values()
+        for f in c.after.findings
+        if f.file in c.names
+    )
+    return [*added, *(notice.words for notice in delivery.notices)]
+
+
+def candidate_files(folder: Path) -> Iterator[Path]:
+    """Yield the files in a folder that could contain a token.
+
+    Subfolders are ignored, except those to which a batch's tokens were copied.
+    """
+    with suppress(OSError):  # the drive may have been removed
+        places = with_batch_folders((folder,))
+        for path in [path for place in places for path in sorted(place.iterdir())][:MAX_FILES]:
+            is_hidden = path.name.startswith(".")
+            if not is_hidden and path.is_file() and path.stat().st_size <= MAX_FILE_BYTES:
+                yield path
+
+
+def code_images(files: Sequence[Path | File]) -> list[Path]:
+    """Return the files that may be images of QR codes."""
+    return [f for f in files[:MAX_IMAGES] if isinstance(f, Path) and is_image_file(f)]
+
+
+def scanned_files(
+    content: CodeContent, state: CeremonyPageState, groups: Iterable[RequestGroup]
+) -> tuple[str, tuple[File, ...]] | None:
+    """Return the ID of the item that a QR code belongs to, and the files to import into it.
+
+    Returns None if the QR code is one of the coordinator's own tokens.
+    Raises RefusedError if it is a reply to an unknown token.
+    """
+    ceremonies = [item for item in state.deeds if isinstance(item, Ceremony)]
+    if content.answer:
+        if replies := reply_files(content.answer, (s for g in groups for s in g.requests)):
+            return state.chosen, replies
+        parts = [(part, answered(part, ceremonies)) for part in content.answer.parts]
+        return parts[0][1].id, tuple(file for part in parts for file in answer_files(*part))
+    if any(ceremony.original in content.files.values() for ceremony in ceremonies):
+        return None
+    return state.chosen, tuple(content.files.items())

@@ -1,0 +1,273 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The state of the Ceremony page, and the items that each of its actions applies to."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.batch import Batch, BatchStatus, Deed, overview
+from approver_gui.flows.ceremony.ceremony import (
+    Ceremony,
+    Collecting,
+    CoordinateState,
+    Executed,
+    ReadyToExecute,
+)
+from approver_gui.flows.ceremony.event_log import CeremonyEventLog, NewEvents, first_events
+from approver_gui.flows.ceremony.operations import Operation, SignPayload
+from approver_gui.flows.cluster_state import Drill
+from approver_gui.flows.draft_titles import title_of_data
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence
+
+
+@dataclass(frozen=True, slots=True)
+class RequestRow:
+    """An open request in the list of ceremonies."""
+
+    id: str
+    title: Sentence
+    status: Sentence
+    verdict: Verdict | None
+    operation_id: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class CeremonyPageState:
+    """The immutable state of the Ceremony page.
+
+    An ID field is an empty string if it does not refer to anything.
+    """
+
+    deeds: tuple[Deed, ...] = ()  # ceremonies and direct operations, oldest first
+    chosen: str = ""  # ID of the selected ceremony, direct operation, batch or request
+    chronicles: Mapping[str, CeremonyEventLog] = field(default_factory=dict)  # event logs by ID
+    acting: str = ""  # ID of the ceremony whose execution is waiting for the cluster
+    trouble: ApproverError | None = None  # from the last step; cleared by the next
+    batches: tuple[Batch, ...] = ()
+    stepping: frozenset[str] = frozenset()  # batches with a cluster request in progress
+    requests: tuple[RequestRow, ...] = ()  # open requests, oldest first
+    saved: frozenset[str] = frozenset()  # IDs of the executions whose results were saved
+
+    @property
+    def batch(self) -> Batch | None:
+        """The selected batch, or None if no batch is selected."""
+        return next((batch for batch in self.batches if batch.id == self.chosen), None)
+
+    @property
+    def has_files(self) -> bool:
+        """Whether the selection is a batch of separate files, and not a transaction."""
+        return self.batch is not None and self.batch.transaction is None
+
+    def find(self, item_id: str) -> Deed | None:
+        return next((execution for execution in self.deeds if execution.id == item_id), None)
+
+    @property
+    def deed(self) -> Deed | None:
+        """The selected ceremony or direct operation.
+
+        It is None if a batch or nothing is selected.
+        """
+        return self.find(self.chosen)
+
+    @property
+    def shown(self) -> tuple[Deed, ...]:
+        """The ceremonies and direct operations in the current selection."""
+        batch = self.batch
+        return tuple(
+            execution
+            for execution in self.deeds
+            if execution.id == self.chosen or (batch and batch.has(execution))
+        )
+
+    @property
+    def ceremony(self) -> Ceremony | None:
+        return self.deed if isinstance(self.deed, Ceremony) else None
+
+    @property
+    def live(self) -> tuple[Ceremony, ...]:
+        """The ceremonies whose tokens can still be used."""
+        return tuple(
+            execution
+            for execution in self.deeds
+            if isinstance(execution, Ceremony) and execution.is_live
+        )
+
+    def chronicle(self, execution_id: str) -> CeremonyEventLog:
+        return self.chronicles.get(execution_id, CeremonyEventLog())
+
+    def with_chronicle(
+        self, execution_id: str, chronicle: CeremonyEventLog
+    ) -> "CeremonyPageState":
+        return replace(self, chronicles={**self.chronicles, execution_id: chronicle})
+
+    def batch_of(self, execution_id: str) -> Batch | None:
+        """Return the batch that contains a ceremony or direct operation, or None."""
+        execution = self.find(execution_id)
+        return next(
+            (batch for batch in self.batches if execution and batch.has(execution)), None
+        )
+
+    def selecting(self, item_id: str) -> "CeremonyPageState":
+        """Return the state with an item selected.
+
+        If the item is part of a transaction, the whole transaction is selected.
+        """
+        batch = self.batch_of(item_id)
+        return replace(self, chosen=batch.id if batch and batch.transaction else item_id)
+
+    def with_news(self, target_id: str, news: NewEvents) -> "CeremonyPageState":
+        """Return the state with events added to a log, and to the log of its batch."""
+        state = self.with_chronicle(target_id, self.chronicle(target_id).plus(news))
+        if batch := self.batch_of(target_id):
+            shared = news.for_transaction() if batch.transaction else news.without_good()
+            state = state.with_chronicle(batch.id, state.chronicle(batch.id).plus(shared))
+        return state
+
+    def operation_id(self, row_id: str) -> str:
+        """Return the ID that people see for a row, or "" if it needs no approvals."""
+        if request := next((row for row in self.requests if row.id == row_id), None):
+            return request.operation_id
+        batch = next((batch for batch in self.batches if batch.id == row_id), None)
+        members = batch.among(self.deeds).values() if batch else [self.find(row_id)]
+        return next((c.operation_id for c in members if isinstance(c, Ceremony)), "")
+
+    def newest_live(self) -> str:
+        """Return the ID of the newest live ceremony or its batch, or "" if there is none."""
+        if not (live := self.live):
+            return ""
+        batch = self.batch_of(live[-1].id)
+        return batch.id if batch else live[-1].id
+
+    def is_unsaved(self, execution_id: str) -> bool:
+        """Return whether an execution has a result that has not been saved yet.
+
+        A transaction's only result is attributed to the execution of its first signature.
+        """
+        execution, batch = self.find(execution_id), self.batch_of(execution_id)
+        if execution is None or not isinstance(execution.stage, Executed):
+            return False
+        if batch and batch.transaction:
+            status = overview(batch, self.deeds)
+            return status.unsaved == len(batch.items) and status.places[0].deed is execution
+        return execution.stage.receipt.forms is not None and execution_id not in self.saved
+
+    def with_batch(self, batch: Batch) -> "CeremonyPageState":
+        """Return the state with a batch updated, or added and selected if it is new."""
+        if all(other.id != batch.id for other in self.batches):
+            return replace(self, batches=(*self.batches, batch), chosen=batch.id)
+        batches = (batch if other.id == batch.id else other for other in self.batches)
+        return replace(self, batches=tuple(batches))
+
+    def with_saved_result(self, execution_id: str, path: Path) -> "CeremonyPageState":
+        state = replace(self, saved=self.saved | {execution_id})
+        if (batch := self.batch_of(execution_id)) is None:
+            return state
+        for at, member in batch.among(self.deeds).items():
+            if member.id == execution_id:
+                batch = batch.put(at, replace(batch.items[at], saved=path, trouble=None))
+        return state.with_batch(batch)
+
+    def with_saved_batch(self, batch: Batch) -> "CeremonyPageState":
+        files = overview(batch, self.deeds).places
+        saved = {file.deed.id for file in files if file.deed and file.item.saved}
+        return replace(self.with_batch(batch), saved=self.saved | saved)
+
+    def after(self, state: CoordinateState, now: datetime) -> "CeremonyPageState":
+        """Return a copy of the page state that reflects a new flow state.
+
+        If ceremonies or direct operations were added, the newest one that is not part of a
+        batch is selected.
+        """
+        every: list[Deed] = [*state.ceremonies, *state.runs]
+        executions = sorted(every, key=lambda execution: execution.requested_at)
+        before = {execution.id: execution for execution in self.deeds}
+        chronicles = {
+            item.id: self._updated_log(before.get(item.id), item, now) for item in executions
+        }
+        apart = [
+            execution
+            for execution in executions
+            if not any(batch.has(execution) for batch in self.batches)
+        ]
+        new = [execution.id for execution in apart if execution.id not in before]
+        chosen = new[-1] if new else self.chosen
+        others = [*(row.id for row in self.requests), *(batch.id for batch in self.batches)]
+        chronicles |= {other: self.chronicle(other) for other in others}
+        if chosen not in chronicles:
+            chosen = executions[-1].id if executions else others[-1] if others else ""
+        return replace(self, deeds=tuple(executions), chronicles=chronicles).selecting(chosen)
+
+    def _updated_log(
+        self, before: Deed | None, execution: Deed, now: datetime
+    ) -> CeremonyEventLog:
+        if before is None:
+            return first_events(execution).with_votes(execution, now)
+        chronicle = self.chronicle(execution.id)
+        if before is execution:
+            return chronicle
+        if isinstance(before, Ceremony) and isinstance(execution, Ceremony):
+            chronicle = chronicle.of_recount(before.tally, execution.tally, now)
+        return chronicle.with_votes(execution, now).of_stage(before.stage, execution.stage, now)
+
+    def newly_rejected(self, before: "CeremonyPageState") -> tuple[Ceremony, ...]:
+        """Return the live ceremonies with a new verified rejection since ``before``."""
+        known = {file for ceremony in before.live for file in ceremony.verified_rejections}
+        return tuple(c for c in self.live if not known.issuperset(c.verified_rejections))
+
+    def grown_ready(self, before: "CeremonyPageState") -> tuple[Ceremony, ...]:
+        """Return the ceremonies that have become ready to execute since ``before``."""
+        waited = {
+            ceremony.id for ceremony in before.live if isinstance(ceremony.stage, Collecting)
+        }
+        ready = (
+            ceremony for ceremony in self.live if isinstance(ceremony.stage, ReadyToExecute)
+        )
+        return tuple(ceremony for ceremony in ready if ceremony.id in waited)
+
+
+def batch_status(state: CeremonyPageState, batch_id: str) -> BatchStatus:
+    return overview(next(b for b in state.batches if b.id == batch_id), state.deeds)
+
+
+def idle_batch(state: CeremonyPageState) -> BatchStatus | None:
+    """Return the status of the selected batch.
+
+    Returns None if no batch is selected or a cluster request for it is in progress.
+    """
+    batch = state.batch
+    return None if batch is None or batch.id in state.stepping else overview(batch, state.deeds)
+
+
+def collecting_id(state: CeremonyPageState, request_ids: Collection[str]) -> str:
+    """Return the ID of the selection if it accepts replies, otherwise an empty string."""
+    is_live = any(isinstance(item, Ceremony) and item.is_live for item in state.shown)
+    return state.chosen if is_live or state.chosen in request_ids else ""
+
+
+def receiving_id(state: CeremonyPageState, request_ids: Collection[str]) -> str:
+    """Return the ID of the item that receives files from the watched folder.
+
+    This is the selection if it accepts replies, otherwise the newest live ceremony or its
+    batch, otherwise an open request. Returns "" if there is none of these.
+    """
+    live_id = collecting_id(state, request_ids) or state.newest_live()
+    return live_id or next(iter(request_ids), "")
+
+
+def ids_to_cancel(state: CeremonyPageState) -> list[str]:
+    """Return the ceremonies to cancel. Cancelling one part ends a whole transaction."""
+    live = [item.id for item in state.shown if isinstance(item, Ceremony) and item.is_live]
+    return live[:1] if state.batch and state.batch.transaction else live
+
+
+def template_of(operation: Operation | Drill) -> SignPayload | None:
+    """Return an operation whose settings can be used for another file, or None.
+
+    A CA's draft is not such an operation, because the Certificates page creates the next one.
+    """
+    if isinstance(operation, SignPayload) and not title_of_data(operation.payload.given_bytes):
+        return operation
+    return None

@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Open requests as the window lists them: the requests of a batch form one group."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState, LoggedIn, VoidReason
+from approver_gui.flows.ceremony.page_state import RequestRow
+from approver_gui.flows.ceremony.record import RecordedToken, index_of
+from approver_gui.flows.ceremony.request_replies import ReviewStatus, review_status
+from approver_gui.flows.ceremony.request_store import StoredRequest
+from approver_gui.flows.ceremony.review_requests import ReviewRequests, needs_password
+from approver_gui.flows.draft_titles import title_in_name
+from approver_gui.journal import Journal
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.statements import headline
+
+_NAME = Sentence("{name}")
+
+
+@dataclass(frozen=True, slots=True)
+class RequestGroup:
+    """A single request or the requests of a batch, with the replies to each."""
+
+    requests: tuple[StoredRequest, ...]
+    statuses: tuple[ReviewStatus, ...]
+    lost_token_at: datetime | None = None  # issue time of a token from an earlier session
+
+    @property
+    def id(self) -> str:
+        return self.requests[0].batch or self.requests[0].id
+
+    @property
+    def operation_id(self) -> str:
+        return self.requests[0].operation_id
+
+    @property
+    def ready(self) -> int:
+        """The number of acceptances of the request that has the fewest."""
+        return min(len(status.accepted) for status in self.statuses)
+
+    @property
+    def needed(self) -> int:
+        return max(status.needed for status in self.statuses)
+
+    @property
+    def until(self) -> datetime:
+        return self.requests[0].sheet.valid_until
+
+    @property
+    def title(self) -> Sentence:
+        if len(self.requests) > 1:
+            return say("Batch of {count} files").put(count=len(self.requests))
+        return request_title(self.requests[0])
+
+    def has(self, ceremony: Ceremony) -> bool:
+        """Return whether a ceremony's token was issued for one of these requests."""
+        review = ceremony.review
+        return any(review and s.request.body == review.request.body for s in self.requests)
+
+    @property
+    def needs_dialog(self) -> bool:
+        """Whether a password or a decision about a warning must precede the token."""
+        return (
+            needs_password(self.requests[0])
+            or any(stored.rejections for stored in self.requests)
+            or not all(status.is_ready for status in self.statuses)
+        )
+
+    def obstacle(self, state: CoordinateState, now: datetime) -> Sentence | None:
+        """Return the reason why no token can be requested, or None if there is none."""
+        requester = self.requests[0].sheet.requester
+        if now >= self.until:
+            return say("The review period has ended.")
+        if isinstance(state, LoggedIn) and state.who.username.lower() == requester.lower():
+            return None
+        return say("Only {user} can request the token.").put(user=requester)
+
+    def lost_token_notice(self, now: datetime) -> Sentence | None:
+        if self.lost_token_at is None or now >= self.until:
+            return None
+        return say(
+            "The token issued at {time} belongs to an earlier session and can no longer be"
+            " used. The reviews are kept. If you request a new token, approvers only need to"
+            " confirm again."
+        ).put(time=self.lost_token_at)
+
+    def row(self, now: datetime) -> RequestRow:
+        return replace(self._row(now), operation_id=self.operation_id)
+
+    def _row(self, now: datetime) -> RequestRow:
+        if any(stored.rejections for stored in self.requests):
+            return RequestRow(self.id, self.title, say("rejected in review"), Verdict.STOP)
+        if now >= self.until:
+            return RequestRow(self.id, self.title, say("review period ended"), Verdict.DOUBT)
+        status = say("in review, {ready} of {needed} ready")
+        return RequestRow(
+            self.id, self.title, status.put(ready=self.ready, needed=self.needed), None
+        )
+
+
+def request_title(stored: StoredRequest) -> Sentence:
+    payload = stored.sheet.payload
+    if payload is None:
+        return headline(stored.sheet, None)
+    return title_in_name(payload.name) or _NAME.put(name=payload.name)
+
+
+def read_group(
+    reviews: ReviewRequests,
+    requests: Sequence[StoredRequest],
+    state: LoggedIn,
+    journal: Journal,
+) -> RequestGroup:
+    shown = tuple(reviews.with_standing_rejections(s, state.roster) for s in requests)
+    listed, times = {ceremony.id for ceremony in state.ceremonies}, []
+    for digest in (stored.request.digest.hex() for stored in requests):
+        tokens = [t for t in index_of(journal).record_of(digest).tokens if t.request == digest]
+        if tokens and tokens[-1].ceremony not in listed and _ended_with_session(tokens[-1]):
+            times.append(tokens[-1].issued.at)
+    statuses = tuple(review_status(stored, state.roster) for stored in shown)
+    return RequestGroup(shown, statuses, max(times, default=None))
+
+
+def _ended_with_session(token: RecordedToken) -> bool:
+    """Return whether a token ended with its session. A crash leaves no journal entry."""
+    reasons = (VoidReason.LOGGED_OUT.value, VoidReason.SESSION_LOST.value)
+    return token.ended is None or token.ended.text("reason") in reasons
