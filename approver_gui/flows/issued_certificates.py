@@ -50,6 +50,7 @@ class CertificateReceipt:
     result: receipts.CheckedReceipt
     roster: Roster
     operation_id: str  # empty if the operation is not in this computer's journal
+    payload: receipts.SeenPayload | None = None  # the certificate
 
     @property
     def approvers(self) -> tuple[str, ...]:
@@ -80,7 +81,7 @@ def find_receipt(
             digest = receipt.sheet.sheet.token.hex()
             tokens = index_of(journal).record_of(digest).tokens
             op_id = next((token.operation_id for token in tokens if token.digest == digest), "")
-            return CertificateReceipt(candidate, receipt, result, roster, op_id)
+            return CertificateReceipt(candidate, receipt, result, roster, op_id, seen)
     if error:
         raise error
     return None

@@ -560,6 +560,14 @@ def _unmet_rule(tally: ApprovalCount) -> Sentence | None:
     return next((item.words for item in tally.findings if item.check_id == "M19"), None)
 
 
+UNKNOWN_QUORUM = say(
+    "{count} approved the whole operation: {names}. The quorum of {needed} is stated"
+    " only in the receipt itself, so a single approver could have forged the"
+    " receipt. Specify the number of approvals required (--need), or use a roster"
+    " that contains that number."
+)
+
+
 def _quorum(tally: ApprovalCount, *, is_known: bool, requires_sheet: bool) -> Finding:
     names = _usernames(tally)
     verdict = _GOOD
@@ -572,12 +580,7 @@ def _quorum(tally: ApprovalCount, *, is_known: bool, requires_sheet: bool) -> Fi
         )
     elif not is_known:
         verdict = _DOUBT
-        message = say(
-            "{count} approved the whole operation: {names}. The quorum of {needed} is stated"
-            " only in the receipt itself, so a single approver could have forged the"
-            " receipt. Specify the number of approvals required (--need), or use a roster"
-            " that contains that number."
-        )
+        message = UNKNOWN_QUORUM
     listed = ", ".join(names) or say("no one")
     message = message.put(count=len(names), needed=tally.needed, names=listed)
     return Finding("Q1", verdict, _unmet_rule(tally) or message)

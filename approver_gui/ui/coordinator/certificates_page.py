@@ -24,7 +24,7 @@ from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview
 from approver_gui.pki.ca_folder import CertificateDetails, details_of
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import safe_text
+from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, SIDE_SHARE, SIDE_WIDTH, Surface
 from approver_gui.ui.controls.dialogs import ask_folder, ask_new_file
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
@@ -254,7 +254,10 @@ class CertificatesPage(Page):
 
     def _on_receipt(self) -> None:
         if receipt := self._receipt:
-            opened = OpenedReceipt(receipt.path.name, receipt.receipt, receipt.result)
+            title = say("Certificate for {name}").put(name=self._shown[0].name)
+            opened = OpenedReceipt(
+                receipt.path.name, receipt.receipt, receipt.result, title, receipt.payload
+            )
             ReceiptDialog(opened, receipt.roster, self._context.worker, self).open()
 
     def _on_view(self) -> None:

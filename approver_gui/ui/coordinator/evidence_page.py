@@ -6,7 +6,7 @@ are reported immediately. It is read again after every operation.
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
@@ -34,6 +34,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Logg
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import KnownClusters
+from approver_gui.flows.draft_titles import payload_title
 from approver_gui.flows.evidence.history import (
     MAX_REASON_CHARACTERS,
     History,
@@ -49,6 +50,7 @@ from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.flows.evidence.report import Report, ReportContext, report_of
 from approver_gui.flows.evidence.report import report_html as page_of
 from approver_gui.flows.receipt import (
+    UNKNOWN_QUORUM,
     CheckedReceipt,
     ReceiptFile,
     SeenPayload,
@@ -60,8 +62,9 @@ from approver_gui.flows.receipt import (
 )
 from approver_gui.journal import LogTail
 from approver_gui.keys.roster import Roster
+from approver_gui.signing.checks import Finding
 from approver_gui.signing.token_file import MAX_USERS
-from approver_gui.text import Sentence, short_time
+from approver_gui.text import Sentence, say, short_time
 from approver_gui.tokens.findings import VERDICT_LABELS
 from approver_gui.tokens.statements import as_title, headline, sheet_statements
 from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
@@ -216,10 +219,34 @@ class OpenedReceipt:
     name: str
     receipt: ReceiptFile
     judged: CheckedReceipt
+    title: Sentence | None = None  # of the certificate that the receipt was compared with
+    payload: SeenPayload | None = None  # the file that the receipt was compared with
 
 
 def open_receipt(path: Path, roster: Roster) -> OpenedReceipt:
     return OpenedReceipt(path.name, *verify(path, roster))
+
+
+def _receipt_headline(opened: OpenedReceipt) -> Sentence:
+    """Return the sheet's headline, with a CA's draft named by its title and not its file."""
+    sheet = opened.receipt.sheet.sheet
+    title = opened.title or (sheet.payload and payload_title(sheet.payload.name))
+    if isinstance(title, Sentence):
+        return headline(sheet).put(payload=say('"{title}"').put(title=title))
+    return headline(sheet)
+
+
+def _for_dialog(finding: Finding) -> Finding:
+    """Return a finding that names the dialog's field instead of a command-line option."""
+    if finding.words.template != UNKNOWN_QUORUM.template:
+        return finding
+    message = say(
+        "{count} approved the whole operation: {names}. The quorum of {needed} is stated"
+        " only in the receipt itself, so a single approver could have forged the receipt."
+        " Enter the cluster's quorum value under Approvals needed, or use a roster that"
+        " contains that number."
+    )
+    return replace(finding, words=message.put(**dict(finding.words.values)))
 
 
 class ReceiptDialog(TaskDialog):
@@ -235,10 +262,10 @@ class ReceiptDialog(TaskDialog):
         super().__init__(title, tr("Compare the signed file..."), parent)
         self._opened, self._roster, self._worker = opened, roster, worker
         sheet = opened.receipt.sheet.sheet
-        self._payload: SeenPayload | None = None
+        self._payload = opened.payload
         operation = TokenFactsPanel("read", tr("The operation"))
         facts = [fact for fact in facts_of(sheet_statements(sheet)) if fact[1]]
-        operation.show_facts(as_title(translate(headline(sheet))), facts)
+        operation.show_facts(as_title(translate(_receipt_headline(opened))), facts)
         self.claims = TokenFactsPanel("claimed", tr("Unverified metadata"))
         note = tr("These fields of the receipt are not signed.")
         self.claims.show_facts(note, facts_of(claims_of(opened.receipt)))
@@ -257,6 +284,7 @@ class ReceiptDialog(TaskDialog):
         self._show(opened.judged)
 
     def _show(self, judged: CheckedReceipt) -> None:
+        judged = replace(judged, findings=tuple(map(_for_dialog, judged.findings)))
         self.go_on()
         clear(self._findings)
         verdict = translate(VERDICT_LABELS[judged.verdict.value])

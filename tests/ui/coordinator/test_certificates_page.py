@@ -126,6 +126,7 @@ def create_root(operator: Operator, folder: Path) -> None:
     stage.context.change_settings(settings.load(stage.places.settings_file).settings)
     operator.approve_and_execute()
     assert operator.page.outcome.save.text() == "Save certificate..."
+    assert operator.page.outcome.like.isHidden()
     page = operator.certificates()
     assert page.root.text().startswith("Example Root \u00b7 ")
     assert page.ca.subject.startswith("CN=Example Root,O=Example")
@@ -326,7 +327,11 @@ def view_certificate(operator: Operator, folder: Path) -> None:
     (sent,) = {p.name for p in tmp_path.rglob("key-usage-certificate-for-pay-example-com-*")}
     assert page.card.receipt.text() == f"Receipt for {sent[-8:]}"
     operator.press(page.card.receipt)
-    assert "Verdict: Stop" not in told(stage.dialog(ReceiptDialog))
+    shown = told(stage.dialog(ReceiptDialog)).replace("\u200b", "")
+    assert 'Sign "Certificate for pay.example.com" with' in shown
+    assert "under Approvals needed" in shown
+    assert "--need" not in shown
+    assert "Verdict: Stop" not in shown
     operator.press(stage.dialog(ReceiptDialog).cancel)
     operator.press(page.card.view)
     models = [t.model() for t in stage.dialog(CertificateDialog).findChildren(QTableView)]

@@ -302,7 +302,7 @@ def test_receipt_dialog_takes_a_quorum_and_a_key_fingerprint(page, coordinator_u
             lambda: any(text in x.text() for x in dialog.findChildren(QLabel))
         )
 
-    wait_for("--need")
+    wait_for("under Approvals needed")
     wait_for("3260 2960")
     assert "was signed with key" in dialog.claims.accessibleDescription()
     dialog.need.setValue(2)
