@@ -335,7 +335,9 @@ class Table(QTableView, Generic[R]):
         self._check_id = check_id
         self.setAccessibleDescription(tr("Press Enter to read about the selected check."))
         self.activated.connect(self._explain_check)
-        self.clicked.connect(lambda index: index.column() == column and self._explain_check())
+        self.clicked.connect(
+            lambda at: self._explain_check() if at.column() == column else None
+        )
 
     def current_check_id(self) -> str:
         """Return the check ID of the current row, or "" if it has none."""

@@ -162,7 +162,8 @@ class HelpBrowser(QTextBrowser):
 
     def __init__(self) -> None:
         self.page: HelpDocument | None = None
-        super().__init__(openLinks=False, tabChangesFocus=True)
+        super().__init__(openLinks=False)
+        self.setTabChangesFocus(True)
         self.setObjectName("help")
 
     def show_document(self, document: HelpDocument) -> None:
