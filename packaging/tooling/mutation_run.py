@@ -278,7 +278,10 @@ def _test_sample(source: Path, mutants: Sequence[Mutant], jobs: int) -> Counter[
     sources = sorted({mutant.file for mutant in mutants})
     files = sorted({file for name in sources for file in nearest[name]})
     pool = ProcessPoolExecutor(jobs, multiprocessing.get_context("fork"))
-    submit: Callable[..., Future[Any]] = partial(pool.submit, _in_own_copy, source)
+
+    def submit(action: Callable[..., object], *arguments: object) -> Future[Any]:
+        return pool.submit(_in_own_copy, source, action, *arguments)
+
     try:
         print(f"running {len(files)} test files without a mutant", flush=True)
         parts = [files[start::jobs] for start in range(min(jobs, len(files)))]
@@ -329,7 +332,9 @@ def main(arguments: Sequence[str]) -> int:
         command = [generator, *map(str, script), *files]
         sample = json.loads(subprocess.check_output(command, cwd=source))
         mutants = [Mutant(**fields) for fields in sample["mutants"]]
-        print(f"seed {options.seed}: {len(mutants)} of {sample['population']} mutants")
+        print(
+            f"seed {options.seed}: {len(mutants)} of {sample['population']} mutants", flush=True
+        )
         try:
             results = _test_sample(source, mutants, options.jobs)
         except BaselineError as error:

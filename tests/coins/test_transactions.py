@@ -200,6 +200,7 @@ def test_missing_pycryptodome_is_a_stop_that_names_the_extra(kind):
     assert summary == "Sign a transaction that cannot be verified"
     assert error.startswith("stop")
     assert "pycryptodome is not installed" in error
+    assert "(X1)" in error
     assert 'pip install ".[coins]"' in error
 
 

@@ -105,6 +105,10 @@ def test_private_key_that_does_not_match_public_key_is_rejected():
     with pytest.raises(KeyStoreError, match="does not match the public key") as caught:
         decrypt_key(file, secret(), FACTOR, trusted=True)
     assert not isinstance(caught.value, WrongPassphraseError)
+    assert str(caught.value) == (
+        f"The key file is inconsistent: The private key in '{HEADER.name}' does not match the"
+        " public key in the same file. Do not use this file; restore the key from its backup."
+    )
 
 
 def test_key_file_with_changed_byte_or_truncation_is_rejected(dice):
@@ -238,6 +242,7 @@ def test_insufficient_memory_for_decryption_is_reported():
     )
     assert "Not enough memory" in done.stdout, done.stderr
     assert "needs 1024 MiB" in done.stdout
+    assert "Close other programs" in done.stdout
 
 
 def test_backup_from_released_version_decrypts_and_signs():

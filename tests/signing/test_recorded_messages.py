@@ -15,7 +15,7 @@ from approver_gui.signing import approval, checks, key_file, rsa_key, token_file
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.key_file import Argon2Parameters, UnlockFactors
-from approver_gui.signing.messages import Secret, safe_text
+from approver_gui.signing.messages import Figures, Secret, fold, safe_text, say
 from tests.builders import (
     ISSUED_AT,
     NOW,
@@ -267,6 +267,22 @@ CONSENT_CASES = {
         for typed in (" ", "ab", "aAa", "aab")
     },
     "bad signature": lambda: approval.bad_signature(Decision("mine", "user1", "admin")),
+    "localised figures": lambda: (
+        say("{amount} of {names}")
+        .put(amount=Figures("1,234.5, or 6."), names=("a", "b"))
+        .render(lambda text: "1'234;50" if text == "1,234.50" else text)
+    ),
+    "folded text": lambda: fold(" A\u0308 \xdf\n"),
+    "secrets": lambda: [
+        Secret("\ud800").reveal(),
+        Secret("a").with_mark(),
+        Secret("a", had_mark=True).with_mark().reveal(),
+        [Secret("a") == other for other in (Secret(b"a"), Secret("b"), "a")],
+        f"{Secret('a'):>9}",
+    ],
+    "unicode passphrases": lambda: [
+        key_file.composed_text(Secret(text)) for text in ("a\u0308" * 1024, b"\xff")
+    ],
     "long text": lambda: [safe_text("x" * n)[195:] for n in (200, 201)],
 }
 RESULTS = RecordedResults("signing", CHECK_CASES | FILE_CASES | CONSENT_CASES)

@@ -2,11 +2,13 @@
 """Tests the complete findings and errors for sheets and approvals."""
 
 import json
-from dataclasses import replace
+from collections import Counter
+from dataclasses import astuple, replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
 from approver_gui.errors import TokenFileError
+from approver_gui.incoming import records
 from approver_gui.signing.token_file import dump, parse
 from approver_gui.text import say
 from approver_gui.tokens import operation_file
@@ -14,7 +16,7 @@ from approver_gui.tokens import sheet as sheets
 from approver_gui.tokens.approval_count import SheetCount, merged, with_sheet
 from approver_gui.tokens.content import content_facts, content_fields
 from approver_gui.tokens.sheet import PayloadFacts, SheetKey, SheetSignature
-from approver_gui.tokens.voters import MistakeKind, Policy, SigningMistake
+from approver_gui.tokens.voters import MistakeKind, Policy, SigningMistake, role_for
 from tests.builders import (
     ISSUED_AT,
     NOW,
@@ -36,6 +38,8 @@ from tests.tokens.ballot_box import (
     a_tally,
     a_voter,
     approval_of,
+    hashed_twice,
+    ids,
     signed,
 )
 
@@ -227,6 +231,13 @@ def fewest(needed, **rules):
     return [approval.username for approval in merged(tally, at_most_needed=True).approvals]
 
 
+def diagnosed(count):
+    approvals = [an_approval("user1", signature=bytes([n]) * 256) for n in range(count)]
+    return sorted(
+        Counter(ids(a_tally(a_copy(ORIGINAL, approvals), diagnose=hashed_twice))).items()
+    )
+
+
 def edited(**fields):
     return parse(json.dumps(json.loads(dump(signed("user2"))) | fields).encode())
 
@@ -290,6 +301,15 @@ COUNT_CASES = {
         f"fewest for {n}": partial(fewest, n, required_persons=frozenset({"Carol"}))
         for n in (1, 2)
     },
+    **{f"{n} failed signatures": partial(diagnosed, n) for n in (64, 65)},
+    "default policy": lambda: [astuple(Policy()), astuple(SheetCount())],
+    "roles": lambda: [
+        role_for(name) for name in ("user", "cluster", "Key Usage", "registration")
+    ],
+    "policy file": lambda: records.read(
+        Policy,
+        records.plain(Policy(1024)) | {"required_roles": [" Admin", "CRYPTO-USER", "Auditor"]},
+    ),
     "sheets": lambda: summary(
         with_sheet(
             a_tally(
