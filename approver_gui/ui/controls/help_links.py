@@ -8,7 +8,7 @@ from collections.abc import Iterable
 
 from PySide6.QtCore import QObject, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QDialog, QPushButton, QWidget
+from PySide6.QtWidgets import QDialog, QPushButton, QSizePolicy, QWidget
 
 from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.theme import tr
@@ -36,6 +36,7 @@ def check_link(check_id: str) -> QPushButton:
     name = tr("Explain check {check}").format(check=check_id)
     link.setAccessibleName(name)
     link.setToolTip(name)
+    link.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
     link.setCursor(Qt.CursorShape.PointingHandCursor)
     return link
 

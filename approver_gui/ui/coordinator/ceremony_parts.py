@@ -426,7 +426,8 @@ class ObjectionPanels(QWidget):
             self._shown = panels
             clear(self._layout)
             for panel in panels:
-                self._layout.addWidget(MessagePanel(*panel))
+                check_id = "M28" if panel[0] == "stop" else "M24"
+                self._layout.addWidget(MessagePanel(*panel).link_checks([check_id]))
         self.setVisible(bool(panels))
 
 

@@ -109,8 +109,8 @@ class TransactionView(LiveView):
         self.read_aloud = button(tr("Read aloud"))
         self.technical.addLayout(hbox(self.read_aloud, None))
         self._demand_link = check_link("M19")
-        unmet = hbox(self._demand, self._demand_link, grows=0)
-        top = vbox(None, self.counted, self.headline, self.signatures, unmet, spacing=0)
+        unmet = (self._demand, self._demand_link)
+        top = vbox(None, self.counted, self.headline, self.signatures, *unmet, spacing=0)
         self.lay_out_cards(top, self.seats, self.bar)
         self.move_links_to_side()
 

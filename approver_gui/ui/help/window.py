@@ -208,7 +208,7 @@ class HelpBrowser(QTextBrowser):
         self._fit_pictures()
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """Draw the focus frame only after Tab, because each section starts with the focus."""
+        """Keep the focus frame faint except after Tab, because the text starts with it."""
         reasons = (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason)
         set_property(self, "tabbed", event.reason() in reasons)
         super().focusInEvent(event)
