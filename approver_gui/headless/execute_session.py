@@ -66,11 +66,11 @@ class ApprovalSession:
         self,
         terminal: Terminal,
         arguments: Namespace,
-        context: ExecuteContext,
+        office: ExecuteContext,
         flow: CoordinateFlow,
     ) -> None:
         self._terminal, self._remark = terminal, terminal.remark
-        self._arguments, self._context, self._flow = arguments, context, flow
+        self._arguments, self._context, self._flow = arguments, office, flow
         # Names of unrelated files. They are reported together once all files have been read, or
         # at the end.
         self._unrelated_files: list[str] = []

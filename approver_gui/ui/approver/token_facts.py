@@ -234,12 +234,12 @@ class OperationView(TurningRow):
         self.told = TokenFactsPanel("claimed", tr("Requester's description"))
         super().__init__(self.sheet, self.told)
 
-    def show_enclosed(self, attached: AttachedSheet | None) -> None:
+    def show_enclosed(self, enclosed: AttachedSheet | None) -> None:
         if self.parentWidget():
-            self.setVisible(attached is not None)
-        if attached is None:
+            self.setVisible(enclosed is not None)
+        if enclosed is None:
             return
-        sheet = attached.file.sheet
+        sheet = enclosed.file.sheet
         note = tr("your signature covers these fields")
         self.sheet.show_facts(note, facts_of(operation_statements(sheet)))
         note = tr("unverified: not confirmed by the token or the file")

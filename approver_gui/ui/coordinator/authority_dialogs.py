@@ -322,7 +322,7 @@ class AuthoritiesDialog(QDialog):
     def __init__(
         self,
         context: CoordinatorContext,
-        ports: SetupPorts,
+        office: SetupPorts,
         changed: Callable[[], None],
         parent: QWidget | None,
     ) -> None:
@@ -330,7 +330,7 @@ class AuthoritiesDialog(QDialog):
         self.setWindowTitle(tr("Issuing CAs"))
         add_help_key(self)
         self._context, self._changed = context, changed
-        self.care = authority_manager(ports)
+        self.care = authority_manager(office)
         self.keyring = KeyringStatus(context.worker, self.care.keyring_name)
         columns: tuple[Column[AuthorityRow], ...] = (
             Column(tr("Name"), lambda row: row.name),
