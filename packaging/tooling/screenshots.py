@@ -21,7 +21,14 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from PySide6.QtGui import QImage, QImageWriter
-from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QLabel, QMainWindow, QWidget
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QApplication,
+    QDialog,
+    QLabel,
+    QMainWindow,
+    QWidget,
+)
 from tooling.palette import with_small_palette
 from tooling.sample_ca import write_ca_folder, write_csr
 from tooling.sample_operation import add_token, supplier_payment, write_operation
@@ -81,7 +88,8 @@ SAMPLE_TIME = datetime(2023, 2, 11, 2, 3, 21, tzinfo=UTC)
 """Two minutes after the bundled sample token was issued."""
 NOTES = {
     "en": "Payroll confirmed the bonus and the new employee by phone.",
-    "de": "Die Personalabteilung hat den Bonus und die Neueinstellung telefonisch best\u00e4tigt.",
+    "de": "Die Personalabteilung hat den Bonus und die Neueinstellung telefonisch"
+    " best\u00e4tigt.",
 }
 
 Size = tuple[int, int]
@@ -141,7 +149,9 @@ def _save(image: QImage, path: Path) -> None:
 def _temporary_path_in(window: QWidget) -> str | None:
     """Return the first visible text that names the temporary folder, or None."""
     visible = (widget for widget in window.findChildren(QWidget) if widget.isVisible())
-    texts = (str(widget.property(name)) for widget in visible for name in ("text", "currentText"))
+    texts = (
+        str(widget.property(name)) for widget in visible for name in ("text", "currentText")
+    )
     parts = (FOLDER_PREFIX, tempfile.gettempdir())
     return next((text for text in texts if any(part in text for part in parts)), None)
 
@@ -219,7 +229,9 @@ def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
 def show_plan(camera: Camera, folder: Path, settings: Settings) -> None:
     """Plan a rehearsal with two admins and three crypto users, and run it to its first stop."""
     home = folder / "planner"
-    ports = dependencies.setup_ports(AppFolders.under(home), replace(dependencies.real_ports(), open_box=no_keyring))
+    ports = dependencies.setup_ports(
+        AppFolders.under(home), replace(dependencies.real_ports(), open_box=no_keyring)
+    )
     coordinator = CoordinatorDriver(
         camera.driver, home, open_hsm=ports.open_hsm, clock=_now, setup_ports=lambda: ports
     )
@@ -424,7 +436,9 @@ def main() -> int:
     install_translations(app, settings.language)
     set_text_size(app, settings.text_size)
     sizes, schemes = options.size or [DEFAULT_SIZE], options.schemes or ["light", "dark"]
-    camera = Camera(WindowDriver(app), settings.language, options.out, sizes, schemes, options.only)
+    camera = Camera(
+        WindowDriver(app), settings.language, options.out, sizes, schemes, options.only
+    )
     with tempfile.TemporaryDirectory(prefix=FOLDER_PREFIX) as folder:
         show_welcome(camera, Path(folder), settings)
         show_plan(camera, Path(folder), settings)
