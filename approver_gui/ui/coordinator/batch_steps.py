@@ -12,7 +12,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.batch import Batch, BatchStep
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
-from approver_gui.flows.ceremony.executing import (
+from approver_gui.flows.ceremony.execution_steps import (
     BatchRun,
     execute_ceremony,
     needing_confirmation,

@@ -19,7 +19,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
-from approver_gui.flows.ceremony.executing import may_repeat
+from approver_gui.flows.ceremony.execution_steps import may_repeat
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import template_of
 from approver_gui.flows.ceremony.receipts import receipt_of

@@ -16,7 +16,7 @@ from approver_gui.flows.ceremony.batch import (
     save_transaction,
 )
 from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
-from approver_gui.flows.ceremony.executing import may_repeat, request_again
+from approver_gui.flows.ceremony.execution_steps import may_repeat, request_again
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import idle_batch
 from approver_gui.flows.ceremony.signatures import free_path, propose_name, save

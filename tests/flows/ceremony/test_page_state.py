@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.flows.ceremony.batch import overview
 from approver_gui.flows.ceremony.drive_copies import DriveCopies
-from approver_gui.flows.ceremony.executing import BatchRun, needing_confirmation
+from approver_gui.flows.ceremony.execution_steps import BatchRun, needing_confirmation
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.operation_folders import FoundFolders
 from approver_gui.flows.ceremony.page_state import (
