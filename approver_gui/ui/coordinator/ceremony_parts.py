@@ -594,7 +594,7 @@ class LiveView(ScrolledView):
         self.copy_options = button("\u2026")
         self.copy_options.setToolTip(tr("Copy to another drive, or with other options"))
         self.copy_options.setAccessibleName(self.copy_options.toolTip())
-        self.copy_options.setStyleSheet("min-width: 0")
+        self.copy_options.setStyleSheet("min-width: 1em; padding-left: 6px; padding-right: 6px")
         self.side, self._cards = Surface(), QBoxLayout(direction(beside=True))
         caption = Label(tr("Send to approvers"), role="strong")
         self._sending = widget_of(vbox(None, Rule(), caption))
