@@ -41,7 +41,7 @@ class CeremonyEventLog:
     Adding events returns a new log.
     """
 
-    happenings: tuple[CeremonyEvent, ...] = ()
+    entries: tuple[CeremonyEvent, ...] = ()
     approved_at: Mapping[str, datetime] = field(default_factory=dict)  # keyed by approver name
     strangers: tuple[str, ...] = ()  # files unrelated to any live token
 
@@ -54,19 +54,19 @@ class CeremonyEventLog:
         Unrelated files share one summary line.
         """
         approved = dict.fromkeys(news.approved, news.at) | dict(self.approved_at)
-        log = replace(self._with(news.happenings), approved_at=approved)
+        log = replace(self._with(news.entries), approved_at=approved)
         if not news.strangers:
             return log
         names = (*self.strangers, *news.strangers)
         known = unrelated_files_message(self.strangers) if self.strangers else None
-        before = next((event for event in log.happenings if event.words == known), None)
+        before = next((event for event in log.entries if event.words == known), None)
         line = CeremonyEvent(
             before.at if before else news.at, None, unrelated_files_message(names)
         )
-        happenings = tuple(line if event is before else event for event in log.happenings)
+        entries = tuple(line if event is before else event for event in log.entries)
         if before is None:
-            happenings = (*happenings, line)[-MAX_EVENTS:]
-        return replace(log, happenings=happenings, strangers=names)
+            entries = (*entries, line)[-MAX_EVENTS:]
+        return replace(log, entries=entries, strangers=names)
 
     def of_stage(self, before: Stage | None, after: Stage, at: datetime) -> Self:
         """Return the log with a final event added if the ceremony has just ended."""
@@ -89,7 +89,7 @@ class CeremonyEventLog:
         return replace(self, approved_at={**self.approved_at, **new}) if new else self
 
     def _with(self, more: Collection[CeremonyEvent]) -> Self:
-        return replace(self, happenings=(*self.happenings, *more)[-MAX_EVENTS:])
+        return replace(self, entries=(*self.entries, *more)[-MAX_EVENTS:])
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,20 +101,20 @@ class NewEvents:
     """
 
     at: datetime
-    happenings: tuple[CeremonyEvent, ...]
+    entries: tuple[CeremonyEvent, ...]
     approved: tuple[str, ...] = ()  # names of the approvers whose approvals were received
     strangers: tuple[str, ...] = ()
 
     def for_transaction(self) -> "NewEvents":
         """Return the events of one token that also apply to its whole transaction."""
-        events = tuple(event for event in self.happenings if event.words != _ENOUGH)
-        return replace(self, happenings=events)
+        events = tuple(event for event in self.entries if event.words != _ENOUGH)
+        return replace(self, entries=events)
 
     def without_good(self) -> "NewEvents":
         """Return only the warnings and stops."""
         bad = (Verdict.DOUBT, Verdict.STOP)
         return NewEvents(
-            self.at, tuple(event for event in self.happenings if event.verdict in bad)
+            self.at, tuple(event for event in self.entries if event.verdict in bad)
         )
 
 

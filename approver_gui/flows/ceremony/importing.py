@@ -95,10 +95,8 @@ def import_files(
         events = NewEvents(now, ())
         if counted := delivery.counted.get(target):
             events = new_events(counted.before, counted.after, counted.names, now)
-        all_events = (*notices[target], *events.happenings)
-        news[target] = replace(
-            events, happenings=all_events, strangers=tuple(unrelated[target])
-        )
+        all_events = (*notices[target], *events.entries)
+        news[target] = replace(events, entries=all_events, strangers=tuple(unrelated[target]))
     return news, more
 
 

@@ -43,7 +43,7 @@ class CeremonyPageState:
 
     deeds: tuple[Deed, ...] = ()  # ceremonies and direct operations, oldest first
     chosen: str = ""  # ID of the selected ceremony, direct operation, batch or request
-    chronicles: Mapping[str, CeremonyEventLog] = field(default_factory=dict)  # event logs by ID
+    event_logs: Mapping[str, CeremonyEventLog] = field(default_factory=dict)  # event logs by ID
     acting: str = ""  # ID of the ceremony whose execution is waiting for the cluster
     trouble: ApproverError | None = None  # from the last step; cleared by the next
     batches: tuple[Batch, ...] = ()
@@ -95,13 +95,13 @@ class CeremonyPageState:
             if isinstance(execution, Ceremony) and execution.is_live
         )
 
-    def chronicle(self, execution_id: str) -> CeremonyEventLog:
-        return self.chronicles.get(execution_id, CeremonyEventLog())
+    def event_log(self, execution_id: str) -> CeremonyEventLog:
+        return self.event_logs.get(execution_id, CeremonyEventLog())
 
-    def with_chronicle(
-        self, execution_id: str, chronicle: CeremonyEventLog
+    def with_event_log(
+        self, execution_id: str, event_log: CeremonyEventLog
     ) -> "CeremonyPageState":
-        return replace(self, chronicles={**self.chronicles, execution_id: chronicle})
+        return replace(self, event_logs={**self.event_logs, execution_id: event_log})
 
     def batch_of(self, execution_id: str) -> Batch | None:
         """Return the batch that contains a ceremony or direct operation, or None."""
@@ -120,10 +120,10 @@ class CeremonyPageState:
 
     def with_news(self, target_id: str, news: NewEvents) -> "CeremonyPageState":
         """Return the state with events added to a log, and to the log of its batch."""
-        state = self.with_chronicle(target_id, self.chronicle(target_id).plus(news))
+        state = self.with_event_log(target_id, self.event_log(target_id).plus(news))
         if batch := self.batch_of(target_id):
             shared = news.for_transaction() if batch.transaction else news.without_good()
-            state = state.with_chronicle(batch.id, state.chronicle(batch.id).plus(shared))
+            state = state.with_event_log(batch.id, state.event_log(batch.id).plus(shared))
         return state
 
     def operation_id(self, row_id: str) -> str:
@@ -184,7 +184,7 @@ class CeremonyPageState:
         every: list[Deed] = [*state.ceremonies, *state.runs]
         executions = sorted(every, key=lambda execution: execution.requested_at)
         before = {execution.id: execution for execution in self.deeds}
-        chronicles = {
+        event_logs = {
             item.id: self._updated_log(before.get(item.id), item, now) for item in executions
         }
         apart = [
@@ -195,22 +195,22 @@ class CeremonyPageState:
         new = [execution.id for execution in apart if execution.id not in before]
         chosen = new[-1] if new else self.chosen
         others = [*(row.id for row in self.requests), *(batch.id for batch in self.batches)]
-        chronicles |= {other: self.chronicle(other) for other in others}
-        if chosen not in chronicles:
+        event_logs |= {other: self.event_log(other) for other in others}
+        if chosen not in event_logs:
             chosen = executions[-1].id if executions else others[-1] if others else ""
-        return replace(self, deeds=tuple(executions), chronicles=chronicles).selecting(chosen)
+        return replace(self, deeds=tuple(executions), event_logs=event_logs).selecting(chosen)
 
     def _updated_log(
         self, before: Deed | None, execution: Deed, now: datetime
     ) -> CeremonyEventLog:
         if before is None:
             return first_events(execution).with_votes(execution, now)
-        chronicle = self.chronicle(execution.id)
+        event_log = self.event_log(execution.id)
         if before is execution:
-            return chronicle
+            return event_log
         if isinstance(before, Ceremony) and isinstance(execution, Ceremony):
-            chronicle = chronicle.of_recount(before.tally, execution.tally, now)
-        return chronicle.with_votes(execution, now).of_stage(before.stage, execution.stage, now)
+            event_log = event_log.of_recount(before.tally, execution.tally, now)
+        return event_log.with_votes(execution, now).of_stage(before.stage, execution.stage, now)
 
     def newly_rejected(self, before: "CeremonyPageState") -> tuple[Ceremony, ...]:
         """Return the live ceremonies with a new verified rejection since ``before``."""

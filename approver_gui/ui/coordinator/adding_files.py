@@ -140,10 +140,10 @@ class EventTable(QWidget):
         self.table.setSizePolicy(policy.Expanding, policy.Ignored)
         vbox(self, self.table)
 
-    def show_chronicle(self, chronicle: CeremonyEventLog) -> None:
-        if chronicle is not self._shown:
-            self._shown = chronicle
-            self.rows.set_rows(chronicle.happenings[::-1])
+    def show_event_log(self, event_log: CeremonyEventLog) -> None:
+        if event_log is not self._shown:
+            self._shown = event_log
+            self.rows.set_rows(event_log.entries[::-1])
             if self.isVisible():
                 self.table.fit_to(self.rows.rows)
 

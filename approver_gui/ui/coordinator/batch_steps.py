@@ -44,7 +44,7 @@ class BatchRunner(PagePart):
             if (
                 status.batch.transaction
             ):  # The log would describe approvals that no longer count.
-                self._model.set(self._state.with_chronicle(status.batch.id, CeremonyEventLog()))
+                self._model.set(self._state.with_event_log(status.batch.id, CeremonyEventLog()))
             self.begin(status.batch.again(status.undone))
 
     def stop(self) -> None:

@@ -58,8 +58,8 @@ class CeremonyModel(QObject):
         self.context.do(step, failed=self.fail)
 
     def log_success(self, item_id: str, message: Sentence) -> None:
-        log = self.state.chronicle(item_id).tell(self.context.clock(), Verdict.GOOD, message)
-        self.set(self.state.with_chronicle(item_id, log))
+        log = self.state.event_log(item_id).tell(self.context.clock(), Verdict.GOOD, message)
+        self.set(self.state.with_event_log(item_id, log))
 
     def add_events(self, item_id: str, events: NewEvents) -> None:
         self.set(self.state.with_news(item_id, events))

@@ -113,7 +113,7 @@ class OutcomeView(ScrolledView):
     def show_outcome(
         self,
         execution: Deed,
-        chronicle: CeremonyEventLog,
+        event_log: CeremonyEventLog,
         *,
         is_logged_in: bool,
         content: AttachedSheet | None = None,
@@ -134,7 +134,7 @@ class OutcomeView(ScrolledView):
             saved = tr("{kind}: not saved yet.") if is_unsaved else tr("{kind}: saved.")
             saved = saved.format(kind=translate(artefact_name(self._receipt.forms.artefact)))
         self.notice.show_status("note" if is_unsaved else "good", saved)
-        self.show_log(chronicle)
+        self.show_log(event_log)
         self._draw_footer(execution, is_logged_in=is_logged_in, is_request_open=is_request_open)
 
     def _draw_steps(self, execution: Deed, *, is_reviewed: bool) -> None:

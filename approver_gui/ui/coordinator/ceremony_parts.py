@@ -379,12 +379,12 @@ class ProblemPanels(QWidget):
         self._shown: CeremonyEventLog | None = None
         self.hide()
 
-    def show_chronicle(self, chronicle: CeremonyEventLog) -> None:
-        if chronicle is self._shown:
+    def show_event_log(self, event_log: CeremonyEventLog) -> None:
+        if event_log is self._shown:
             return
-        self._shown = chronicle
+        self._shown = event_log
         bad = (Verdict.DOUBT, Verdict.STOP)
-        events = [event for event in chronicle.happenings if event.verdict in bad]
+        events = [event for event in event_log.entries if event.verdict in bad]
         clear(self._layout)
         for event in events[: -MAX_PROBLEMS - 1 : -1]:
             kind = "stop" if event.verdict is Verdict.STOP else "doubt"
@@ -480,7 +480,7 @@ LOG_PX, MAIN_PX = 180, 340
 class CeremonyViewState:
     """The additional state shown with a ceremony, a batch or a request."""
 
-    chronicle: CeremonyEventLog
+    event_log: CeremonyEventLog
     is_acting: bool  # a cluster request is in progress
     is_logged_in: bool
     caution: Sentence | None  # a warning about the key that the operation uses
@@ -498,9 +498,9 @@ class ScrolledView(QWidget):
         self.title, self.summary = Heading(), Label(role="muted", wrap=True)
         self.view_content, self.steps = button(tr("View content")), CeremonyStepBar()
         self.headline, self.objections = Heading(), ObjectionPanels()
-        self.happenings, self.facts = EventTable(), Label(role="small", wrap=True, focus=True)
-        self.happenings.setMinimumHeight(scaled(LOG_PX))
-        self.log = Disclosure(tr("Activity log"), self.happenings)
+        self.event_table, self.facts = EventTable(), Label(role="small", wrap=True, focus=True)
+        self.event_table.setMinimumHeight(scaled(LOG_PX))
+        self.log = Disclosure(tr("Activity log"), self.event_table)
         self.technical = vbox(None, self.facts)
         self.details = Disclosure(tr("Technical details"), self.technical)
         self.operation_id = Label(role="muted", focus=True)
@@ -566,11 +566,9 @@ class ScrolledView(QWidget):
         self.facts.show_text(f"{what.format(id=execution.id)}\n{in_line(facts(operation))}")
         self.objections.show_ceremonies([execution] if isinstance(execution, Ceremony) else [])
 
-    def show_log(self, chronicle: CeremonyEventLog) -> None:
-        self.happenings.show_chronicle(chronicle)
-        self.log.link.setText(
-            tr("Activity log ({count})").format(count=len(chronicle.happenings))
-        )
+    def show_log(self, event_log: CeremonyEventLog) -> None:
+        self.event_table.show_event_log(event_log)
+        self.log.link.setText(tr("Activity log ({count})").format(count=len(event_log.entries)))
 
 
 class LiveView(ScrolledView):
@@ -656,8 +654,8 @@ class LiveView(ScrolledView):
     def show_around(self, state: CeremonyViewState) -> None:
         """Update the widgets that are shared by all screens for collecting replies."""
         self.caution.tell(translate(state.caution))
-        self.show_log(state.chronicle)
-        self.problems.show_chronicle(state.chronicle)
+        self.show_log(state.event_log)
+        self.problems.show_event_log(state.event_log)
         for control in (self.give_up, self.show_code, self.hand_out, self.copy_options):
             control.setEnabled(not state.is_acting)
         kept = tr(

@@ -51,7 +51,7 @@ class OutcomeStage(PagePart):
         state, ceremony = self._state, self._state.ceremony
         view.show_outcome(
             execution,
-            state.chronicle(execution.id),
+            state.event_log(execution.id),
             is_logged_in=isinstance(self._context.state, LoggedIn),
             content=self._model.contents.select_ceremony(),
             is_unsaved=state.is_unsaved(execution.id),

@@ -62,7 +62,7 @@ from approver_gui.ui.coordinator.ceremony_words import (
 
 def approver_lines(
     ceremony: Ceremony,
-    chronicle: CeremonyEventLog,
+    event_log: CeremonyEventLog,
     reviewed: Mapping[str, datetime | None] | None = None,
 ) -> list[ApproverLine]:
     """Describe all eligible approvers, and any ineligible users who tried to approve."""
@@ -72,7 +72,7 @@ def approver_lines(
         name = seat.voter.username
         if seat.voter.name == ceremony.who.username.lower():
             name = tr("{user} (you)").format(user=name)
-        approved_at = chronicle.approved_at.get(seat.voter.name)
+        approved_at = event_log.approved_at.get(seat.voter.name)
         lines.append(ApproverLine(name, *_status(seat, ceremony, approved_at, reviewed)))
     return lines
 
@@ -222,7 +222,7 @@ class CeremonyView(LiveView):
         self.segments.show_count(len(ceremony.tally.votes), ceremony.tally.needed)
         self._demand.tell(translate(demand(ceremony)))
         self._demand_link.setVisible(not self._demand.isHidden())
-        self.seats.show_lines(approver_lines(ceremony, scene.chronicle, scene.reviewed))
+        self.seats.show_lines(approver_lines(ceremony, scene.event_log, scene.reviewed))
         self.phrase.show_digest(
             comparison_digest(ceremony.token, ceremony.sheet),
             follows_request=ceremony.review is not None,
@@ -370,7 +370,7 @@ class BatchView(LiveView):
         self.box.setVisible(is_live)
         self.side.setVisible(is_live)
         self._show_words()
-        self.log.setVisible(bool(scene.chronicle.happenings))
+        self.log.setVisible(bool(scene.event_log.entries))
         self.give_up.setVisible(is_live)
         self.bar.show_overview(found, scene)
         self.show_time(found, now)

@@ -67,7 +67,7 @@ class CollectingStage(PagePart):
         cluster_state = session.survey if isinstance(session, LoggedIn) else None
         shown = [item for item in state.shown if isinstance(item, Ceremony)]
         return CeremonyViewState(
-            chronicle=state.chronicle(state.chosen),
+            event_log=state.event_log(state.chosen),
             is_acting=state.chosen in {state.acting, *state.stepping},
             is_logged_in=cluster_state is not None,
             caution=key_caution(operation, cluster_state) if cluster_state else None,
@@ -166,7 +166,7 @@ class ReplyIntake(PagePart):
     def _on_imported(self, target_id: str, events: NewEvents) -> None:
         """Log the result of an import, which may have recorded an earlier token's rejection."""
         self._model.add_events(target_id, events)
-        if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.happenings):
+        if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.entries):
             self._requests.reload()
 
     def _on_fresh(self, files: Sequence[File]) -> None:

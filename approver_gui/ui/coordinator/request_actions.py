@@ -144,8 +144,8 @@ class OpenRequests(PagePart):
             group = self.groups.get(group_id)
             live = (c.id for c in self._state.live if group and group.has(c))
             self._model.add_events(next(live, group_id), events)
-            if events.happenings:
-                self._model.said.emit(translate(events.happenings[-1].words))
+            if events.entries:
+                self._model.said.emit(translate(events.entries[-1].words))
         self.reload()
 
 
@@ -186,7 +186,7 @@ class ReviewStage(PagePart):
         at = min(self._file_at, len(group.requests) - 1)
         stored = group.requests[at]
         state = CeremonyViewState(
-            self._state.chronicle(group.id),
+            self._state.event_log(group.id),
             is_acting=self._acting == group.id,
             is_logged_in=True,
             caution=None if self._acting else group.lost_token_notice(self._context.clock()),

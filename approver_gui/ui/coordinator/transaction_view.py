@@ -81,7 +81,7 @@ def transaction_lines(status: BatchStatus, state: CeremonyViewState) -> list[App
     rows: dict[str, list[ApproverLine]] = {}
     ceremonies = _ceremonies(status)
     for ceremony in ceremonies:
-        for line in approver_lines(ceremony, state.chronicle, state.reviewed):
+        for line in approver_lines(ceremony, state.event_log, state.reviewed):
             rows.setdefault(line.name, []).append(line)
     lines = []
     for name, parts in rows.items():
@@ -220,7 +220,7 @@ class TransactionOutcomeView(ScrolledView):
         self.notice.show_status(
             "good" if saved else "note", text if saved else tr("Not saved yet.")
         )
-        self.show_log(state.chronicle)
+        self.show_log(state.event_log)
         self.bar.waiting.setVisible(state.is_acting)
         self.report.setVisible(deciding_part(status) is not None)
         self.receipt_code.setVisible(is_signed and not batch.at_once and not state.is_acting)

@@ -64,7 +64,7 @@ class CoordinatorEnv:
     def happened(self) -> list[str]:
         """The events on the visible page, newest first."""
         views = (self.page.view, self.page.outcome)
-        (rows,) = (view.happenings.rows for view in views if view.isVisible())
+        (rows,) = (view.event_table.rows for view in views if view.isVisible())
         return column(rows, 3)
 
     @property

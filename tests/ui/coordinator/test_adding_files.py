@@ -43,7 +43,7 @@ def coordinator(tmp_path) -> CoordinatorHarness:
 
 
 def told(log: NewEvents | CeremonyEventLog) -> list[str]:
-    return [str(event.words) for event in log.happenings]
+    return [str(event.words) for event in log.entries]
 
 
 def add(coordinator, ceremony_id, *files, is_found=False):
@@ -177,7 +177,7 @@ def test_added_files_are_kept_if_import_is_cancelled_or_fails(importer):
 
 def test_event_log_starts_with_the_token_request_or_the_direct_operation(coordinator):
     ceremony = coordinator.request()
-    (first,) = first_events(ceremony).happenings
+    (first,) = first_events(ceremony).entries
     assert first.at == ceremony.requested_at
     assert str(first.words).startswith("Token issued: ")
     stage = Executed(Receipt(NOW, say("It was done.")))
@@ -194,10 +194,10 @@ def test_added_files_create_events_and_record_approval_times(coordinator):
     (message,) = told(news)
     assert message.startswith("a.json: The approval from user2 ve")
     assert news.approved == ("user2",)
-    chronicle = first_events(before).plus(news)
-    assert chronicle.approved_at == {"user2": NOW}
+    event_log = first_events(before).plus(news)
+    assert event_log.approved_at == {"user2": NOW}
     later = replace(news, at=NOW.replace(hour=23))
-    assert chronicle.plus(later).approved_at == {"user2": NOW}  # the first time is kept
+    assert event_log.plus(later).approved_at == {"user2": NOW}  # the first time is kept
     after = coordinator.approve(before, "user3")
     news = new_events(tally, after.tally, ["user3.signed.json"], NOW)
     assert told(news)[-1] == "Enough verified approvals have been received."
@@ -210,9 +210,9 @@ def test_event_log_stays_short_by_grouping_and_limiting_events():
     assert told(log) == ["Not for this token: a, b, c and 1 more", "An approval."]
     assert log.of_stage(Collecting(), ReadyToExecute(), NOW) is log
     stage = Executed(Receipt(NOW, say("It was done.")))
-    many = replace(log, happenings=log.happenings * MAX_EVENTS)
+    many = replace(log, entries=log.entries * MAX_EVENTS)
     after = many.of_stage(ReadyToExecute(), stage, NOW)
-    assert len(after.happenings) == MAX_EVENTS
+    assert len(after.entries) == MAX_EVENTS
     assert told(after)[-1] == "It was done."
     assert after.of_stage(stage, stage, NOW) is after
 
@@ -227,9 +227,9 @@ def test_approval_gets_the_time_of_its_arrival_and_not_the_time_of_the_token(coo
 
 def test_recount_drops_approvals_that_no_longer_count(coordinator):
     ceremony = coordinator.approve(coordinator.request(), "user2")
-    chronicle = CeremonyEventLog(approved_at={"user2": NOW})
-    assert chronicle.of_recount(ceremony.tally, ceremony.tally, NOW) is chronicle
+    event_log = CeremonyEventLog(approved_at={"user2": NOW})
+    assert event_log.of_recount(ceremony.tally, ceremony.tally, NOW) is event_log
     fewer = replace(ceremony.tally, voters=ceremony.tally.voters[:1], votes=())
-    after = chronicle.of_recount(ceremony.tally, fewer, NOW)
+    after = event_log.of_recount(ceremony.tally, fewer, NOW)
     assert after.approved_at == {}
     assert "counted again" in told(after)[-1]

@@ -128,7 +128,7 @@ def test_lost_session_stops_token_requests_and_is_reported(batch_ui, coordinator
 def test_batch_page_logs_unrelated_files_without_changing_any_tally(batch_ui, coordinator_ui):
     ceremonies = batch_ui.begin_all()
     batch_ui.add(("cut.json", b"{"), ("holiday.jpg", b"\xff\xd8"))
-    messages = column(batch_ui.view.happenings.rows, 3)
+    messages = column(batch_ui.view.event_table.rows, 3)
     assert messages[0] == "Not for this token: holiday.jpg"
     assert messages[1].startswith("cut.json: ")
     assert [ceremony.tally for ceremony in coordinator_ui.state.ceremonies] == [

@@ -99,7 +99,7 @@ def test_pasted_approval_is_counted_and_invalid_text_is_shown_in_the_problem_lis
         at.page.replies.paste()
         at.settle()
     assert view.counted.text() == "1 of 2 approvals"
-    assert not view.happenings.isVisible()
+    assert not view.event_table.isVisible()
     assert "Pasted text" in told(view.problems)
 
 

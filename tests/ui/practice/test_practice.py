@@ -286,7 +286,7 @@ def test_practice_with_both_roles_ends_with_a_receipt_and_refuses_other_clusters
     both.wait(lambda: both.page.match)
     ceremony = both.practice.session.ceremony
     assert ceremony.operation_id in both.page.queue.operation_id.text()
-    times = both.guide.controller.ceremony.board.chronicle(ceremony.id).approved_at
+    times = both.guide.controller.ceremony.board.event_log(ceremony.id).approved_at
     assert ceremony.requested_at <= times["robin"] < times["alex"]
     both.take_step(LessonAction.NEXT, both.page.receipt.next)
     both.reach(PracticeStage.COPY)
