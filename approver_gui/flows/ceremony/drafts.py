@@ -96,10 +96,7 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
     attached = AttachedSheet(Path(), new(draft.sheet), seen, picture=content)
     findings = tuple(check_content(attached))
     if draft.sheet.key and draft.sheet.key.fingerprint is None:
-        message = say(
-            "The public key has not been read from the cluster yet. Approvers will see the"
-            " verdict Stop unless this draft is for the signing key itself."
-        )
+        message = say("The public key is checked when you send the request.")
         findings = tuple(note("K2", message) if f.check_id == "K2" else f for f in findings)
     purpose = payload_purpose(draft.payload) if draft.payload else None
     if warning := purpose_warning(draft.key_purposes, purpose):

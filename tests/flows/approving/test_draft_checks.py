@@ -190,6 +190,15 @@ def test_coordinator_preview_warns_of_a_reason_with_look_alike_letters():
     assert [f.check_id for f in findings if f.verdict is not Verdict.GOOD] == ["S11"]
 
 
+def test_coordinator_preview_says_when_an_unread_public_key_is_checked():
+    sheet = replace(a_sheet(key_token(), csr()), key=replace(ROOT_KEY, fingerprint=None))
+    payload = of_data("root.der", csr(), Mechanism.ECDSA, Hash.SHA256)
+    findings = preview_draft(OperationDraft(sheet, payload)).findings
+    assert [(f.mark, str(f.words)) for f in findings if f.check_id == "K2"] == [
+        ("note", "The public key is checked when you send the request.")
+    ]
+
+
 def test_revocations_are_compared_if_an_older_version_wrote_the_history(approver):
     path = older_history_file(approver, (DATA / "released-crl-history-0.2.0.json").read_bytes())
     assert [*concerns(open_draft(approver, crl(2, [10])))] == ["K4 doubt", "K5 doubt"]
