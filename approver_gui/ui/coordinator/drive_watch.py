@@ -49,6 +49,13 @@ class DriveWatch(FolderWatch):
         self._is_outdated = False
         if remembered := context.settings.hand_over_folder:
             self.watch = FolderContent(Path(remembered))
+        context.settings_changed.connect(self._follow_settings)
+
+    def _follow_settings(self) -> None:
+        """Use the folder that was chosen on another page, such as during the set-up."""
+        remembered = self._context.settings.hand_over_folder
+        if remembered and Path(remembered) != self.folder:
+            self.choose(Path(remembered))
 
     @property
     def folder(self) -> Path | None:

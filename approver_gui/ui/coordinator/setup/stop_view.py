@@ -26,6 +26,7 @@ from approver_gui.flows.setup.stops import (
     ApprovalsStop,
     FailureStop,
     FinishedStop,
+    OpenToken,
     Progress,
     RecoveryCodeStop,
     RegistrationStop,
@@ -77,6 +78,7 @@ class SetupController(QObject):
         self._input_at = context.clock()
         self._runner: SetupRunner | None = None
         self._backup_folder: Path | None = None
+        self._remembered: Path | None = None  # the folder last stored in the settings
         self._jobs, self._runs_when_open = 0, False
         self._timer = Timer(self, POLL_MS, self.poll)
 
@@ -283,7 +285,17 @@ class SetupController(QObject):
         self.context.change_settings(replace(self.context.settings, setup_target=target))
         if isinstance(progress.stop, RecoveryCodeStop):
             self._backup_folder = progress.stop.path.parent
+        if isinstance(progress.stop, RegistrationStop | ApprovalsStop):
+            self._remember_folder(progress.stop.token, self.plan)
         self._timer.turn(on=self.is_running)
+
+    def _remember_folder(self, token: OpenToken, plan: SetupPlan) -> None:
+        """Use a token's drive or folder for later requests, unless it is the default folder."""
+        folder, context = token.folder, self.context
+        is_default = folder == plan.registrations and folder.is_relative_to(context.places.data)
+        if token.saved and not is_default and folder != self._remembered:
+            self._remembered = folder
+            context.change_settings(context.settings.changed(hand_over_folder=str(folder)))
 
 
 class StopView(QWidget, Generic[S]):

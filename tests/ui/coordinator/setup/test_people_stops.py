@@ -18,6 +18,7 @@ from approver_gui.text import say
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.dialogs import SecretField
+from approver_gui.ui.coordinator.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
 from tests.flows.cluster_harness import after
 from tests.flows.setup.harness import USERS, WISHES
@@ -139,6 +140,8 @@ def test_one_of_several_drives_must_be_chosen(visiting):
     assert visiting.stop.token.saved.path.parent == other
     choose_from_menu(visiting, "Choose a drive or folder...", "stick")
     assert visiting.stop.token.saved.path.parent == visiting.stick
+    assert visiting.context.settings.hand_over_folder == str(visiting.stick)
+    assert visiting.page.window().findChild(DriveWatch).destination == visiting.stick
 
 
 def test_key_is_registered_only_after_its_words_are_shown(visiting):
