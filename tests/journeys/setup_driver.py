@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit
 from pytestqt.qtbot import QtBot
 
 from approver_gui.cluster.certificates import Root
+from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.hsm.embedded.cluster import Cluster, Status
@@ -259,6 +260,15 @@ class SetupJourney:
             lambda: "No drive or folder" in approver.text, "that the drive was removed"
         )
         return words
+
+    def wait_for_matched_receipts(self) -> None:
+        """Take the drive to each approver, and wait until no approval lacks its receipt."""
+        for computer in self._approvers.values():
+            computer.drives, journal = [self.tokens], computer.context.journal
+            self.user_of(computer).wait(
+                lambda journal=journal: not records_of(journal).pending(),
+                "that the receipts were matched",
+            )
 
     # --- Inspection ---
 

@@ -66,6 +66,7 @@ def test_two_admins_get_a_quorum_of_two(journey):
     journey.plan(admins=["sam"])
     journey.start()
     journey.finish()
+    journey.wait_for_matched_receipts()
 
     assert journey.effort.counts == (64, 21), journey.effort
     values = dict(journey.check_result().quorum_values)

@@ -9,7 +9,10 @@ from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
+from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
+from approver_gui.flows.receipt import dump
 from approver_gui.flows.setup.cluster_info import ClusterInfo
 from approver_gui.flows.setup.registration import (
     FirstSignatureFlow,
@@ -24,7 +27,7 @@ from approver_gui.flows.watched_folder import Files, WatchedFolder
 from approver_gui.incoming.pem import is_pem
 from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
 from approver_gui.signing.token_file import RegistrationToken
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import comparison_digest, digests, parse
 
 _REGISTERING = act_of(Task.REGISTRATION, TaskOutcome.BEGUN)
@@ -43,7 +46,7 @@ class TokenExchange:
     ) -> None:
         self._removes_replies = removes_replies
         self.pending, self._cluster, self._folder = pending, cluster, folder
-        self.is_expired = False
+        self.is_expired = self._has_sent_sheet = False
         self.reply: VerifiedReply | None = None  # only for a registration
         self._saved: HandedOutToken | None = None
         self._problem: ApproverError | None = None
@@ -90,6 +93,7 @@ class TokenExchange:
                 self._problem = error
             return b""
         self._saved, self._problem = saved, None
+        self._has_sent_sheet |= bool(saved.beside)
         self._watched.setdefault(folder, WatchedFolder(folder))
         files = {path: sha256(data).digest() for path, data in saved.beside}
         files[saved.path] = saved.file_digest
@@ -128,6 +132,26 @@ class TokenExchange:
             self.reply, self._problem = self.pending.check(signed, public_pem), None
         elif self._saved:
             self._problem = self._invalid_reply(self.pending)
+
+    def save_receipt(self) -> tuple[Sentence, ...]:
+        """Write the executed operation's receipt to every folder that received the token.
+
+        A token without a sheet gets no receipt, which would only cause a warning.
+        Returns a message for each folder that could not be written.
+        """
+        ceremony = None if isinstance(self.pending, Registration) else self.pending.executed
+        receipt = receipt_of(ceremony) if ceremony else None
+        if ceremony is None or receipt is None or not self._has_sent_sheet:
+            return ()
+        waiting = WaitingReceipt(ceremony.id, ceremony.operation_id, 0, dump(receipt))
+        problems = []
+        for folder in self._watched:
+            try:
+                write_receipts([waiting], folder, self._cluster.means.journal)
+            except FileAccessError:
+                message = say("The receipt could not be saved to {folder}.")
+                problems.append(message.put(folder=str(folder)))
+        return tuple(problems)
 
     def check_expiry(self) -> bool:
         """End the session if the token has expired. Returns True the first time only."""

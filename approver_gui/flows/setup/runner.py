@@ -430,6 +430,9 @@ class SetupRunner(ClusterStage):
     # --- Tokens ---
 
     def _hand_out(self, pending: Registration | UserQuorumChange | FirstSignatureFlow) -> None:
+        if isinstance(pending, UserQuorumChange):
+            # An approver can match a receipt only with an approval of its sheet.
+            pending.sends_sheet = not self.options.is_scripted
         try:
             self._token = TokenExchange(
                 pending, self.flow, self.folder, removes_replies=not self.options.is_scripted
@@ -457,9 +460,10 @@ class SetupRunner(ClusterStage):
                 token.cancel()
             elif isinstance(pending, UserQuorumChange):
                 self.flow.finish_user_value()
+                self.flow.said += token.save_receipt()
                 return None
             else:
-                self.flow.said = (pending.finish(),)
+                self.flow.said = (pending.finish(), *token.save_receipt())
         finally:
             self.cancel_token()
         self.flow.look()

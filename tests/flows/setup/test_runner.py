@@ -15,6 +15,7 @@ from approver_gui.errors import (
     WrongPassphraseError,
 )
 from approver_gui.flows.code_exchange import CodeContent, content_of
+from approver_gui.flows.receipt import parse
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import AuthorityConfig, HostConfig
@@ -117,7 +118,7 @@ def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last
     assert [progress.stage for progress in seen[3:5]] == [Stage.CLUSTER, Stage.PEOPLE]
     assert {part.state for part in seen[-1].milestones} == {PartState.DONE}
     assert [person.state.value for person in seen[6].people] == ["done", "current", "later"]
-    assert sorted(path.suffix for path in run.drive.iterdir()) == [".pem"] * 3
+    assert sorted(path.suffix for path in run.drive.iterdir()) == [".json", *[".pem"] * 3]
     stored = b"".join(data for data in everything_below(run.site.folder).values() if data)
     assert b"password of" not in stored
     assert PASSPHRASE.encode() not in stored
@@ -143,6 +144,8 @@ def test_aws_run_confirms_permanent_changes_and_has_both_hsms_before_the_first_u
         ["zone-a", "zone-b"],
     )
     assert aws_run.changes() == WITH_ADMINS
+    receipts = [parse(path.read_bytes()) for path in aws_run.drive.glob("*.receipt.json")]
+    assert sorted(bool(receipt.signature) for receipt in receipts) == [False, True]
 
 
 def test_new_runner_at_each_stop_repeats_no_change_and_removes_stale_tokens(aws_run):
