@@ -7,7 +7,7 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.flows import receipt as receipts
-from approver_gui.flows.ceremony.receipts import ENDING
+from approver_gui.flows.ceremony.receipts import ENDING, recorded_quorum
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.journal import Journal
@@ -51,6 +51,7 @@ class CertificateReceipt:
     roster: Roster
     operation_id: str  # empty if the operation is not in this computer's journal
     payload: receipts.SeenPayload | None = None  # the certificate
+    quorum: int | None = None  # from this computer's journal
 
     @property
     def approvers(self) -> tuple[str, ...]:
@@ -77,11 +78,12 @@ def find_receipt(
         payload = receipt.sheet.sheet.payload
         if payload and payload.sha256 == details.draft_sha256:
             seen = receipts.hash_payload([details.pem], receipt)
-            result = receipts.check_receipt(receipt, roster, payload=seen)
+            quorum = recorded_quorum(receipt, roster, journal)
+            result = receipts.check_receipt(receipt, roster, need=quorum, payload=seen)
             digest = receipt.sheet.sheet.token.hex()
             tokens = index_of(journal).record_of(digest).tokens
             op_id = next((token.operation_id for token in tokens if token.digest == digest), "")
-            return CertificateReceipt(candidate, receipt, result, roster, op_id, seen)
+            return CertificateReceipt(candidate, receipt, result, roster, op_id, seen, quorum)
     if error:
         raise error
     return None

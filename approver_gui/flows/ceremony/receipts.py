@@ -3,14 +3,17 @@
 
 from collections.abc import Collection
 from dataclasses import replace
+from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
 from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.signatures import payload_name
 from approver_gui.flows.files import free_name, write_and_record
 from approver_gui.flows.receipt import MAX_TEXT_CHARACTERS, ReceiptFile, dump, with_rejections
 from approver_gui.journal import Act, Journal
+from approver_gui.keys.roster import Roster
 from approver_gui.tokens.approval_count import merged
 
 ENDING = ".receipt.json"
@@ -38,6 +41,20 @@ def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
     return with_rejections(
         receipt, deed.verified_rejections, deed.rejected_files, deed.override_reason or ""
     )
+
+
+def recorded_quorum(receipt: ReceiptFile, roster: Roster, journal: Journal) -> int | None:
+    """Return the number of approvals that a receipt needs, according to the journal.
+
+    The result is never lower than the roster's number. Returns None unless this computer issued
+    the receipt's token with exactly this sheet: a forged sheet could otherwise name the token
+    of an operation with a lower quorum. Raises JournalError.
+    """
+    digest, sheet = receipt.sheet.sheet.token.hex(), sha256(receipt.sheet.body).hexdigest()
+    for token in index_of(journal).record_of(digest).tokens:
+        if token.needed and token.issued.text("sheet") == sheet:
+            return max(token.needed, roster.policy.needed or 0)
+    return None
 
 
 def propose_name(deed: Ceremony | DirectOperation) -> str:

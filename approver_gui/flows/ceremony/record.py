@@ -52,6 +52,7 @@ class RecordedToken:
     has_saved_receipt: bool = False
     operation_id: str = ""
     number: int = 1  # among the operation's tokens; the parts of a transaction share it
+    needed: int = 0  # the cluster's quorum value when the token was requested; 0 if unknown
 
     @property
     def digest(self) -> str:
@@ -144,6 +145,7 @@ class CoordinatorIndex:
         self._keys: dict[str, str] = {}  # by ceremony ID, request digest and token digest
         self._requests: dict[str, str] = {}  # request digests by ceremony ID
         self._parts: dict[str, int] = {}  # positions in a transaction, by ceremony ID
+        self._needed: dict[str, int] = {}  # quorum values, by ceremony ID
         self._folders: dict[str, Path] = {}  # by operation ID
         self._undelivered: dict[str, RecordedToken] = {}  # by ceremony ID
 
@@ -186,6 +188,8 @@ class CoordinatorIndex:
         elif entry.act == Act.OPERATION_FIXED:
             if request:
                 self._requests[entry.seal[:ID_DIGITS]] = request
+            if needed := entry.amount("needed"):
+                self._needed[entry.seal[:ID_DIGITS]] = needed
             if part := entry.amount("part"):
                 self._parts[entry.seal[:ID_DIGITS]] = part
         elif entry.act in (Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT):
@@ -212,7 +216,8 @@ class CoordinatorIndex:
         self._keys[ceremony_id] = self._keys[token.digest] = key
         record, part = self.record(key), self._parts.pop(ceremony_id, 0)
         op_id, number = record.label_for(token.request, token.digest, part)
-        token = replace(token, operation_id=op_id, number=number)
+        needed = self._needed.pop(ceremony_id, 0)
+        token = replace(token, operation_id=op_id, number=number, needed=needed)
         self._put(replace(record, tokens=(*record.tokens, token)))
 
     def _add_rejection(self, entry: Entry) -> None:

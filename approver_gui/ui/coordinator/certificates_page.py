@@ -256,7 +256,12 @@ class CertificatesPage(Page):
         if receipt := self._receipt:
             title = say("Certificate for {name}").put(name=self._shown[0].name)
             opened = OpenedReceipt(
-                receipt.path.name, receipt.receipt, receipt.result, title, receipt.payload
+                receipt.path.name,
+                receipt.receipt,
+                receipt.result,
+                title,
+                receipt.payload,
+                receipt.quorum,
             )
             ReceiptDialog(opened, receipt.roster, self._context.worker, self).open()
 

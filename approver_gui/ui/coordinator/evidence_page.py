@@ -31,6 +31,7 @@ from PySide6.QtWidgets import (
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn
+from approver_gui.flows.ceremony.receipts import recorded_quorum
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import KnownClusters
@@ -60,7 +61,7 @@ from approver_gui.flows.receipt import (
     read_signed_file,
     verify,
 )
-from approver_gui.journal import LogTail
+from approver_gui.journal import Journal, LogTail
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Finding
 from approver_gui.signing.token_file import MAX_USERS
@@ -221,10 +222,16 @@ class OpenedReceipt:
     judged: CheckedReceipt
     title: Sentence | None = None  # of the certificate that the receipt was compared with
     payload: SeenPayload | None = None  # the file that the receipt was compared with
+    quorum: int | None = None  # from this computer's journal
 
 
-def open_receipt(path: Path, roster: Roster) -> OpenedReceipt:
-    return OpenedReceipt(path.name, *verify(path, roster))
+def open_receipt(path: Path, roster: Roster, journal: Journal | None = None) -> OpenedReceipt:
+    """Read and verify a receipt, using the quorum in the journal if it has the token."""
+    receipt, result = verify(path, roster)
+    quorum = recorded_quorum(receipt, roster, journal) if journal else None
+    if quorum:
+        result = check_receipt(receipt, roster, need=quorum)
+    return OpenedReceipt(path.name, receipt, result, quorum=quorum)
 
 
 def _receipt_headline(opened: OpenedReceipt) -> Sentence:
@@ -269,7 +276,7 @@ class ReceiptDialog(TaskDialog):
         self.claims = TokenFactsPanel("claimed", tr("Unverified metadata"))
         note = tr("These fields of the receipt are not signed.")
         self.claims.show_facts(note, facts_of(claims_of(opened.receipt)))
-        self.need = NumberField(0, MAX_USERS, 0)
+        self.need = NumberField(0, MAX_USERS, opened.quorum or 0)
         self.need.setSpecialValueText(tr("As in the roster"))
         self.need.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.field(tr("Approvals needed"), self.need, optional=True)
@@ -586,7 +593,7 @@ class EvidencePage(Page):
 
         def read() -> tuple[OpenedReceipt, Roster]:
             roster = keeper.load()
-            return open_receipt(path, roster), roster
+            return open_receipt(path, roster, self._context.journal), roster
 
         def show(result: tuple[OpenedReceipt, Roster]) -> None:
             ReceiptDialog(*result, self.worker, self).open()

@@ -322,13 +322,18 @@ def view_certificate(operator: Operator, folder: Path) -> None:
     page.issued.search.setText("192.0.2.7")
     operator.settle()
     assert page.card.title.text().replace("\u200b", "") == "pay.example.com"
-    # This roster does not state the quorum, so the receipt cannot prove that it was met.
-    assert page.card.approvers.value.text() == "user2, user3. The receipt has a warning."
+    # This roster does not state the quorum, so it is taken from the journal.
+    assert page.card.approvers.value.text() == "user2, user3"
     (sent,) = {p.name for p in tmp_path.rglob("key-usage-certificate-for-pay-example-com-*")}
     assert page.card.receipt.text() == f"Receipt for {sent[-8:]}"
     operator.press(page.card.receipt)
     shown = told(stage.dialog(ReceiptDialog)).replace("\u200b", "")
     assert 'Sign "Certificate for pay.example.com" with' in shown
+    assert "2 approved the whole operation (2 required)" in shown
+    assert stage.dialog(ReceiptDialog).need.value() == 2
+    stage.dialog(ReceiptDialog).need.setValue(0)
+    operator.settle()
+    shown = told(stage.dialog(ReceiptDialog))
     assert "under Approvals needed" in shown
     assert "--need" not in shown
     assert "Verdict: Stop" not in shown
