@@ -45,7 +45,7 @@ def describe(value: object) -> str:  # noqa: PLR0911
         case Sentence() | datetime() | Enum():
             return f"<{value}>"
         case ApproverError():
-            return f"{type(value).__name__}: {value}"
+            return f"{type(value).__name__}: {value}" + " (has a cause)" * bool(value.__cause__)
         case Finding():
             extras = [getattr(value, name, None) for name in ("file", "username", "subject")]
             labels = [value.check_id, value.mark, "featured" * value.is_featured, *extras]

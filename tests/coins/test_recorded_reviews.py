@@ -294,7 +294,7 @@ SAFE_CASES = {
     "empty batch": raw_batch(multi_send(b"")),
 }
 TYPED_CASES = {
-    "permit": lambda: effects(
+    "permit": lambda: whole(
         typed_data(PERMIT, PERMIT_FIELDS, chainId=1, verifyingContract=USDC)
     ),
     "permit without a contract": lambda: findings(typed_data(PERMIT, PERMIT_FIELDS, chainId=1)),

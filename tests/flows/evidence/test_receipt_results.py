@@ -31,7 +31,7 @@ from tests.builders import a_service_token, an_approval
 from tests.coins.wallet import COSIGNER, bitcoin_payment
 from tests.flows.approving.transactions import Transaction
 from tests.flows.evidence import test_receipt_forgeries as forgeries
-from tests.flows.evidence.test_receipt import FILE, PAYLOAD, RECEIPT, ROSTER
+from tests.flows.evidence.test_receipt import FILE, PAYLOAD, RECEIPT, ROSTER, SAMPLES
 from tests.flows.evidence.test_receipt_forgeries import NOW, a_user_receipt, key, roster
 from tests.flows.evidence.test_receipt_rejections import (
     a_rejection,
@@ -88,6 +88,30 @@ def test_genuine_signature_passes_q4_only_if_it_covers_the_approved_file(
     assert ("something other than the approved file" in str(signature.words)) == (
         mark == "stop"
     )
+
+
+def test_verify_reads_both_files_and_applies_the_quorum_and_fingerprint():
+    options = {"need": 3, "hsm_key": bytes(32)}
+    receipt, checked = receipts.verify(
+        SAMPLES / "receipt.json", ROSTER, payload=PAYLOAD, **options
+    )
+    seen = hash_payload([PAYLOAD.read_bytes()], RECEIPT)
+    assert (receipt, checked) == (
+        RECEIPT,
+        check_receipt(RECEIPT, ROSTER, payload=seen, **options),
+    )
+    assert receipts.verify(SAMPLES / "receipt.json", ROSTER)[1] == check_receipt(
+        RECEIPT, ROSTER
+    )
+
+
+def test_repr_omits_payloads_keys_and_signatures():
+    seen = hash_payload([TWO.payload], part())
+    values = seen.data, RECEIPT.signature, RECEIPT.public_pem, RECEIPT.sheet.body
+    text = repr((seen, RECEIPT.sheet, replace(RECEIPT, token=None)))
+    assert not [
+        it for it in (*values, RECEIPT.sheet.signatures[0].signature) if repr(it) in text
+    ]
 
 
 def report(receipt, trusted=None, **options):
@@ -289,6 +313,18 @@ CASES = {
     "signed transaction in hex": lambda: signed_transaction(
         lambda it: it.hex().upper().encode()
     ),
+    **{
+        f"file with an r of {n} bytes": lambda n=n: executed(
+            replace(part(), signature=(b"X" * n).rjust(32, b"\0") + bytes(32)), b"X" * n
+        )[0]
+        for n in (15, 16)
+    },
+    **{
+        f"certificate padded to {more} bytes over the limit": lambda more=more: certificate(
+            lambda receipt, pem: (receipt, pem.rjust(8 * len(ROOT) + (1 << 20) + more))
+        )[0]
+        for more in (0, 1)
+    },
     "claims": lambda: receipts.claims_of(replace(RECEIPT, override_reason="Agreed")),
     **{
         f"fingerprint {text!r}": partial(receipts.parse_fingerprint, text)
