@@ -596,11 +596,9 @@ class LiveView(ScrolledView):
         self.side, self._cards = Surface(), QBoxLayout(direction(beside=True))
         caption = Label(tr("Send to approvers"), role="strong")
         self._sending = widget_of(vbox(None, Rule(), caption))
-        sending = (
-            self._sending,
-            self.show_code,
-            hbox(self.hand_out, self.copy_options, grows=0),
-        )
+        copying = hbox(self.hand_out, self.copy_options, grows=0)
+        self._send_buttons = widget_of(vbox(None, self.show_code, copying))
+        sending = self._sending, self._send_buttons
         # The comparison words come first, as they do in the approver's window.
         parts = (self.phrase, self.clock, self.period, *sending, None)
         self.side_layout = vbox(self.side, *parts, margin=(12, 12, 12, 6))
@@ -650,6 +648,7 @@ class LiveView(ScrolledView):
         self._cards.setDirection(direction(beside=is_beside))
         self.side.setMinimumWidth(side if is_beside else 0)
         self.side.setMaximumWidth(side if is_beside else self.maximumWidth())
+        self._send_buttons.setMaximumWidth(side)  # the card is much wider when it is stacked
 
     def show_around(self, state: CeremonyViewState) -> None:
         """Update the widgets that are shared by all screens for collecting replies."""
