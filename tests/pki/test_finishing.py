@@ -11,6 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.utils import decode_dss_signature
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, pkcs7
 
 from approver_gui.errors import RefusedError
+from approver_gui.keys.signatures import digester
 from approver_gui.pki.finishing import Finisher, chain_pem, cms_signature
 from tests.coins.wallet import KEY
 from tests.pki.foreign_drafts import (
@@ -103,6 +104,17 @@ def test_ecdsa_certificate_and_cms_use_the_hash_of_the_signature(hash_name):
     assert cms.count(bytes.fromhex(f"06096086480165030402{number}")) == 2
     with pytest.raises(ValueError, match="not SignedData"):
         cms_signature(cms.replace(bytes.fromhex("f70d010702"), bytes.fromhex("f70d010703")))
+
+
+def test_ml_dsa_cms_names_sha_512_as_its_digest():
+    private = mldsa.MLDSA44PrivateKey.from_seed_bytes(bytes(32))
+    finisher = Finisher(
+        pem_of(private), ("ml-dsa", "shake256"), certificate_of(pem_of(private))
+    )
+    covered = digester(pem_of(private), "ml-dsa", "shake256")
+    covered.update(b"data")
+    cms = finisher.cms(covered.digest(), private.sign(b"data"))
+    assert cms.count(bytes.fromhex("0609608648016503040203")) == 2
 
 
 def checked(draft, certificate=b"", public=PUBLIC, algorithm=ED25519):

@@ -46,6 +46,7 @@ def test_read_limited_rejects_oversized_or_invalid_path_and_names_it(tmp_path):
         with pytest.raises(OSError, match=r".") as caught:
             read_limited(path, 10)
         assert (caught.value.errno, caught.value.filename) == (number, str(path))
+        assert caught.value.strerror == os.strerror(number)
 
 
 @pytest.mark.linux_only("needs /proc, /dev and POSIX file names")

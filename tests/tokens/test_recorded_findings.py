@@ -16,7 +16,7 @@ from approver_gui.tokens import sheet as sheets
 from approver_gui.tokens.approval_count import SheetCount, merged, with_sheet
 from approver_gui.tokens.content import content_facts, content_fields
 from approver_gui.tokens.sheet import PayloadFacts, SheetKey, SheetSignature
-from approver_gui.tokens.voters import MistakeKind, Policy, SigningMistake, role_for
+from approver_gui.tokens.voters import Approver, MistakeKind, Policy, SigningMistake, role_for
 from tests.builders import (
     ISSUED_AT,
     NOW,
@@ -189,7 +189,7 @@ SHEET_CASES = {
         (operation_file.is_sheet(data), operation_file.predicate_type(data))
         for data in (
             operation_file.dump(operation_file.new(SHEET)),
-            operation_file.in_envelope(b"{}", ()),
+            *(operation_file.in_envelope(body, ()) for body in (b"{}", b"[]", b"{")),
             b'"payloadType" "signatures"',
             b'"payloadType"',
             b'"signatures"',
@@ -302,6 +302,7 @@ COUNT_CASES = {
         for n in (1, 2)
     },
     **{f"{n} failed signatures": partial(diagnosed, n) for n in (64, 65)},
+    "default approver": lambda: astuple(Approver("User1")),
     "default policy": lambda: [astuple(Policy()), astuple(SheetCount())],
     "roles": lambda: [
         role_for(name) for name in ("user", "cluster", "Key Usage", "registration")
