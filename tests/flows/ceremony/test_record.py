@@ -9,7 +9,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.ceremony import Executed
 from approver_gui.flows.ceremony.objections import acknowledge, rejected_by
-from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.ceremony.receipts import receipt_of, recorded_quorum
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.returned_files import FinalReader, ReturnedFile, add_returned
 from approver_gui.flows.ceremony.review_requests import ReplyState, review_status
@@ -67,6 +67,13 @@ def test_rejection_reaches_the_next_token_and_its_receipt_after_a_restart(custod
     assert receipt.rejections == (rejected(first.token, "user3")[1],)
     (file,) = receipt.rejected_files
     assert (file.statement.body, file.token) == (first.sheet.body, first.token)
+
+
+def test_journal_gives_a_receipt_its_quorum_only_for_the_recorded_sheet(custodian):
+    receipt, roster = execute(custodian, custodian.request()), custodian.flow.state.roster
+    assert recorded_quorum(receipt, roster, custodian.journal) == 2
+    other = replace(receipt, sheet=replace(receipt.sheet, body=receipt.sheet.body + b" "))
+    assert recorded_quorum(other, roster, custodian.journal) is None
 
 
 def test_rejection_does_not_apply_to_other_content(custodian):
