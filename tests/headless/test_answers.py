@@ -4,11 +4,10 @@
 import pytest
 
 from approver_gui import errors
-from approver_gui.errors import UsageError
 from approver_gui.headless.command_line import COMMANDS
 from approver_gui.headless.exit_codes import exit_code
 from approver_gui.text import say
-from tests.headless.codes import BUG, USAGE
+from tests.headless.codes import BUG
 from tests.headless.console import SAMPLE
 
 EXECUTE = (
@@ -90,7 +89,7 @@ def test_unexpected_error_shows_location_but_not_exception_message(console):
 
 EXPECTED = {
     1: "ApproverError",
-    2: "NotInstalledError",
+    2: "NotInstalledError UsageError",
     3: "RefusedError OtherClusterError ChangedKeyError",
     4: "NewPasswordError KeyStoreError WrongPassphraseError BadSignatureError",
     5: "TokenFileError OtherFileError FileAccessError CertificateError JournalError",
@@ -107,4 +106,3 @@ def test_every_error_class_has_expected_exit_code():
         if isinstance(kind, type) and issubclass(kind, errors.ApproverError)
     }
     assert actual == kinds
-    assert exit_code(UsageError(say("A"), say("B."), say("C."))) is USAGE
