@@ -22,15 +22,15 @@ MOST_UNREAD_BYTES = 128
 
 _BREAK = r"[ \t]{0,9}(?:[\r\n]{1,2}|(?:\\r)?\\n)[ \t]{0,80}| "
 _BLOCK = re.compile(
-    rf"(?<![\w+/-])[\w+/-]{{16,}}+(?:(?:{_BREAK})[\w+/-]{{16,}}+)*+"
+    rf"(?<![\w+/-])[\w+/-]{{16,}}+(?>(?:{_BREAK})[\w+/-]{{16,}}+)*+"
     rf"(?:(?:{_BREAK})(?:[\w+/-]++(?=[=\r\n\\\"'<]|[ \t]*+$)|(?==)))?={{0,2}}",
     re.ASCII | re.MULTILINE,
 )
 """A run of base64 or hex characters, which may be wrapped."""
 _BREAKS = re.compile(r"\s+|\\[rn]")
-_HEX = re.compile(r"(?:0[xX])?+([0-9a-fA-F]++)")
+_HEX = re.compile(r"(?>0[xX])?+([0-9a-fA-F]++)")
 _HEX_GROUPS = re.compile(
-    r"\b(?:[0-9a-fA-F]{2,15}+[ :\r\n]{1,3}+){8,}+(?:[0-9a-fA-F]{1,15}+\b)?"
+    r"\b(?>[0-9a-fA-F]{2,15}+[ :\r\n]{1,3}+){8,}+(?:[0-9a-fA-F]{1,15}+\b)?"
 )
 _PEM_BOUNDARY = re.compile(r"-----(BEGIN|END) ([^\n-]{1,60})-----")
 _URL_SAFE = str.maketrans("-_", "+/")

@@ -31,7 +31,7 @@ _ACCENT = re.compile("(?<=[a-z])[\u0300-\u036f]+")
 _LATIN_LETTERS = str.maketrans("\u00e6\u00f8\u0153\u0142\u0111", "aoold")
 _WORD = re.compile(r"\w+")
 _SERIES = re.compile("[TD]:[A-Z$]*")
-_TOTALS = re.compile(r"(?:(?=[0.]*[1-9])[0-9]++(?:\.[0-9]++)? )*+")
+_TOTALS = re.compile(r"(?>(?=[0.]*[1-9])[0-9]++(?:\.[0-9]++)? )*+")
 
 # --- Normalising ---
 

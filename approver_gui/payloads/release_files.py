@@ -29,7 +29,7 @@ _FILE_FIELD = re.compile(
     r"|location|src",
     re.IGNORECASE,
 )
-_STEP = re.compile(r'\["(?:[^"\\]|\\.)*+"\]|[^./@\[]++(?:\[[0-9]+\])*+|\[[0-9]+\]')
+_STEP = re.compile(r'\["(?>[^"\\]|\\.)*+"\]|[^./@\[]++(?>\[[0-9]+\])*+|\[[0-9]+\]')
 _CHECKSUM_LINE = re.compile(
     # sha256sum, APT
     rf"^[ \t]{{0,9}}(?P<hash>{_HEX})[ \t]++(?:[0-9]++[ \t]++)?\*?(?P<name>[^\r\n]++)"
