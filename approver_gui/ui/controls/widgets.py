@@ -266,6 +266,8 @@ class DigestLabel(QWidget):
         self._hex = Label(fixed=True)
         self._words = Label(role="small", wrap=True, focus=focus)
         vbox(self, self._hex, self._words)
+        # A form calculates a row's height for its full width, so the words must wrap there.
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
 
     def show_digest(self, digest: bytes) -> None:
         self._hex.show_text(grouped_hex(digest, self._groups))
