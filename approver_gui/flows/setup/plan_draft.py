@@ -59,6 +59,8 @@ from approver_gui.text import Sentence, say
 
 PLAN_FILE = "plan.toml"
 ONE_ADMIN_REASON = "The cluster has only one admin"
+MAX_PREFILLED_USERS = 30
+"""With more users on a cluster, a draft lists only the admins and the key's users."""
 _FIRST = UserConfig(FIRST_ADMIN, Role.ADMIN)
 
 
@@ -390,9 +392,13 @@ class PlanDraft:
             for user in (state.users if state else ())
             if user.role in roles
         ]
+        key = _existing_key(facts, keys) or saved.key
+        if len(listed) > MAX_PREFILLED_USERS:
+            named = {key.owner, *key.share_with} if key else set()
+            listed = [u for u in listed if u.role is Role.ADMIN or u.username in named]
         added = (user for user in draft.people if user != _FIRST)
         people = tuple(dict.fromkeys((*(saved.users or (_FIRST, *listed)), *added)))
-        config = replace(saved, users=people, key=_existing_key(facts, keys) or saved.key)
+        config = replace(saved, users=people, key=key)
         current = (state.quorum_value(Service.USER) or 0) if state else 0
         if current >= max(LEAST_M, saved.admin_quorum or 0):
             config = replace(config, admin_quorum=current, declined="")

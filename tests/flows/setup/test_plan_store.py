@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.key_purposes import read_key_purposes, record_p
 from approver_gui.flows.ceremony.operations import KeyKind, KeyName
 from approver_gui.flows.cluster_connection import OverSsh
 from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.config import ClusterConfig
 from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.plan import PURPOSES
 from approver_gui.flows.setup.plan_checks import inspect_cluster
@@ -164,6 +165,18 @@ def test_draft_is_prefilled_from_a_cluster_that_another_computer_set_up(harness,
         moved = inspect_cluster(draft.with_connection(other.target.connection), ports_of(other))
     assert (moved.crypto_users, moved.label) == ((), blank.label)
     assert (moved.authority, moved.requires_sheet) == (AuthoritySource.CREATE, True)
+
+
+def test_large_cluster_prefills_only_admins_and_the_keys_users(harness, tmp_path):
+    harness.with_key()
+    facts = open_setup(harness.target, ports_of(harness)).look()
+    known = next(user for user in facts.survey.users if user.username == "user1")
+    blank = a_draft(tmp_path, users=0).with_target(harness.target)
+    for count, expected in ((5, 8), (40, 3)):
+        others = (replace(known, username=f"other{number}") for number in range(count))
+        state = replace(facts.survey, users=(*facts.survey.users, *others))
+        draft = blank.prefilled(replace(facts, survey=state, wishes=ClusterConfig()))
+        assert (draft.admins, len(draft.crypto_users)) == (("admin",), expected)
 
 
 def test_changes_that_the_existing_cluster_would_refuse_are_problems(harness, tmp_path):
