@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import ClassVar, Protocol, TypeVar
 
 from approver_gui.errors import HsmRefusedError, RefusedError
@@ -115,7 +115,7 @@ class CanAsk(Protocol):
     def __call__(self, request: requests.Request[A]) -> A: ...
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class ClusterState:
     """A snapshot of the state that the cluster reported."""
 
@@ -146,9 +146,12 @@ class ClusterState:
 
         A user whose role is inconsistent across HSMs matches any role.
         """
-        wanted = username.lower()
-        named = {user.role: user for user in self.users if user.username.lower() == wanted}
-        return named.get(role) or named.get(INCONSISTENT)
+        name, users = username.lower(), self._users_by_name_and_role
+        return users.get((name, role)) or users.get((name, INCONSISTENT))
+
+    @cached_property
+    def _users_by_name_and_role(self) -> dict[tuple[str, str], User]:
+        return {(user.username.lower(), user.role): user for user in self.users}
 
     def key(self, name: KeyName) -> Key | None:
         return next((key for key in self.keys if number_of(key) == name.number), None)
