@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The checks that compare a request with its key's profile: T16, and the purpose in S10."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from approver_gui.flows.approving.draft_checks import checked_draft
 from approver_gui.flows.approving.history_types import ClusterKey
@@ -52,37 +52,81 @@ def check_profile(
         " Restore or delete it."
     )
     yield from (doubt("S10", message, path=str(path)) for path in stored.damaged)
-    profiles = [stored.profile] if stored.profile else []
-    if related.enclosed is None and isinstance(related.token, ServiceToken):
-        # The token may be for any cluster and, if it cannot be decoded, for any key.
-        facts = asked_facts(related.token)
-        references = values_of(facts.get("hsm_key"))
-        every = store.read()[0].values()
-        profiles = [it for it in every if not facts or it.key.reference in references]
-    yield from _check_requester(related, profiles)
+    yield from _check_requester(related, stored.profile, store)
     if stored.profile and related.enclosed:
         yield from _check_purpose(related.enclosed, stored.profile)
 
 
-def _check_requester(related: RelatedFiles, profiles: list[KeyProfile]) -> Iterator[Finding]:
-    expected = tuple(dict.fromkeys(it.requester for it in profiles if it.requester))
-    if not expected:
+def signed_requester(related: RelatedFiles) -> str:
+    """Return the requester in the signed data of a token for one HSM key, or ""."""
+    facts = asked_facts(related.token) if isinstance(related.token, ServiceToken) else {}
+    key, requester = key_of(related), facts.get("requester")
+    is_for_key = key is not None and facts.get("hsm_key") == key.reference
+    return requester if is_for_key and isinstance(requester, str) else ""
+
+
+def _check_requester(
+    related: RelatedFiles, own: KeyProfile | None, store: ProfileStore
+) -> Iterator[Finding]:
+    """Yield T16. ``own`` is the profile of the key that the sheet names.
+
+    A sheet may be false, so the profiles are chosen by the key reference in the signed data.
+    """
+    facts = asked_facts(related.token)
+    named, references = values_of(facts.get("requester")), values_of(facts.get("hsm_key"))
+    if not references and (named or not isinstance(related.token, ServiceToken)):
         return
-    named = values_of(asked_facts(related.token).get("requester"))
-    if not named:
+    profiles = [profile for profile in store.read()[0].values() if profile.requester]
+    if not named:  # The token may be for any key, whatever its file and sheet claim.
         message = say(
             "The token's requester cannot be decoded, but your key profile allows only"
             " {expected}."
         )
-        yield stop("T16", message, expected=expected)
-    elif others := tuple(name for name in named if name not in expected):
+        if profiles:
+            yield stop("T16", message, expected=_requesters(profiles))
+        return
+    candidates = [profile for profile in profiles if profile.key.reference in references]
+    applying = _in_claimed_cluster(candidates, related, own)
+    # The key of ``own`` may have the same fingerprint and another reference.
+    expected = applying or ([own] if own and own.requester else [])
+    if expected and (others := _unexpected(named, expected)):
         message = say(
             "The requester is {requester}, but your profile for this key allows only"
             " {expected}."
         )
-        yield stop("T16", message, requester=others, expected=expected)
-    else:
+        yield stop("T16", message, requester=others, expected=_requesters(expected))
+    elif candidates and (others := _unexpected(named, candidates)):
+        message = say(
+            "The requester is {requester}, but your profile for key {key} allows only"
+            " {expected}. The sheet says that this is another cluster's key with the same"
+            " reference, which the token cannot confirm."
+        )
+        allowed = _requesters(candidates)
+        yield doubt("T16", message, requester=others, key=references, expected=allowed)
+    elif expected:
         yield good("T16", say("The requester is the one in your profile for this key."))
+
+
+def _in_claimed_cluster(
+    profiles: list[KeyProfile], related: RelatedFiles, own: KeyProfile | None
+) -> list[KeyProfile]:
+    """Return the profiles that apply in the sheet's cluster, or all without a sheet."""
+    key = key_of(related)
+    if related.enclosed is None or key is None:
+        return profiles
+    if own and own in profiles:
+        return [own]
+    return [it for it in profiles if not it.key.cluster or it.key.is_in_cluster_of(key)]
+
+
+def _requesters(profiles: Sequence[KeyProfile]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(profile.requester for profile in profiles))
+
+
+def _unexpected(names: Sequence[str], profiles: Sequence[KeyProfile]) -> tuple[str, ...]:
+    """Return the names that no profile allows. HSM user names are not case-sensitive."""
+    allowed = {profile.requester.lower() for profile in profiles}
+    return tuple(name for name in names if name.lower() not in allowed)
 
 
 def _check_purpose(attached: AttachedSheet, profile: KeyProfile) -> Iterator[Finding]:

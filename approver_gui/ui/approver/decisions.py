@@ -258,6 +258,7 @@ class DecisionSteps:
                 out=request.path,
                 unseen=request.unseen,
                 note=request.note,
+                saves_requester=request.saves_requester,
             ),
             signed,
             failed,

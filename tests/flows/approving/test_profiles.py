@@ -15,12 +15,19 @@ from approver_gui.flows.setup_test_file import setup_test
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import urgent_headlines
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
-from tests.builders import NOW, a_service_token
+from tests.builders import (
+    NOW,
+    a_login_token,
+    a_registration_token,
+    a_service_token,
+    approval_data,
+)
 from tests.coins.wallet import ethereum_payment
 from tests.flows.approving.operation import (
     AT_ANY_RATE,
     FEBRUARY,
     MARCH,
+    USER,
     Request,
     alone,
     march,
@@ -121,8 +128,78 @@ def test_requester_must_be_the_one_in_the_profile(approver, sent, requester, mar
     assert marks(open_next(approver, sent), "T16") == [mark]
 
 
-def test_undecodable_token_is_a_stop_only_if_a_requester_is_set(approver):
-    token = alone(a_service_token(data=b"unknown"))
+UNDECODABLE = a_service_token(data=b"unknown")
+OTHER_KEY = SheetKey("0x999", "other-key", b"b" * 32)
+OTHER_CLUSTER = SheetCluster("Test", "cluster-xyz567", ())
+OWN_KEY = ClusterKey("cluster-abc234", "0x220d", "release-key", (b"a" * 32).hex())
+
+
+def token_of(service, code, key_handle, requester="user9"):
+    data = approval_data(service_code=code, key_handle=key_handle, requester=requester)
+    reference = f"0x{key_handle:x}" if key_handle else None
+    return a_service_token(service=service, key_reference=reference, data=data)
+
+
+@pytest.mark.parametrize(
+    ("sent", "expected"),
+    [
+        (alone(token_of("key-management", 6, 0x220D)), ["stop"]),
+        (alone(token_of("key-management", 6, 0x220D, "Owner")), ["good"]),
+        (march(key=OTHER_KEY), ["stop"]),
+        (replace(USER, token=token_of("key-usage", 5, 0x220D)), ["stop"]),
+        (march(key=replace(OTHER_KEY, reference="0x220d")), ["stop"]),
+        (march(cluster=OTHER_CLUSTER), ["stop"]),
+        (march(cluster=OTHER_CLUSTER, key=replace(OTHER_KEY, reference="0x220d")), ["doubt"]),
+        (alone(token_of("key-usage", 5, 0x998)), []),
+        (replace(march(key=OTHER_KEY), token=token_of("key-usage", 5, 0x999)), ["good"]),
+        (USER, []),
+        (alone(token_of("cluster", 7, 0, "admin")), []),
+        (alone(a_login_token()), []),
+        (alone(a_registration_token()), []),
+    ],
+)
+def test_requester_check_follows_the_key_in_the_signed_data(approver, sent, expected):
+    other = ClusterKey("cluster-abc234", "0x999", "other-key", (b"b" * 32).hex())
+    approver.flow.profiles.set(OWN_KEY, ProfileChange(requester="owner"))
+    approver.flow.profiles.set(other, ProfileChange(requester="user9"))
+    assert marks(open_next(approver, sent), "T16") == expected
+
+
+def test_keys_with_one_reference_in_two_clusters_can_have_different_requesters(approver):
+    other = ClusterKey("cluster-xyz567", "0x220d", "other-key", (b"b" * 32).hex())
+    approver.flow.profiles.set(OWN_KEY, ProfileChange(requester="owner"))
+    approver.flow.profiles.set(other, ProfileChange(requester="user9"))
+    sent = march(cluster=OTHER_CLUSTER, key=replace(OTHER_KEY, reference="0x220d"))
+    assert marks(open_next(approver, sent), "T16") == ["good"]
+    assert marks(open_next(approver, MARCH), "T16") == ["stop"]
+
+
+@pytest.mark.parametrize(
+    ("sent", "offered"),
+    [
+        (MARCH, "user9"),
+        (alone(), "user9"),
+        (USER, ""),
+        (replace(MARCH, token=UNDECODABLE), ""),
+        (march(key=OTHER_KEY), ""),
+        (march(requester="user8"), ""),
+        (alone(token_of("key-usage", 5, 0x220D, "not a name")), ""),
+    ],
+)
+def test_requester_is_offered_only_from_the_signed_data_of_a_key_token(approver, sent, offered):
+    assert open_next(approver, sent).offered_requester == offered
+
+
+@pytest.mark.parametrize(
+    "token",
+    [
+        alone(UNDECODABLE),
+        replace(MARCH, token=UNDECODABLE),
+        replace(march(key=OTHER_KEY), token=UNDECODABLE),
+        replace(USER, token=UNDECODABLE),
+    ],
+)
+def test_undecodable_token_is_a_stop_only_if_a_requester_is_set(approver, token):
     set_profile(approver)
     assert marks(open_next(approver, token), "T16") == []
     set_profile(approver, requester="user9")

@@ -4,6 +4,7 @@
 from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileDialog
 from tests.flows.approving.operation import lay_payload
+from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.findings import told
 from tests.ui.payload.test_content_view import iban, staff
@@ -85,3 +86,30 @@ def test_first_approval_creates_the_profile(approver):
     approver.approve()
     ((profile,), _damaged) = approver.context.approving.profiles.all()
     assert profile.purpose is Purpose.PAYMENTS
+    assert profile.requester == ""
+
+
+def test_ticked_requester_is_saved_only_with_a_signature_and_can_be_removed(approver):
+    profiles = approver.context.approving.profiles
+    open_salaries(approver)
+    dialog = approver.ask_to_approve()
+    assert dialog.only_requester.isVisible()
+    assert "user9" in dialog.only_requester.text()
+    dialog.only_requester.click()
+    dialog.passphrase.setText("not the passphrase")
+    approver.click(dialog.primary)
+    assert profiles.all() == ((), ())
+    dialog.passphrase.setText(PASSPHRASE)
+    approver.click(dialog.primary)
+    ((profile,), _damaged) = profiles.all()
+    assert (profile.requester, profile.purpose) == ("user9", Purpose.PAYMENTS)
+
+    approver.take(lay_payload(approver.stick / "next", "notes.txt", b"Notes\n", hsms=2))
+    dialog = approver.ask_to_approve()
+    assert not dialog.only_requester.isVisible()
+    dialog.reject()
+    approver.page.edit_profile()
+    editor = approver.dialog(KeyProfileDialog)
+    editor.requester.clear()
+    approver.click(editor.primary)
+    assert profiles.find(profile.key).profile.requester == ""
