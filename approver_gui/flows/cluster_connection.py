@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Cluster connections: their text form and the command that starts cloudhsm-cli.
 
-The command line and the settings use ``embedded:FILE``, ``local:`` or ``ssh:DESTINATION``. The
-last two may be followed by ``tool=PATH`` and ``cluster=ID``. User input may name only a single
-ssh destination (:func:`parse_connection`), because ssh options can run programs and a plan may
-come from an untrusted source. Connections saved by older versions may contain ssh options
-(:func:`parse`).
+The command line and the settings use ``embedded:FILE``, ``local:``, ``ssh:DESTINATION``,
+``executor:DESTINATION`` or ``executor:home=DIR``. ``local:`` and ``ssh:`` may be followed by
+``tool=PATH`` and ``cluster=ID``. User input may name only a single ssh destination
+(:func:`parse_connection`), because ssh options can run programs and a plan may come from an
+untrusted source. Connections saved by older versions may contain ssh options (:func:`parse`).
 """
 
 import re
@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, ClassVar
 
-from approver_gui.errors import ApproverError, FileAccessError, HsmRefusedError
+from approver_gui.errors import ApproverError, FileAccessError, HsmRefusedError, RefusedError
 from approver_gui.text import Sentence, say
 
 if TYPE_CHECKING:
@@ -66,13 +66,32 @@ class OverSsh:
         return message.put(cluster=self.cluster_id, host=self.prefix[-1])
 
 
-Connection = Embedded | Local | OverSsh
+@dataclass(frozen=True, slots=True)
+class ViaExecutor:
+    """A connection to an executor, which signs only what approvers have approved.
+
+    Either field is set. ``home`` starts an executor on this computer, which isolates nothing.
+    """
+
+    cluster_id: ClassVar[None] = None  # The executor chooses the cluster.
+    destination: str = ""
+    home: Path | None = None
+
+    def words(self) -> Sentence:
+        if self.home:
+            return say("executor on this computer (no isolation)")
+        return say("executor at {host}").put(host=self.destination)
+
+
+DirectConnection = Embedded | Local | OverSsh
+Connection = DirectConnection | ViaExecutor
 
 
 # --- Parsing connections and building commands ---
 
-_EMBEDDED, _LOCAL, _SSH = "embedded", "local", "ssh"
-_TOOL, _CLUSTER = "tool=", "cluster="
+_EMBEDDED, _LOCAL, _SSH, _EXECUTOR = "embedded", "local", "ssh", "executor"
+_TOOL, _CLUSTER, _HOME = "tool=", "cluster=", "home="
+_UNKNOWN_KIND = "a connection must start with embedded:, local:, ssh: or executor:"
 AWS_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{0,63}")
 """The pattern of an ID that is safe in a folder name and in a shell command."""
 _ONE_DESTINATION = say(
@@ -86,9 +105,11 @@ def parse(text: str) -> Connection:
     """Parse a connection string. Raises ValueError if it is invalid."""
     kind, colon, rest = text.partition(":")
     if not colon or "\0" in text:
-        raise ValueError("a connection must start with embedded:, local: or ssh:")
+        raise ValueError(_UNKNOWN_KIND)
     if kind == _EMBEDDED:
         return embedded(rest)
+    if kind == _EXECUTOR:
+        return via_executor(rest)
     words = shlex.split(rest)
     tool = next((w.removeprefix(_TOOL) for w in words if w.startswith(_TOOL)), TOOL)
     cluster = next((w.removeprefix(_CLUSTER) for w in words if w.startswith(_CLUSTER)), "")
@@ -96,7 +117,7 @@ def parse(text: str) -> Connection:
     if kind == _SSH:
         return over_ssh(shlex.join(others), tool, cluster)
     if kind != _LOCAL or others:
-        raise ValueError("a connection must start with embedded:, local: or ssh:")
+        raise ValueError(_UNKNOWN_KIND)
     return local(tool, cluster)
 
 
@@ -144,10 +165,35 @@ def over_ssh(destination: str, tool: str, cluster: str) -> OverSsh:
     return OverSsh(("ssh", *words), _tool_path(tool), _cluster_id(cluster))
 
 
+def via_executor(text: str) -> ViaExecutor:
+    """Return the connection for an ssh destination or ``home=DIR``. Raises ValueError."""
+    text = text.strip()
+    if text.startswith(_HOME):
+        if not text.removeprefix(_HOME) or "\0" in text:
+            raise ValueError("no folder was specified")
+        return ViaExecutor(home=Path(text.removeprefix(_HOME)).absolute())
+    if problem := destination_error(text):
+        raise ValueError(str(problem))
+    return ViaExecutor(text)
+
+
+def require_direct(connection: Connection) -> DirectConnection:
+    """Return a connection to cloudhsm-cli. Raises RefusedError for one to an executor."""
+    if isinstance(connection, ViaExecutor):
+        raise RefusedError(
+            say("This needs a direct connection"),
+            say("An executor only signs files and transactions with keys that have a quorum."),
+            say("Use embedded:FILE, local: or ssh:DESTINATION."),
+        )
+    return connection
+
+
 def to_text(connection: Connection) -> str:
     """Return the connection as a string that :func:`parse` accepts."""
     if isinstance(connection, Embedded):
         return f"{_EMBEDDED}:{connection.state_file}"
+    if isinstance(connection, ViaExecutor):
+        return f"{_EXECUTOR}:{connection.destination or f'{_HOME}{connection.home}'}"
     path = (f"{_TOOL}{connection.tool}",) if connection.tool != TOOL else ()
     cluster = (f"{_CLUSTER}{connection.cluster_id}",) if connection.cluster_id else ()
     kind = _SSH if isinstance(connection, OverSsh) else _LOCAL
@@ -155,10 +201,16 @@ def to_text(connection: Connection) -> str:
 
 
 def require_there(connection: Connection) -> None:
-    """Raise FileAccessError if an embedded cluster's state file is missing.
+    """Raise FileAccessError if an embedded cluster's file or an executor's folder is missing.
 
-    Without this check, starting the embedded cluster would create the file.
+    Without this check, starting the cluster or the executor would create it.
     """
+    if isinstance(connection, ViaExecutor) and connection.home and not connection.home.is_dir():
+        raise FileAccessError(
+            say("Executor not found"),
+            say("{path} does not exist.").put(path=str(connection.home)),
+            say("Specify the folder that was passed to executor init with --home."),
+        )
     if isinstance(connection, Embedded) and not connection.state_file.exists():
         path = str(connection.state_file)
         raise FileAccessError(
@@ -178,13 +230,17 @@ def is_mfa_wanted(error: ApproverError) -> bool:
 def tool(connection: Connection) -> "ToolCommandLine":
     from approver_gui.hsm.tool_host import ToolCommandLine
 
-    if isinstance(connection, Embedded):
-        # Set PYTHONPATH here: the driver does not pass on the environment, and this package may
-        # not be installed.
-        ours = ("/usr/bin/env", f"PYTHONPATH={_OUR_FOLDER}", sys.executable)
-        state = ("--state", str(connection.state_file))
-        return ToolCommandLine(command=(*ours, "-m", "approver_gui.hsm.embedded", *state))
-    return ToolCommandLine((connection.tool,), connection.prefix, connection.cluster_id)
+    direct = require_direct(connection)
+    if isinstance(direct, Embedded):
+        state = ("--state", str(direct.state_file))
+        return ToolCommandLine(command=(*own_command("approver_gui.hsm.embedded"), *state))
+    return ToolCommandLine((direct.tool,), direct.prefix, direct.cluster_id)
+
+
+def own_command(module: str = "approver_gui") -> tuple[str, ...]:
+    """Return the command that runs a module of this installation in any environment."""
+    # PYTHONPATH is set here, because this package may not be installed.
+    return ("/usr/bin/env", f"PYTHONPATH={_OUR_FOLDER}", sys.executable, "-P", "-m", module)
 
 
 def host(

@@ -21,12 +21,14 @@ from approver_gui.flows.cluster_identity import ClusterRecognition
 from approver_gui.flows.watched_folder import FileKinds, Files, FolderState, WatchedFolder
 from approver_gui.headless import merge_command
 from approver_gui.headless.execute_result import objection_lines
+from approver_gui.headless.passphrases import ask_secret
 from approver_gui.headless.signals import SignalHandler
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.port import HsmSession
 from approver_gui.journal import Journal
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
+from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, safe_text
 from approver_gui.tokens.approval_count import FileFinding
 from approver_gui.tokens.file_matching import unrelated_files_message
@@ -52,6 +54,14 @@ class ExecuteContext:
     meeting: ClusterRecognition | None = None  # identifies the cluster; has its roster
     made: signatures.SignatureStore | None = None
     requests: RequestStore | None = None  # by default, next to ``roster_file``
+    is_executor: bool = False  # whether the session goes through an executor
+
+    def password(self, terminal: Terminal, arguments: Namespace) -> Secret | None:
+        """Ask for the user's password. Returns None for an executor, which has its own."""
+        if self.is_executor:
+            return None
+        prompt = f"Password for {safe_text(arguments.username)}"
+        return ask_secret(terminal, prompt, arguments.password_fd)
 
     @property
     def reviews(self) -> ReviewRequests:

@@ -11,7 +11,6 @@ from approver_gui.flows.receipt import key_fingerprint
 from approver_gui.headless.execute_command import ExecuteContext, choose_keeper
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.operation_options import find_key
-from approver_gui.headless.passphrases import ask_secret
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import digest_rows, show_rows
 from approver_gui.hsm.types import Role
@@ -20,8 +19,7 @@ from approver_gui.text import safe_text
 
 def run(terminal: Terminal, arguments: Namespace, context: ExecuteContext) -> ExitCode:
     require_free(arguments.out)
-    prompt, role = f"Password for {safe_text(arguments.username)}", Role(arguments.role)
-    password = ask_secret(terminal, prompt, arguments.password_fd)
+    role, password = Role(arguments.role), context.password(terminal, arguments)
     keeper = choose_keeper(None, role, context)
     flow = CoordinateFlow(
         context.connect, context.journal, context.clock, keeper, context.meeting

@@ -43,7 +43,6 @@ from approver_gui.headless.operation_options import (
     read_requests,
     request_files,
 )
-from approver_gui.headless.passphrases import ask_secret
 from approver_gui.headless.roster_command import GivenRoster
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_comparison_words
@@ -71,8 +70,7 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
     if not arguments.out.is_dir():
         with writing(arguments.out):
             make_folder_like_parent(arguments.out)
-    prompt = f"Password for {safe_text(arguments.username)}"
-    password = ask_secret(terminal, prompt, arguments.password_fd)
+    password = context.password(terminal, arguments)
     keeper, reviews = choose_keeper(arguments.roster, options.role, context), context.reviews
     flow = CoordinateFlow(
         context.connect, context.journal, context.clock, keeper, context.meeting

@@ -19,6 +19,8 @@ class UserRef:
 
     username: str
     role: str
+    # whether an executor is logged in as this user on the coordinator's behalf
+    is_executor: bool = field(default=False, kw_only=True, repr=False)
 
 
 @dataclass(frozen=True, slots=True)

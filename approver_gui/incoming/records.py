@@ -116,6 +116,11 @@ def read(kind: type[V], untrusted: object) -> V:
     return cast("V", _form(cast("Hashable", kind)).read(untrusted))
 
 
+def write(kind: type[V], value: V) -> object:
+    """Convert a value of the given type, such as a tuple of records, to JSON data."""
+    return _form(cast("Hashable", kind)).write(value)
+
+
 def plain(value: object) -> Any:  # noqa: ANN401
     """Convert a record to JSON data. Equal records give equal data."""
     return _form(cast("Hashable", type(value))).write(value)

@@ -13,7 +13,7 @@ from approver_gui.flows.ceremony.ceremony import (
     SignatureUnverified,
 )
 from approver_gui.flows.ceremony.operations import Operation, Payload, SignPayload, checks_of
-from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.ceremony.signatures import KeptSignature, OutputForm
 from approver_gui.hsm.answers import KeyPair, Signature, TrustAnchor, UserRef
 from approver_gui.keys.signatures import forms, verifies
 from approver_gui.text import Sentence, say
@@ -87,3 +87,30 @@ _UNPROVEN = say(
     " The approvals have been used up. Find out which key was used and what was signed before"
     " you request a new token."
 )
+
+
+def signature_to_keep(
+    ident: str,
+    cluster: str,
+    operation: SignPayload,
+    *,
+    public_pem: bytes,
+    signature: bytes,
+    at: datetime,
+) -> KeptSignature:
+    payload = operation.payload
+    return KeptSignature(
+        ceremony=ident,
+        cluster=cluster,
+        at=at,
+        file=payload.name,
+        sha256=payload.sha256.hex(),
+        key=operation.key.short,
+        key_label=operation.key.label,
+        mechanism=payload.mechanism.value,
+        hash_function=payload.hash_function.value,
+        digest=payload.covered,
+        salt_bytes=payload.salt_bytes,
+        public_pem=public_pem,
+        signature=signature,
+    )

@@ -236,7 +236,18 @@ class CoordinatorIndex:
             requests = (changed(r) if r.digest == digest else r for r in record.requests)
             self._put(replace(record, requests=tuple(requests)))
 
+    def _move_token(self, ceremony_id: str, content: str) -> None:
+        """File a token under its content, which an executor learns only from the sheet."""
+        old = self.record_of(ceremony_id)
+        if (token := old.token(ceremony_id)) and old.key != content:
+            self._put(replace(old, tokens=tuple(t for t in old.tokens if t is not token)))
+            self._keys[ceremony_id] = self._keys[token.digest] = content
+            record = self.record(content)
+            self._put(replace(record, tokens=(*record.tokens, token)))
+
     def _add_to_token(self, entry: Entry) -> None:
+        if entry.act == Act.FILES_ADDED and (content := entry.text("content")):
+            self._move_token(entry.text("ceremony"), content)
         record = self.record_of(entry.text("ceremony"))
         before = token = record.token(entry.text("ceremony"))
         if token is None:

@@ -61,6 +61,7 @@ from approver_gui.flows.ceremony.transactions import (
     transaction_operations,
 )
 from approver_gui.flows.ceremony.trust_anchors import parse_anchor
+from approver_gui.flows.ceremony.via_executor import require_offered
 from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
 from approver_gui.flows.code_exchange import CodeHandOut, OptionalPayload, pack_with_payloads
 from approver_gui.flows.files import names_in, portable_file_name, write_file
@@ -193,6 +194,7 @@ class ReviewRequests:
         created = []
         for operation in requested:
             require_allowed(operation, state.survey, state.who)
+            require_offered(state.who, operation)
             if public_pem and isinstance(operation, SignPayload):
                 require_finishable(operation, public_pem)
             draft = sheets.draft_sheet(

@@ -24,7 +24,13 @@ from approver_gui.flows.ceremony.operations import (
     NewKeyConfig,
     possible_kinds,
 )
-from approver_gui.flows.cluster_connection import TOOL, Connection, Embedded, OverSsh
+from approver_gui.flows.cluster_connection import (
+    TOOL,
+    Connection,
+    Embedded,
+    OverSsh,
+    ViaExecutor,
+)
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup.cluster_info import SIGNED
 from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConfig
@@ -317,6 +323,8 @@ class PlanDraft:
 
     def with_connection(self, connection: Connection) -> "PlanDraft":
         """Choose the existing cluster that a saved or open connection leads to."""
+        if isinstance(connection, ViaExecutor):  # It cannot set up a cluster.
+            return self
         if isinstance(connection, Embedded):
             file = str(connection.state_file)
             return replace(self, where=Where.EXISTING, existing_file=file)

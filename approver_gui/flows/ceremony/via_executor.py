@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The parts of the coordinator's flow that differ if the session goes through an executor."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, HsmSessionLostError
+from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, VoidReason
+from approver_gui.flows.ceremony.objections import blocked_words
+from approver_gui.flows.ceremony.operations import Operation, SignPayload
+from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
+from approver_gui.flows.cluster_state import CanAsk
+from approver_gui.hsm import requests
+from approver_gui.hsm.answers import UserRef
+from approver_gui.hsm.executor_protocol import NO_OVERRIDE, ONLY_SIGNS, executor_refusal
+from approver_gui.hsm.refusals import NEW_SESSION, SESSION_OVER
+from approver_gui.hsm.types import Hash, Mechanism
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.operation_file import dump
+
+ENDS_TOKEN = ("E3", "E4")
+"""The checks after which an executor no longer accepts the token."""
+
+
+def can_omit_payload(arguments: Iterable[tuple[str, str]]) -> bool:
+    """Return whether an operation signs its payload's SHA-256, which is in the sheet."""
+    values = dict(arguments)
+    return values.get("hash") == Hash.SHA256 and values.get("mechanism") != Mechanism.ML_DSA
+
+
+def require_offered(who: UserRef, operation: Operation) -> None:
+    """Raise HsmRefusedError (E1) if the session's executor could not run an operation."""
+    if not who.is_executor:
+        return
+    if not isinstance(operation, SignPayload):
+        raise executor_refusal("E1", ONLY_SIGNS)
+    payload = operation.payload
+    if payload.size > MAX_KEPT_BYTES and not can_omit_payload(payload.arguments()):
+        why = say(
+            "{name} is larger than 16 MiB. An executor signs such a file only with SHA-256, and"
+            " not with ML-DSA."
+        )
+        hint = say("Choose SHA-256 with an RSA or ECDSA key, or sign a smaller file.")
+        raise executor_refusal("E1", why.put(name=payload.name), hint)
+
+
+def request_for(
+    execution: Ceremony | DirectOperation, operation: Operation, approval: bytes | None
+) -> requests.AnyRequest:
+    """Return an operation's request, with the evidence that an executor needs."""
+    request = operation.request(approval)
+    if not (execution.who.is_executor and isinstance(execution, Ceremony) and execution.sheet):
+        return request
+    if not (isinstance(request, requests.Sign) and isinstance(operation, SignPayload)):
+        return request
+    rejections = tuple(file.data for file in execution.verified_rejections)
+    payload = operation.payload.given_bytes
+    evidence = requests.SignEvidence(dump(execution.sheet), payload, rejections)
+    return replace(request, evidence=evidence)
+
+
+def deliver_rejections(ask: CanAsk, ceremony: Ceremony) -> tuple[VoidReason, Sentence]:
+    """Let an executor record a ceremony's rejections, and return why the token ends.
+
+    The token is sent without approvals, so nothing can be signed.
+    """
+    operation = ceremony.operation
+    if not (ceremony.who.is_executor and isinstance(operation, SignPayload)):
+        return VoidReason.REJECTED, blocked_words(ceremony)
+    message = say("The executor did not record the rejection: {why} {hint}")
+    why = say("It does not verify with a key in the executor's roster.")
+    try:
+        ask(request_for(ceremony, operation, ceremony.original))
+    except HsmRefusedError as error:
+        if error.code in ENDS_TOKEN:
+            return VoidReason.REFUSED, token_end_words(error)
+        why = why if error.code == "E5" else error.detail
+    except HsmOutcomeUnknownError as error:
+        why = say("The connection ended before the executor had confirmed the rejection.")
+        raise HsmSessionLostError(SESSION_OVER, why, NEW_SESSION) from error
+    return VoidReason.REJECTED, message.put(why=why, hint=NO_OVERRIDE)
+
+
+def token_end_words(error: HsmRefusedError) -> Sentence:
+    """Return why a token cannot be used after a refusal by the cluster or the executor."""
+    if error.code in ENDS_TOKEN:
+        return say("The executor refused the token: {why} {hint}").put(
+            why=error.detail, hint=error.hint
+        )
+    message = say(
+        "The cluster permanently refused the token: {sentence}. Request a new token. All"
+        " approvals must be given again."
+    )
+    return message.put(sentence=error.sentence)

@@ -1,0 +1,97 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The executor's files, and the error for a failed check."""
+
+import os
+import stat
+from dataclasses import dataclass
+
+from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.cluster_state import ClusterState
+from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.hsm.types import Service
+from approver_gui.incoming import records
+from approver_gui.journal import Journal
+from approver_gui.settings import AppFolders
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, say
+
+FORMAT = "approver-gui/executor-config/1"
+CONFIG, PASSWORD = "executor.json", "password"
+_MAX_FILE_BYTES = 1024 * 1024
+_NOTHING_DONE = say("Nothing was executed.")
+
+
+class ExecutorRefusalError(RefusedError):
+    """One of the checks E1 to E6 failed."""
+
+    def __init__(self, check_id: str, why: Sentence, hint: Sentence = _NOTHING_DONE) -> None:
+        detail = say("{why} ({check})").put(why=why, check=check_id)
+        super().__init__(say("The executor refused the request"), detail, hint)
+        self.check_id, self.why = check_id, why
+
+
+@dataclass(frozen=True, slots=True)
+class ExecutorConfig:
+    """The content of ``executor.json``. User names are in lower case."""
+
+    connect: str  # the connection to the cluster, in ``cluster_connection`` format
+    username: str  # the owner of the keys
+    locked: frozenset[str] = frozenset()  # the users whose passwords have been replaced
+
+
+class ExecutorFolder:
+    """The folder ``executor``. Methods raise FileAccessError if a file cannot be used."""
+
+    def __init__(self, places: AppFolders, journal: Journal) -> None:
+        self.path, self.journal = places.executor_folder, journal
+        self.keeper = FileRosterKeeper(self.path / "roster.json", journal)
+
+    def config(self) -> ExecutorConfig | None:
+        """Read the configuration. Returns None if ``executor init`` has not written it."""
+        path = self.path / CONFIG
+        if not os.path.lexists(path):
+            return None
+        try:
+            return records.load(ExecutorConfig, read_file(path, _MAX_FILE_BYTES), format=FORMAT)
+        except ValueError as error:
+            raise FileAccessError(
+                say("Cannot read the executor's configuration"),
+                say("{path} is damaged, or was written by a later version.").put(path=path),
+                say("Update Approver GUI, or restore the file from a backup."),
+            ) from error
+
+    def save_config(self, config: ExecutorConfig) -> None:
+        self.write(CONFIG, records.dump(config, format=FORMAT))
+
+    def password(self, name: str = PASSWORD) -> Secret:
+        """Read the owner's password. Refuses a file that other accounts can access (E2)."""
+        path = self.path / name
+        password = Secret(read_file(path, _MAX_FILE_BYTES).rstrip(b"\r\n"))
+        if stat.S_IMODE(path.stat().st_mode) & ~(stat.S_IRUSR | stat.S_IWUSR):
+            raise ExecutorRefusalError(
+                "E2",
+                say("The executor's password file has a wider mode than 0600."),
+                say(
+                    "Run chmod 600 on {path}. If another account may have read it, replace the"
+                    " password with executor update --lock."
+                ).put(path=path),
+            )
+        return password
+
+    def write(self, name: str, data: bytes) -> None:
+        """Create or replace a private file, atomically and durably."""
+        with writing(self.path / name):
+            make_private_folder(self.path)
+            write_atomically(self.path / name, data, replace=True)
+
+
+def require_admin_quorum(state: ClusterState) -> None:
+    """Refuse a cluster on which a single admin can reset a locked password (E2)."""
+    if (state.quorum_value(Service.USER) or 0) <= 1:
+        raise ExecutorRefusalError(
+            "E2",
+            say("One admin can reset passwords, because the user service has no quorum."),
+            say("Set the quorum value of the user service to at least 2."),
+        )

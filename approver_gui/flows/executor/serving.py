@@ -1,0 +1,180 @@
+# SPDX-License-Identifier: Apache-2.0
+"""One session of an executor: log in, then answer a coordinator's requests in order.
+
+Each connection has its own process and HSM session, so coordinators cannot use each other's
+tokens. Nothing in a request is used in a command line, except a validated key reference.
+"""
+
+from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager, closing, nullcontext, suppress
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from approver_gui.errors import (
+    ApproverError,
+    HsmOutcomeUnknownError,
+    HsmRefusedError,
+    JournalError,
+    RefusedError,
+    TokenFileError,
+    UnexpectedAnswerError,
+)
+from approver_gui.flows import cluster_connection
+from approver_gui.flows.ceremony.collecting import export_public_key
+from approver_gui.flows.cluster_connection import Connection, Embedded
+from approver_gui.flows.cluster_state import CanAsk, KeyName, all_keys, ask_cluster_state
+from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError
+from approver_gui.flows.executor.signing import ExecutorSigner
+from approver_gui.hsm import executor_protocol as protocol
+from approver_gui.hsm import requests
+from approver_gui.hsm.answers import KeyPage, UserRef
+from approver_gui.hsm.executor_protocol import ExecutorFailure, ExecutorRequest, FailureKind
+from approver_gui.hsm.port import HsmSession
+from approver_gui.hsm.refusals import Refusal
+from approver_gui.hsm.types import Role
+from approver_gui.journal import Act, error_facts
+from approver_gui.text import say
+
+
+@dataclass(frozen=True, slots=True)
+class ServingPorts:
+    """The external dependencies of a session."""
+
+    open_hsm: Callable[[Connection], HsmSession]
+    clock: Callable[[], datetime]
+    read_line: Callable[[int], bytes]  # reads at most this many bytes; b"" at the end
+    send: Callable[[bytes], None]
+    warn: Callable[[ApproverError], None]  # reports that a signature could not be recorded
+    environ: Mapping[str, str]
+    # defers signals while a request is answered, so that a signature is always stored
+    uninterrupted: Callable[[], AbstractContextManager[None]] = nullcontext
+
+
+def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
+    """Run a session until the coordinator disconnects.
+
+    An error that ends the session is sent to the coordinator, and then raised.
+    """
+    try:
+        _serve(folder, coordinator, ports)
+    except ApproverError as error:
+        with suppress(JournalError):  # The error may be that the journal cannot be written.
+            _record_failure(folder, Act.SESSION_LOST, coordinator, error)
+        is_unknown = isinstance(error, HsmOutcomeUnknownError | UnexpectedAnswerError)
+        kind = FailureKind.UNKNOWN if is_unknown else FailureKind.LOST
+        text = f"{error.detail} {error.hint}"
+        ports.send(protocol.encode(ExecutorFailure(kind, _code_of(error), text)))
+        raise
+
+
+def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
+    if "SSH_ORIGINAL_COMMAND" in ports.environ:
+        raise ExecutorRefusalError("E1", say("The executor runs no commands."))
+    config = folder.config()
+    if config is None or config.username not in config.locked:
+        why = say("The executor's installation is not complete.")
+        raise ExecutorRefusalError("E2", why, say("Run executor init on its host."))
+    folder.journal.require_intact()
+    connection = cluster_connection.parse(config.connect)
+    cluster_connection.require_there(connection)
+    with closing(ports.open_hsm(connection)) as hsm:
+        who = _log_in(hsm.ask, config.username, folder)
+        folder.journal.record(Act.SESSION_OPENED, coordinator=coordinator)
+        signer = ExecutorSigner(
+            folder,
+            hsm.ask,
+            ask_cluster_state(hsm.ask, who, ports.clock()),
+            ports.clock,
+            username=config.username,
+            coordinator=coordinator,
+            warn=ports.warn,
+        )
+        is_embedded = isinstance(connection, Embedded)
+        ports.send(
+            protocol.encode(protocol.Greeting(protocol.FORMAT, who.username, is_embedded))
+        )
+        while untrusted := ports.read_line(protocol.MAX_LINE_BYTES + 1):
+            request = _parse(untrusted)
+            with ports.uninterrupted():
+                try:
+                    response = protocol.encode_answer(
+                        request.ask, _answer(request, signer, hsm.ask)
+                    )
+                except (RefusedError, HsmRefusedError, TokenFileError) as error:
+                    if request.ask not in protocol.QUERIES:  # Clusters may lack some lists.
+                        _record_failure(folder, Act.EXECUTION_REFUSED, coordinator, error)
+                    why = error.why if isinstance(error, ExecutorRefusalError) else error.detail
+                    failure = ExecutorFailure(FailureKind.REFUSED, _code_of(error), str(why))
+                    response = protocol.encode(failure)
+            ports.send(response)
+    folder.journal.record(Act.SESSION_CLOSED, coordinator=coordinator)
+
+
+def _log_in(ask: CanAsk, username: str, folder: ExecutorFolder) -> UserRef:
+    try:
+        return ask(requests.LogIn(username, Role.CRYPTO_USER, folder.password()))
+    except HsmRefusedError as error:
+        raise HsmRefusedError(
+            say("The executor cannot log in"),
+            say("The cluster refused the stored password of {user}: {sentence}").put(
+                user=username, sentence=error.sentence
+            ),
+            say(
+                "If the admins reset it, someone else may be able to use the keys. Find out"
+                " who, then run executor update --lock on the executor's host."
+            ),
+            code=error.code,
+            sentence=error.sentence,
+        ) from error
+
+
+def _parse(untrusted: bytes) -> ExecutorRequest:
+    try:
+        return protocol.read_request(untrusted)
+    except ValueError as error:
+        why = say("The message is invalid: {problem}.").put(problem=error)
+        raise ExecutorRefusalError("E1", why) from error
+
+
+def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> object:
+    match request.ask, request.key and KeyName(request.key):
+        case "keys", KeyName() as key:
+            return ask(requests.ListKeys(key.filter()))
+        case "keys", _:
+            signer.state = replace(signer.state, keys=tuple(all_keys(ask)))
+            return KeyPage(signer.state.keys, len(signer.state.keys))
+        case "public-key", KeyName() as key:
+            return export_public_key(ask, key, signer.state)
+        case "token", KeyName() as key:
+            return signer.issue(key)
+        case "sign", _ if request.token is not None:
+            return signer.sign(request)
+        case _:
+            return _query(request.ask, signer, ask)
+
+
+def _query(name: str, signer: ExecutorSigner, ask: CanAsk) -> object:
+    if name not in protocol.QUERIES:
+        raise ExecutorRefusalError("E1", say("The executor does not offer this request."))
+    if name != "timeouts":
+        return ask(protocol.QUERIES[name])
+    # The timeouts were fetched at the start, because asking again could end active tokens.
+    if signer.state.timeouts is None:
+        why = say("The cluster does not report its timeouts.")
+        raise protocol.executor_refusal(Refusal.BAD_COMMAND, why)
+    return signer.state.timeouts
+
+
+def _code_of(error: ApproverError) -> str:
+    if isinstance(error, ExecutorRefusalError):
+        return error.check_id
+    return str(error.code) if isinstance(error, HsmRefusedError) else ""
+
+
+def _record_failure(
+    folder: ExecutorFolder, event: Act, coordinator: str, error: ApproverError
+) -> None:
+    facts = error_facts(error)
+    if isinstance(error, ExecutorRefusalError):
+        event, facts["check"] = Act.EXECUTION_REFUSED, error.check_id
+    folder.journal.record(event, coordinator=coordinator, **facts)

@@ -1,0 +1,373 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The executor's checks E2 to E6, and the only code in it that signs.
+
+1. The operation is built from the approved sheet and from a payload with the sheet's hash. The
+   coordinator cannot name a key, a mechanism or a digest.
+2. A payload is parsed only after the quorum and the payload's hash have been verified.
+3. Only approvals that were counted here are sent to the cluster, which verifies them again with
+   the registered keys. A pinned roster with false keys therefore cannot sign.
+4. The journal is written before the cluster is asked for a token or a signature.
+"""
+
+import hashlib
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import lru_cache
+
+from approver_gui.errors import (
+    ApproverError,
+    HsmOutcomeUnknownError,
+    HsmRefusedError,
+    JournalError,
+    TokenFileError,
+    UnexpectedAnswerError,
+)
+from approver_gui.flows import receipt
+from approver_gui.flows.ceremony import collecting, sheets
+from approver_gui.flows.ceremony.ceremony import Executed, VoidReason
+from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.outcomes import outcome
+from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, FileSource, of_bytes, payload_of
+from approver_gui.flows.ceremony.receipts import ENDING
+from approver_gui.flows.ceremony.record import ID_DIGITS, index_of
+from approver_gui.flows.ceremony.rejection_store import RejectionStore, is_signed_by
+from approver_gui.flows.ceremony.transactions import padded_signature, transaction_operations
+from approver_gui.flows.ceremony.via_executor import can_omit_payload
+from approver_gui.flows.cluster_state import (
+    CanAsk,
+    ClusterState,
+    KeyName,
+    refresh_for_key,
+    roster_with_cluster,
+    users_with_key,
+)
+from approver_gui.flows.executor.folder import (
+    ExecutorFolder,
+    ExecutorRefusalError,
+    require_admin_quorum,
+)
+from approver_gui.hsm.answers import Key, Signature
+from approver_gui.hsm.executor_protocol import ExecutorRequest
+from approver_gui.hsm.requests import GenerateToken
+from approver_gui.hsm.types import Hash, KeyClass, Mechanism, Service
+from approver_gui.journal import Act, Entry, Fact, error_facts
+from approver_gui.keys.pem import public_der
+from approver_gui.keys.roster import Roster
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.token_file import ServiceToken
+from approver_gui.text import Sentence, say
+from approver_gui.tokens import approval_count, codec
+from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.operation_file import parse_operation
+from approver_gui.tokens.rejection import parse_rejection
+from approver_gui.tokens.sheet import (
+    AS_DIGEST,
+    OperationRequest,
+    SheetCluster,
+    SheetKey,
+    SignedOperationRequest,
+)
+
+_USAGE = Service.KEY_USAGE
+_JOINED = Sentence("{first} {second}")
+_transaction_parts = lru_cache(maxsize=1)(transaction_operations)  # Each part repeats the file.
+
+
+@dataclass(frozen=True, slots=True)
+class IssuedToken:
+    """A token that this session requested and has not used."""
+
+    ceremony: str  # its ID in the journal
+    token: ServiceToken
+    key: KeyName
+    public_pem: bytes
+
+
+class ExecutorSigner:
+    """The tokens of one session. Methods raise ExecutorRefusalError if a check fails."""
+
+    def __init__(
+        self,
+        folder: ExecutorFolder,
+        ask: CanAsk,
+        state: ClusterState,
+        clock: Callable[[], datetime],
+        *,
+        username: str,
+        coordinator: str,
+        warn: Callable[[ApproverError], None],
+    ) -> None:
+        self.state = state
+        self._folder, self._ask, self._clock, self._warn = folder, ask, clock, warn
+        self._username, self._coordinator = username, coordinator
+        self._issued: dict[bytes, IssuedToken] = {}  # by token digest
+
+    def issue(self, name: KeyName) -> bytes:
+        """Request a token for a key, and return the token file."""
+        key = self._protected_key(name)
+        name = KeyName(key.reference, key.label)
+        public_pem = collecting.export_public_key(self._ask, name, self.state)
+        ceremony = self._record(Act.TOKEN_ASKED, **name.facts()).seal[:ID_DIGITS]
+        original = self._ask(GenerateToken(_USAGE, name.filter()))
+        token = codec.parse(original)
+        if not isinstance(token, ServiceToken):
+            raise ExecutorRefusalError("E3", say("The token is not for the requested service."))
+        facts = {"ceremony": ceremony, "token": token.digest.hex(), **name.facts()}
+        self._record(Act.TOKEN_ISSUED, **facts)
+        self._issued[token.digest] = IssuedToken(ceremony, token, name, public_pem)
+        return original
+
+    def sign(self, request: ExecutorRequest) -> Signature:
+        """Run all checks on a ``sign`` request, and then sign once."""
+        issued, signed_token = self._own_token(request.token)
+        key = self._protected_key(issued.key)
+        roster = roster_with_cluster(self._folder.keeper.load(), self.state)
+        self._refuse_rejections(issued, request, roster)
+        file, tally = self._require_quorum(issued, signed_token, request.sheet, key, roster)
+        self._require_matching_sheet(issued, file.sheet, key)
+        operation = _approved_operation(issued, file, request.payload)
+        approval = approval_count.merged(tally, at_most_needed=False)
+        self._refuse_earlier_rejections(issued, file, approval, roster)
+        return self._sign_once(issued, file, approval, operation)
+
+    # --- Checks ---
+
+    def _protected_key(self, name: KeyName) -> Key:
+        """Return a key as the cluster lists it now, if only the executor can use it (E2)."""
+        self.state = refresh_for_key(self.state, self._ask, name)
+        require_admin_quorum(self.state)
+        config = self._folder.config()
+        key = self.state.key(name)
+        if key is None:
+            why = say("The executor's user has no access to {key}.").put(key=name.words())
+            raise ExecutorRefusalError("E2", why)
+        if fault := key_fault(key, config.locked if config else frozenset()):
+            raise ExecutorRefusalError("E2", fault)
+        return key
+
+    def _own_token(self, untrusted: bytes | None) -> tuple[IssuedToken, ServiceToken]:
+        with suppress(TokenFileError):
+            token = codec.parse(untrusted or b"")
+            if isinstance(token, ServiceToken) and token.digest in self._issued:
+                return self._issued[token.digest], token
+        why = say("The token is used, or was not issued in this session.")
+        raise ExecutorRefusalError("E3", why)
+
+    def _refuse_rejections(
+        self, issued: IssuedToken, request: ExecutorRequest, roster: Roster
+    ) -> None:
+        """Record the request's verified rejections, and refuse if there are any (E4)."""
+        try:
+            files = [parse_rejection(untrusted) for untrusted in request.rejections or ()]
+        except TokenFileError as error:
+            why = say("A rejection cannot be read. {why}").put(why=error.detail)
+            raise ExecutorRefusalError("E1", why) from error
+        users = roster.signers(_USAGE)
+        verified = [file for file in files if any(is_signed_by(user, file) for user in users)]
+        if not verified:
+            return
+        del self._issued[issued.token.digest]
+        with suppress(TokenFileError):  # Without a sheet, the operation is unknown.
+            sheet = parse_operation(request.sheet or b"")
+            if sheet.sheet.token == issued.token.digest:
+                rejected = receipt.RejectedFile(_without_local_names(sheet), issued.token)
+                for file in verified:
+                    RejectionStore(self._folder.journal).add(file, rejected)
+        raise self._rejected(issued, [file.rejection.username for file in verified])
+
+    def _require_quorum(
+        self,
+        issued: IssuedToken,
+        signed_token: ServiceToken,
+        untrusted: bytes | None,
+        key: Key,
+        roster: Roster,
+    ) -> tuple[SignedOperationRequest, approval_count.ApprovalCount]:
+        """Return the sheet and the count, if enough approvals cover it and the token (E5)."""
+        try:
+            file = parse_operation(untrusted or b"")
+        except TokenFileError as error:
+            raise ExecutorRefusalError("E5", say("There is no readable sheet.")) from error
+        policy = collecting.effective_policy(
+            max(key.use_quorum, file.sheet.needed), replace(roster.policy, requires_sheet=True)
+        )
+        voters = roster.voters(_USAGE, key.reference)
+        if policy.excludes_requester:
+            persons = {voter.person for voter in voters if voter.name == self._coordinator}
+            voters = tuple(
+                voter
+                for voter in voters
+                if voter.name != self._coordinator and voter.person not in persons - {None}
+            )
+        file, sheet_count = sheets.count_sheets(file, [("sheet", file)], roster.signers(_USAGE))
+        files = [("token", signed_token)]
+        tally = approval_count.count(
+            issued.token, files, voters, policy, roster.diagnose, sheet=sheet_count
+        )
+        if tally.is_complete:
+            return file, tally
+        why = say("Approvals that cover both the token and the sheet: {counted} of {needed}.")
+        why = why.put(counted=len(tally.votes), needed=tally.needed)
+        cause = next((f.words for f in tally.findings if f.verdict is not Verdict.GOOD), None)
+        if len(voters) < len(roster.voters(_USAGE, key.reference)):
+            cause = say("The policy does not allow the coordinator {name} to approve.")
+            cause = cause.put(name=self._coordinator)
+        raise ExecutorRefusalError("E5", _JOINED.put(first=why, second=cause) if cause else why)
+
+    def _require_matching_sheet(
+        self, issued: IssuedToken, sheet: OperationRequest, key: Key
+    ) -> None:
+        """Refuse a sheet for another token, key or cluster (E6)."""
+        fingerprint = hashlib.sha256(public_der(issued.public_pem)).digest()
+        serials = {hsm.serial_number.strip() for hsm in self.state.hsms}
+        if sheet.token != issued.token.digest or sheet.requester.lower() != self._username:
+            raise ExecutorRefusalError("E6", say("The sheet is for another token."))
+        if sheet.key != SheetKey(issued.key.short, key.label, fingerprint):
+            raise ExecutorRefusalError("E6", say("The sheet names another key."))
+        if serials.isdisjoint(sheet.cluster.hsms):
+            raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
+
+    def _refuse_earlier_rejections(
+        self,
+        issued: IssuedToken,
+        file: SignedOperationRequest,
+        approval: ServiceToken,
+        roster: Roster,
+    ) -> None:
+        """Refuse if the operation's record has a rejection that still applies (E4).
+
+        A rejection ends when its user approves a later token or leaves the pinned roster.
+        """
+        content = content_digest(_without_local_names(file).sheet)
+        approvers = tuple(entry.username for entry in approval.approvals)
+        self._record(
+            Act.FILES_ADDED, ceremony=issued.ceremony, content=content, approvers=approvers
+        )
+        standing = index_of(self._folder.journal).record(content).standing(issued.ceremony)
+        pinned = {user.username for user in roster.signers(_USAGE) if user.key}
+        if names := [entry.username for entry in standing if entry.username.lower() in pinned]:
+            del self._issued[issued.token.digest]
+            raise self._rejected(issued, names)
+
+    def _rejected(self, issued: IssuedToken, names: Sequence[str]) -> ExecutorRefusalError:
+        facts = {"ceremony": issued.ceremony, "token": issued.token.digest.hex()}
+        self._record(Act.TOKEN_VOID, reason=VoidReason.REJECTED.value, **facts)
+        why = say("The operation was rejected by {names}.")
+        return ExecutorRefusalError("E4", why.put(names=tuple(dict.fromkeys(names))))
+
+    # --- Signing ---
+
+    def _sign_once(
+        self,
+        issued: IssuedToken,
+        file: SignedOperationRequest,
+        approval: ServiceToken,
+        operation: SignPayload,
+    ) -> Signature:
+        digest, payload = issued.token.digest, operation.payload
+        facts: dict[str, Fact] = {"ceremony": issued.ceremony, "token": digest.hex()}
+        facts |= {"file": payload.name, "sha256": payload.sha256.hex(), **issued.key.facts()}
+        approvers = tuple(entry.username for entry in approval.approvals)
+        self._record(Act.EXECUTION_BEGUN, approvers=approvers, **facts)
+        del self._issued[digest]
+        try:
+            answer = self._ask(operation.request(codec.dump(approval)))
+        except HsmRefusedError:
+            self._issued[digest] = issued  # Nothing was signed.
+            raise
+        except (HsmOutcomeUnknownError, UnexpectedAnswerError) as error:
+            with suppress(JournalError):  # It would be reported as "nothing was signed".
+                self._record(Act.EXECUTION_UNKNOWN, **facts, **error_facts(error))
+            raise
+        if not isinstance(answer, Signature):
+            raise TypeError("a sign request returns a signature")
+        # The signature exists now, so it is returned even if it cannot be recorded.
+        signature = padded_signature(operation, answer.signature)
+        now = self._clock().replace(microsecond=0)
+        stage = outcome(operation, issued.public_pem, replace(answer, signature=signature), now)
+        result = str(stage.receipt.words if isinstance(stage, Executed) else stage.words)
+        proof = (signature, issued.public_pem, payload.digest)
+        name = f"{digest.hex()[:16]}{ENDING}"
+        try:
+            kept = receipt.ReceiptFile(file, approval, now, result, *proof)
+            self._folder.write(name, receipt.dump(kept))
+            facts["receipt"] = name
+        except ApproverError as error:
+            self._warn(error)
+        try:
+            event = (
+                Act.EXECUTION_DONE if isinstance(stage, Executed) else Act.EXECUTION_UNPROVEN
+            )
+            self._record(event, made_sha256=hashlib.sha256(signature).hexdigest(), **facts)
+        except JournalError as error:
+            self._warn(error)
+        return answer
+
+    def _record(self, event: Act, **facts: Fact) -> Entry:
+        return self._folder.journal.record(event, coordinator=self._coordinator, **facts)
+
+
+def key_fault(key: Key, locked: frozenset[str]) -> Sentence | None:
+    """Return why a key could be used without the executor (E2), or None."""
+    name = KeyName(key.reference, key.label).words()
+    if key.inconsistent_fields:
+        return say("The HSMs report different attributes for {key}.").put(key=name)
+    if key.key_class != KeyClass.PRIVATE or key.use_quorum <= 1:
+        return say("No approvals are needed to use {key}.").put(key=name)
+    if key.is_extractable is not False:
+        return say("The cluster may allow {key} to be exported.").put(key=name)
+    if unlocked := tuple(sorted(users_with_key(key) - locked)):
+        why = say("These users of {key} are not locked, so they can request tokens: {names}.")
+        return why.put(key=name, names=unlocked)
+    return None
+
+
+def _without_local_names(file: SignedOperationRequest) -> SignedOperationRequest:
+    """Return a sheet whose content digest is the same for every coordinator.
+
+    Each coordinator has their own name and ID for the cluster, and a key can be renamed.
+    """
+    key = file.sheet.key and replace(file.sheet.key, label="")
+    sheet = replace(file.sheet, cluster=SheetCluster(""), key=key)
+    return replace(file, sheet=replace(sheet, requester="", requester_role=""))
+
+
+def _approved_operation(
+    issued: IssuedToken, file: SignedOperationRequest, untrusted: bytes | None
+) -> SignPayload:
+    """Build the operation from an approved sheet and its payload, and from nothing else."""
+    sheet = file.sheet
+    approved = sheet.payload
+    if approved is None:
+        raise ExecutorRefusalError("E6", say("The sheet does not describe a signature."))
+    source = FileSource(approved.name, approved.size, approved.sha256)
+    if untrusted is not None:
+        source = of_bytes(approved.name, untrusted)
+    elif approved.size <= MAX_KEPT_BYTES or not can_omit_payload(sheet.arguments):
+        raise ExecutorRefusalError("E6", say("The payload is missing."))
+    if source.sha256 != approved.sha256:
+        raise ExecutorRefusalError("E6", say("The payload is not the approved one."))
+    try:
+        operation = _operation(issued, sheet, source)
+        sheets.require_as_approved(operation, file)
+    except (ApproverError, ValueError, IndexError) as error:
+        why = say("The sheet does not describe a valid operation for this payload and key.")
+        raise ExecutorRefusalError("E6", why) from error
+    return operation
+
+
+def _operation(issued: IssuedToken, sheet: OperationRequest, source: FileSource) -> SignPayload:
+    key, pem = issued.key, issued.public_pem
+    if sheet.is_transaction:
+        return _transaction_parts(key, source, sheet.argument("network"), pem)[sheet.part - 1]
+    salt = sheet.argument("salt_bytes")
+    payload = payload_of(
+        source,
+        Mechanism(sheet.argument("mechanism")),
+        Hash(sheet.argument("hash")),
+        salt_bytes=int(salt) if salt else None,
+        is_digest=sheet.argument("sent_as") == AS_DIGEST,
+    )
+    return SignPayload(key, payload.bound(pem))

@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The ``executor serve`` command, which OpenSSH runs as a forced command."""
+
+import sys
+from collections.abc import Callable, Mapping
+from datetime import datetime
+
+from approver_gui.flows.cluster_connection import Connection
+from approver_gui.flows.executor.folder import ExecutorFolder
+from approver_gui.flows.executor.serving import ServingPorts, serve
+from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.headless.signals import SignalHandler
+from approver_gui.headless.terminal import Terminal
+from approver_gui.hsm.port import HsmSession
+
+
+def run(
+    terminal: Terminal,
+    folder: ExecutorFolder,
+    coordinator: str,
+    *,
+    open_hsm: Callable[[Connection], HsmSession],
+    clock: Callable[[], datetime],
+    environ: Mapping[str, str],
+    stops: SignalHandler,
+) -> ExitCode:
+    """Answer the requests on standard input until it ends."""
+
+    def read_line(max_bytes: int) -> bytes:
+        stops.go_on()
+        return sys.stdin.buffer.readline(max_bytes)
+
+    def send(line: bytes) -> None:
+        terminal.show(line.decode("ascii").removesuffix("\n"))
+        terminal.flush()
+
+    ports = ServingPorts(
+        open_hsm, clock, read_line, send, terminal.explain, environ, stops.whole
+    )
+    serve(folder, coordinator.lower(), ports)
+    return ExitCode.DONE

@@ -1,0 +1,198 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The messages between a coordinator and an executor: one line of ASCII JSON each.
+
+The executor sends a :class:`Greeting`, and then answers each :class:`ExecutorRequest` with
+``{"answer": VALUE}`` or ``{"error": ...}``. ``executor.md`` describes the protocol.
+"""
+
+import base64
+import json
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, fields
+from enum import StrEnum
+from typing import Annotated, Any
+
+from approver_gui.errors import HsmRefusedError
+from approver_gui.hsm import answers, requests
+from approver_gui.hsm.refusals import Refusal
+from approver_gui.incoming import records
+from approver_gui.incoming.records import Form, Most, Omitted, RecordError, Text, exactly
+from approver_gui.text import Sentence, say
+
+FORMAT = "approver-gui/executor/1"
+MAX_LINE_BYTES = 32 * 1024 * 1024  # including the line ending
+MAX_FILE_BYTES = 1024 * 1024  # for a token or a sheet
+MAX_PAYLOAD_BYTES = 16 * 1024 * 1024
+MAX_REJECTIONS, MAX_REJECTION_BYTES = 16, 64 * 1024
+_MAX_SEPARATORS = 64  # A valid request has at most 22. Millions would take seconds to parse.
+
+QUERIES: Mapping[str, requests.AnyRequest] = {
+    "hsms": requests.DescribeHsms(),
+    "users": requests.ListUsers(),
+    "quorum-values": requests.ListQuorumValues(),
+    "timeouts": requests.ListTimeouts(),
+    "tokens": requests.ListTokens(),
+}
+"""The requests that have no fields, by their ``ask`` value."""
+ANSWERS: Mapping[str, Any] = {
+    "hsms": tuple[answers.HsmInfo, ...],
+    "users": tuple[answers.User, ...],
+    "quorum-values": tuple[tuple[str, int], ...],
+    "timeouts": answers.Timeouts,
+    "tokens": tuple[answers.LiveToken, ...],
+    "keys": answers.KeyPage,
+    "public-key": bytes,
+    "token": bytes,
+    "sign": answers.Signature,
+}
+"""The type of each request's answer."""
+_FIELDS: Mapping[str, set[str]] = {
+    **{ask: {"key"} for ask in ("keys", "public-key", "token")},
+    "sign": {"token", "sheet", "payload", "rejections"},
+}
+
+
+def _base64(max_bytes: int) -> Form:
+    def read(untrusted: object) -> bytes:
+        text = exactly(str, untrusted)
+        if len(text) // 4 * 3 - text[-2:].count("=") > max_bytes:
+            raise RecordError(say("expected at most {count} bytes").put(count=max_bytes))
+        return base64.b64decode(text, validate=True)
+
+    return Form(read, records.plain)
+
+
+_Reference = Annotated[str, Text(18, "0x[0-9A-Fa-f]{1,16}")]
+_File = Annotated[bytes, _base64(MAX_FILE_BYTES)]
+_Payload = Annotated[bytes, _base64(MAX_PAYLOAD_BYTES)]
+_Rejection = Annotated[bytes, _base64(MAX_REJECTION_BYTES)]
+_Rejections = Annotated[tuple[_Rejection, ...], Most(MAX_REJECTIONS)]
+
+
+@dataclass(frozen=True, slots=True)
+class ExecutorRequest:
+    """A message from a coordinator. All its content is untrusted."""
+
+    ask: Annotated[str, Text(32)]
+    key: Annotated[_Reference | None, Omitted()] = None
+    token: Annotated[_File | None, Omitted()] = field(default=None, repr=False)
+    sheet: Annotated[_File | None, Omitted()] = field(default=None, repr=False)
+    payload: Annotated[_Payload | None, Omitted()] = field(default=None, repr=False)
+    rejections: Annotated[_Rejections | None, Omitted()] = field(default=None, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Greeting:
+    """The executor's first message, which it sends once it has logged in."""
+
+    format: Annotated[str, Text(len(FORMAT), FORMAT)]
+    username: Annotated[str, Text(255)]
+    is_embedded: bool
+
+
+class FailureKind(StrEnum):
+    """The effect of a failed request. All but ``REFUSED`` end the session."""
+
+    REFUSED = "refused"  # nothing was signed
+    LOST = "lost"  # nothing was signed
+    UNKNOWN = "unknown"  # the cluster may have signed
+
+
+@dataclass(frozen=True, slots=True)
+class ExecutorFailure:
+    """The ``error`` object in a response."""
+
+    kind: FailureKind
+    code: Annotated[str, Text(64)]  # a check ID, a code from ``hsm.refusals``, or empty
+    text: str
+
+
+def encode(value: object) -> bytes:
+    """Return the line for a request, a greeting or a failure."""
+    plain = records.plain(value)
+    return _line({"error": plain} if isinstance(value, ExecutorFailure) else plain)
+
+
+def encode_answer(ask: str, answer: object) -> bytes:
+    return _line({"answer": records.write(ANSWERS[ask], answer)})
+
+
+def read_request(untrusted: bytes) -> ExecutorRequest:
+    """Parse a coordinator's line. Raises ValueError if it is invalid or too long."""
+    if sum(map(untrusted.count, (b",", b"[", b"{"))) > _MAX_SEPARATORS:
+        raise ValueError("too many values")
+    request = records.read(ExecutorRequest, _decode(untrusted))
+    given = {item.name for item in fields(request) if getattr(request, item.name) is not None}
+    if unknown := sorted(given - {"ask"} - _FIELDS.get(request.ask, set())):
+        raise ValueError(f"this request has no field {unknown[0]}")
+    return request
+
+
+def read_response(ask: str | None, untrusted: bytes) -> object:
+    """Parse the response to a request, or the greeting if ``ask`` is None.
+
+    The result is an ExecutorFailure if the executor reported one. Raises ValueError if the line
+    is invalid or too long.
+    """
+    response = _decode(untrusted)
+    if response.keys() == {"error"}:
+        return records.read(ExecutorFailure, response["error"])
+    if ask is None:
+        return records.read(Greeting, response)
+    records.require_fields(response, {"answer"})
+    return records.read(ANSWERS[ask], response["answer"])
+
+
+def _line(value: object) -> bytes:
+    return json.dumps(value).encode("ascii") + b"\n"
+
+
+def _decode(untrusted: bytes) -> dict[str, object]:
+    if len(untrusted) > MAX_LINE_BYTES:
+        raise ValueError("longer than 32 MiB")
+    if not untrusted.endswith(b"\n"):
+        raise ValueError("the line is incomplete")
+    try:
+        value = json.loads(untrusted.decode("ascii"), object_pairs_hook=_without_duplicates)
+    except RecursionError as error:
+        raise ValueError("nested too deeply") from error
+    return exactly(dict, value)
+
+
+def _without_duplicates(pairs: Iterable[tuple[str, object]]) -> dict[str, object]:
+    items = list(pairs)
+    if len(unique := dict(items)) < len(items):
+        raise ValueError("a field appears twice")
+    return unique
+
+
+# --- Refusals, as the coordinator sees them ---
+
+ON_THE_HOST = say("Ask the executor's administrator to check its journal.")
+ONLY_SIGNS = say("An executor only signs files and transactions with keys that have a quorum.")
+NO_OVERRIDE = say(
+    "An executor has no override. Request a new token, and ask the person who rejected the"
+    " operation to approve it."
+)
+_HINTS = {
+    "E1": say("Run this operation on the executor's host, or through a direct connection."),
+    "E2": say("Ask the executor's administrator to correct this, or choose another key."),
+    "E3": say("Request a new token. All approvals must be given again."),
+    "E4": NO_OVERRIDE,
+    "E5": say(
+        "The token is still valid. Add the missing approvals, each with its signed sheet. If"
+        " an approver or the policy has changed, update the executor's roster."
+    ),
+    "E6": say("Nothing was signed. Cancel this ceremony and investigate the cause."),
+}
+
+
+def executor_refusal(code: str, why: Sentence, hint: Sentence | None = None) -> HsmRefusedError:
+    """Return the error for a failed check (E1 to E6), or for a refusal by the cluster."""
+    if code in _HINTS:
+        detail = say("{why} ({check})").put(why=why, check=code)
+        title, hint = say("The executor refused the request"), hint or _HINTS[code]
+        return HsmRefusedError(title, detail, hint, code=code, sentence=str(detail))
+    hint = next((known.act for known in Refusal if known == code), ON_THE_HOST)
+    title = say("The executor's cluster refused the request")
+    return HsmRefusedError(title, why, hint, code=code, sentence=str(why))
