@@ -208,7 +208,9 @@ class ExecutorSigner:
         )
         if tally.is_complete:
             return file, tally
-        why = say("Approvals that cover both the token and the sheet: {counted} of {needed}.")
+        why = say(
+            "Approvals that cover both the token and the sheet: {counted}. Needed: {needed}."
+        )
         why = why.put(counted=len(tally.votes), needed=tally.needed)
         cause = next((f.words for f in tally.findings if f.verdict is not Verdict.GOOD), None)
         if len(voters) < len(roster.voters(_USAGE, key.reference)):
@@ -353,7 +355,7 @@ def _approved_operation(
         operation = _operation(issued, sheet, source)
         sheets.require_as_approved(operation, file)
     except (ApproverError, ValueError, IndexError) as error:
-        why = say("The sheet does not describe a valid operation for this payload and key.")
+        why = say("The operation in the sheet is not possible with this payload and key.")
         raise ExecutorRefusalError("E6", why) from error
     return operation
 
