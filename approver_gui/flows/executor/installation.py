@@ -1,0 +1,387 @@
+# SPDX-License-Identifier: Apache-2.0
+"""``executor init`` and ``executor update``: check every condition, then pin and lock."""
+
+import os
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack, closing, suppress
+from dataclasses import dataclass, replace
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.errors import HsmRefusedError, RefusedError
+from approver_gui.files import lock_folder, make_private_folder
+from approver_gui.flows import cluster_connection
+from approver_gui.flows.ceremony.operations import require_password
+from approver_gui.flows.cluster_identity import identity_of
+from approver_gui.flows.cluster_state import (
+    KeyName,
+    all_keys,
+    ask_cluster_state,
+    registered_users,
+    repair_advice,
+    roster_with_cluster,
+    users_with_key,
+)
+from approver_gui.flows.executor.folder import (
+    PASSWORD,
+    ExecutorConfig,
+    ExecutorFolder,
+    require_admin_quorum,
+)
+from approver_gui.flows.executor.locking import RESUME, UserLocker, key_lost
+from approver_gui.flows.executor.signing import key_fault
+from approver_gui.flows.files import writing
+from approver_gui.flows.people.roster import read_roster
+from approver_gui.flows.setup.login import Login, log_in, log_out
+from approver_gui.hsm.answers import Key
+from approver_gui.hsm.port import HsmSession
+from approver_gui.hsm.refusals import Refusal
+from approver_gui.hsm.requests import ListTokens
+from approver_gui.hsm.types import KeyClass, Role, Service
+from approver_gui.keys.roster import Changes, Roster
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.sheet import SheetCluster
+
+Passwords = Callable[[str], Iterable[Secret]]
+"""A function that yields the passwords to try for a user. It may prompt for each one."""
+_JOINED = Sentence("{first} {second}")
+
+
+@dataclass(frozen=True, slots=True)
+class InstallationRequest:
+    """The arguments of ``executor init`` or ``executor update``."""
+
+    config: ExecutorConfig  # the stored one, if there is one
+    is_init: bool
+    roster: Path | None
+    lock: frozenset[str] = frozenset()
+    coordinator: str = ""
+    is_dry_run: bool = False
+
+
+class Installation:
+    """One run of ``init`` or ``update``, which excludes other runs until it is closed.
+
+    Call :meth:`check_cluster`, :meth:`check_passwords` and :meth:`apply` in this order. The
+    checks record their logins in the journal, except in a dry run, and change nothing else.
+    """
+
+    def __init__(self, folder: ExecutorFolder) -> None:
+        self._folder, self._journal, self._stack = folder, folder.journal, ExitStack()
+        self._is_exclusive = False
+        self.failures: list[Sentence] = []
+        self.warnings: list[Sentence] = []
+        self.cluster = SheetCluster("")
+        self.changes: Changes | None = None  # to the pinned roster
+        self.to_lock: frozenset[str] = frozenset()
+        self._logins: dict[str, Secret] = {}  # the passwords that worked
+
+    def __enter__(self) -> "Installation":
+        with self._stack as stack:  # releases the lock if a file cannot be read
+            if self._folder.path.is_dir():
+                self._exclude_others()
+            self.config = self._folder.config()
+            self._locker = UserLocker(self._folder)
+            self._stack = stack.pop_all()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._stack.close()
+
+    @property
+    def is_initialised(self) -> bool:
+        return self.config is not None and not self._locker.progress.is_init
+
+    # --- Checks ---
+
+    def check_cluster(
+        self, request: InstallationRequest, hsm: HsmSession, passwords: Passwords, now: datetime
+    ) -> None:
+        """Log in as the owner, and check the folder, the cluster, the roster and the keys."""
+        self._request, self._hsm, owner = request, hsm, request.config.username
+        self._may_write = self._check_folders() and not request.is_dry_run
+        if self._may_write:
+            self._journal.require_intact()
+        self._state = ask_cluster_state(hsm.ask, None, now, has_token=True)
+        self.failures += self._state.unanswered
+        # An update must be able to remove an approver, whatever else is wrong.
+        self._problems = self.failures if request.is_init else self.warnings
+        try:
+            require_admin_quorum(self._state)
+        except RefusedError as error:
+            self._problems.append(error.detail)
+        roster = self._check_roster()
+        progress, lock = self._locker.progress, request.lock
+        if request.is_init or lock:
+            is_resumed = lock == progress.requested
+            self.to_lock = progress.remaining & lock if is_resumed else lock
+            if progress.changing and self._state.user(progress.changing, Role.CRYPTO_USER):
+                self.to_lock |= {progress.changing}
+        elif progress.remaining:
+            message = say("Locking is unfinished for {users}. Run that command again.")
+            self.warnings.append(message.put(users=tuple(sorted(progress.remaining))))
+        if request.is_init and owner not in request.config.locked:
+            self.to_lock |= {owner}
+        keys = self._log_in(owner, passwords)
+        if keys is not None:
+            self._state = replace(self._state, keys=keys)
+            self._check_keys(roster)
+        registered = registered_users(self._state.users)
+        existing = {user.username for user in self._state.users}
+        lost = (progress.registered & progress.remaining & existing) - registered
+        if lost and (request.is_init or lock):
+            self.failures.append(key_lost(lost))
+        if keyless := tuple(sorted(self.to_lock - registered - lost - {owner})):
+            message = say("No quorum key is registered for {users}, and locking prevents it.")
+            self.warnings.append(message.put(users=keyless))
+        if active := {token.username for token in self._state.tokens} & self.to_lock:
+            message = say("End the sessions of {users}: locking does not end active tokens.")
+            self.warnings.append(message.put(users=tuple(sorted(active))))
+
+    def check_passwords(self, passwords: Passwords | None) -> None:
+        """Log in as each of the other users. If ``passwords`` is None, check only accounts."""
+        for name in sorted(self.to_lock - {self._request.config.username}):
+            # A dry run cannot remember that the pending password was refused.
+            is_unknown = self._request.is_dry_run and name == self._locker.progress.changing
+            if passwords is None or is_unknown:
+                self._check_account(name)
+                continue
+            known = {key.reference for key in self._state.keys if _is_usable(key)}
+            keys = self._log_in(name, passwords) or ()
+            if others := tuple(_name(key) for key in keys if key.reference not in known):
+                message = say("After locking, {user} can no longer log in to use {keys}.")
+                self.warnings.append(message.put(user=name, keys=others))
+
+    def _check_folders(self) -> bool:
+        before = len(self.failures)
+        for path in (self._folder.path, self._journal.path.parent):
+            existing = next(p for p in (path, *path.parents) if os.path.lexists(p))
+            if not existing.is_dir() or not os.access(existing, os.W_OK | os.X_OK):
+                self.failures.append(
+                    say("{path} is not a writable folder.").put(path=str(path))
+                )
+        return len(self.failures) == before
+
+    def _check_roster(self) -> Roster:
+        """Identify the cluster, review the new roster, and return the one that will be used."""
+        keeper, path = self._folder.keeper, self._request.roster
+        connection = cluster_connection.parse(self._request.config.connect)
+        identity, roster = identity_of(connection, self._state.hsms), keeper.stored()
+        # HSMs are replaced over time, so the cluster's earlier identity remains acceptable.
+        pinned = roster.steps[-1].change.cluster if self.config and roster.steps else None
+        ident = identity.cluster_id or (pinned.ident if pinned else "")
+        hsms = tuple(sorted({*identity.hsms, *(pinned.hsms if pinned else ())}))
+        keeper.cluster = self.cluster = SheetCluster(
+            ident or min(hsms, default="hsm"), ident, hsms
+        )
+        if path is None:
+            return roster
+        try:
+            self.changes = keeper.review(path)
+            roster = self.changes.new
+        except RefusedError as error:
+            self.failures.append(error.detail)
+            roster = read_roster(path)
+        if not roster.policy.requires_sheet:
+            self.failures.append(say("The roster's policy does not require signed sheets."))
+        elif not roster.steps:
+            self.warnings.append(
+                say("The policy has no number, so its cluster cannot be checked (P9).")
+            )
+        elif self.changes and (name := roster.steps[-1].change.cluster.name):
+            self.cluster = replace(self.cluster, name=name)
+        return roster
+
+    def _check_keys(self, roster: Roster) -> None:
+        request, owner = self._request, self._request.config.username
+        owned = [key for key in self._state.keys if key.use_quorum > 1 and owner in key.owners]
+        if request.is_init:
+            users = {name for key in owned for name in users_with_key(key)}
+            self.to_lock |= users - request.config.locked
+        if not any(map(_is_usable, owned)):
+            message = say("{user} owns no key with a quorum that the executor can use.")
+            self._problems.append(message.put(user=owner))
+        roster = roster_with_cluster(roster, self._state)
+        excluded = (owner, request.coordinator) if roster.policy.excludes_requester else ()
+        able = (user for user in roster.members if user.key and user.username not in excluded)
+        roster = replace(roster, members=tuple(able))
+        for key in self._state.keys:
+            needed = max(key.use_quorum, roster.policy.needed or 0)
+            count = roster.forecast(Service.KEY_USAGE, key.reference, needed).able
+            if why := key_fault(key, request.config.locked | self.to_lock):
+                message = say("{why} The executor will refuse this key (E2).")
+                self.warnings.append(message.put(why=why))
+            elif count < needed:
+                message = say(
+                    "The roster cannot reach the quorum of {key}. Approvals required: {needed}."
+                    " Registered approvers with a key in the roster: {able}."
+                )
+                self._problems.append(message.put(key=_name(key), needed=needed, able=count))
+
+    def _check_account(self, name: str) -> bool:
+        """Return whether a login can succeed, or else record why not."""
+        user = self._state.user(name, Role.CRYPTO_USER)
+        if user is None:
+            message = say("The cluster has no crypto user named {user}.")
+        elif user.is_locked:
+            message = say(
+                "The account of {user} is locked after too many wrong passwords. Have the"
+                " admins reset its password."
+            )
+        elif user.has_mfa:
+            message = say(
+                "{user} logs in with MFA. Remove it first. If the MFA key is also the quorum"
+                " key, that removes both, so register the quorum key again afterwards."
+            )
+        elif not user.is_consistent and name != self._locker.progress.changing:
+            message = say("{user} is inconsistent across HSMs. {advice}")
+            message = message.put(advice=repair_advice(user))
+        else:
+            return True
+        self.failures.append(message.put(user=name))
+        return False
+
+    def _log_in(self, name: str, passwords: Passwords) -> tuple[Key, ...] | None:
+        """Find a user's working password, and return the user's private and secret keys.
+
+        Returns None, and records the failure, if no password works.
+        """
+        if not self._check_account(name):
+            return None
+        journal = self._journal if self._may_write else None
+        failure, tried = say("The password of {user} is missing."), []
+        for password in self._candidates(name, passwords):
+            if password in tried:
+                continue
+            tried.append(password)
+            try:
+                require_password(password)
+                log_in(self._hsm, Login(name, Role.CRYPTO_USER, password), journal)
+            except (HsmRefusedError, RefusedError) as error:
+                failure = say("Cannot log in as {user}: {why}").put(why=error.detail)
+                if isinstance(error, HsmRefusedError) and error.code != Refusal.LOGIN_FAILED:
+                    break
+                if self._may_write and password == self._locker.pending():
+                    self._locker.save(replace(self._locker.progress, may_have_changed=False))
+                continue
+            self._logins[name] = password
+            keys = tuple(
+                key for key in all_keys(self._hsm.ask) if key.key_class != KeyClass.PUBLIC
+            )
+            if name == self._request.config.username:
+                with suppress(HsmRefusedError):
+                    self._state = replace(self._state, tokens=self._hsm.ask(ListTokens()))
+            log_out(self._hsm, name, journal)
+            return keys
+        if name in self._request.config.locked:
+            advice = say(
+                "The executor has locked this user. If the admins reset the password, give the"
+                " new one to executor update --lock."
+            )
+            failure = _JOINED.put(first=failure.put(user=name), second=advice)
+        self.failures.append(failure.put(user=name))
+        return None
+
+    def _candidates(self, name: str, passwords: Passwords) -> Iterator[Secret]:
+        """Yield a user's possible passwords, most likely first: five failures lock a user."""
+        progress, is_owner = self._locker.progress, name == self._request.config.username
+        pending = self._locker.pending() if name == progress.changing else None
+        if pending and progress.may_have_changed:
+            yield pending
+        if is_owner and name not in self.to_lock:
+            yield from self._stored_password()
+            if not self._request.is_init:
+                return
+            self.to_lock |= {name}  # the admins reset the password during an unfinished init
+        is_given = False
+        for password in passwords(name):
+            is_given = True
+            yield password
+        if is_owner:
+            yield from self._stored_password()
+        if is_given and pending:
+            yield pending
+
+    def _stored_password(self) -> Iterator[Secret]:
+        if (self._folder.path / PASSWORD).exists():
+            yield self._folder.password()
+
+    # --- Changes ---
+
+    def require_passed(self) -> None:
+        """Raise RefusedError if any check has failed."""
+        if self.failures:
+            raise RefusedError(
+                say("The executor's conditions are not met"),
+                say("Failed checks: {count}. No password was changed.").put(
+                    count=len(self.failures)
+                ),
+                RESUME,
+            )
+
+    def apply(
+        self,
+        confirmed: Iterable[str],
+        connect: Callable[[], HsmSession],
+        on_locked: Callable[[str], None],
+    ) -> None:
+        """Pin the roster and lock the users. ``confirmed`` has ``role/username`` entries."""
+        self.require_passed()
+        request, locker, config = self._request, self._locker, self._request.config
+        if not self._is_exclusive:
+            with writing(self._folder.path):
+                make_private_folder(self._folder.path)
+            self._exclude_others()
+            if self._folder.config():
+                raise _busy()
+        if self.changes and request.roster:
+            self._folder.keeper.take(self.changes, set(confirmed), request.roster)
+        if not (request.is_init or request.lock):
+            return
+        if locker.progress.changing not in self.to_lock:  # that user has been deleted
+            locker.discard_pending()
+        registered = self.to_lock & registered_users(self._state.users)
+        changing = locker.progress.changing if locker.pending() else ""
+        locker.save(
+            replace(
+                locker.progress,
+                is_init=request.is_init,
+                requested=request.lock,
+                remaining=self.to_lock,
+                registered=registered,
+                changing=changing,
+            )
+        )
+        config = replace(config, locked=config.locked - self.to_lock)
+        self._folder.save_config(config)
+        with closing(connect()) as hsm:
+            for login in locker.in_order(self._logins, config.username):
+                config = locker.lock(hsm, config, login)
+                on_locked(login.username)
+        locker.finish()
+
+    def _exclude_others(self) -> None:
+        with writing(self._folder.path):
+            try:
+                self._stack.callback(os.close, lock_folder(self._folder.path.resolve()))
+            except BlockingIOError as error:
+                raise _busy() from error
+        self._is_exclusive = True
+
+
+def _busy() -> RefusedError:
+    return RefusedError(
+        say("Another command is changing the executor"),
+        say("Only one executor init or executor update can run at a time."),
+        say("Wait until it has finished, then run this command again."),
+    )
+
+
+def _name(key: Key) -> Sentence:
+    return KeyName(key.reference, key.label).words()
+
+
+def _is_usable(key: Key) -> bool:
+    """Return whether the executor signs with a key once all its users are locked."""
+    return key_fault(key, users_with_key(key)) is None

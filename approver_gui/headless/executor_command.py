@@ -1,0 +1,233 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The ``executor init`` and ``executor update`` commands.
+
+Standard output is appended to ``authorized_keys``, so it contains only that line.
+"""
+
+from argparse import Namespace
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.errors import FileAccessError, RefusedError, UsageError
+from approver_gui.flows import cluster_connection
+from approver_gui.flows.cluster_connection import Connection, Local, ViaExecutor
+from approver_gui.flows.executor import authorized_keys
+from approver_gui.flows.executor.folder import ExecutorConfig, ExecutorFolder
+from approver_gui.flows.executor.installation import Installation, InstallationRequest
+from approver_gui.flows.executor.locking import RESUME
+from approver_gui.flows.setup.plan import parse_secrets
+from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.headless.passphrases import ask_secret
+from approver_gui.headless.terminal import Terminal, read_rest, refuse_terminal
+from approver_gui.hsm.port import HsmSession
+from approver_gui.journal import Journal
+from approver_gui.keys.roster import ChangeKind
+from approver_gui.settings import AppFolders
+from approver_gui.signing.checks import is_hsm_name
+from approver_gui.signing.messages import Secret
+from approver_gui.text import safe_text, say
+
+
+@dataclass(frozen=True, slots=True)
+class InstallationContext:
+    """The dependencies of ``executor init`` and ``executor update``."""
+
+    places: AppFolders
+    journal: Journal
+    clock: Callable[[], datetime]
+    environ: Mapping[str, str]
+    parse_connection: Callable[[str], Connection]
+    open_hsm: Callable[[Connection], HsmSession]
+
+
+def run(terminal: Terminal, arguments: Namespace, context: InstallationContext) -> ExitCode:
+    with Installation(ExecutorFolder(context.places, context.journal)) as installation:
+        command = _InstallationCommand(terminal, arguments, context, installation)
+        if arguments.act == "init":
+            command.init()
+        else:
+            command.update()
+    return ExitCode.DONE
+
+
+@dataclass(frozen=True, slots=True)
+class _InstallationCommand:
+    terminal: Terminal
+    arguments: Namespace
+    context: InstallationContext
+    installation: Installation
+
+    def init(self) -> None:
+        arguments, installation = self.arguments, self.installation
+        connection = self.context.parse_connection(arguments.connect)
+        connect, owner = cluster_connection.to_text(connection), arguments.username.lower()
+        config = installation.config or ExecutorConfig(connect, owner)
+        if (config.connect, config.username) != (connect, owner):
+            message = say("This executor belongs to {user} and the connection {connection}.")
+            raise RefusedError(
+                say("The executor has another user or connection"),
+                message.put(user=config.username, connection=config.connect),
+                say("Use these values, or install another executor with another --home."),
+            )
+        line = self._authorized_line()
+        if isinstance(connection, Local) and not Path(connection.tool).is_absolute():
+            installation.failures.append(say("The path after tool= must be absolute."))
+        if isinstance(connection, ViaExecutor):
+            installation.failures.append(
+                say("--connect must reach the cluster directly, not through an executor.")
+            )
+            self._report()
+        if installation.is_initialised:
+            self._report()
+            self.terminal.remark(
+                "The executor is already initialised, so nothing was checked or changed. To"
+                " replace its roster or lock a user, run 'executor update'."
+            )
+        else:
+            coordinator = (arguments.coordinator or "").lower()
+            self._install(
+                InstallationRequest(
+                    config, True, arguments.roster, frozenset(), coordinator, arguments.dry_run
+                )
+            )
+        if arguments.dry_run:
+            self.terminal.remark("Dry run: nothing was changed.")
+        elif line:
+            self.terminal.show(line)
+        else:
+            self.terminal.remark(
+                "To admit a coordinator, run this again with --coordinator and --ssh-key."
+            )
+
+    def update(self) -> None:
+        arguments, config = self.arguments, self.installation.config
+        if not (arguments.roster or arguments.lock):
+            raise UsageError(
+                say("Nothing to update"),
+                say("Neither --roster nor --lock was specified."),
+                say("Specify at least one of them."),
+            )
+        if config is None or not self.installation.is_initialised:
+            raise RefusedError(
+                say("The executor is not initialised"),
+                say("executor init has not finished in this data folder."),
+                say("Check --home, or run executor init."),
+            )
+        lock = frozenset(name.lower() for name in arguments.lock or ())
+        self._install(InstallationRequest(config, False, arguments.roster, lock))
+
+    def _authorized_line(self) -> str:
+        """Return the coordinator's line, or "" if none was requested or a check failed."""
+        name, path = self.arguments.coordinator, self.arguments.ssh_key
+        failures, context = self.installation.failures, self.context
+        if (name is None) != (path is None):
+            failures.append(say("--coordinator and --ssh-key must be specified together."))
+        if name is not None and not is_hsm_name(name):
+            failures.append(
+                say("The coordinator's name must have 1 to 31 letters, digits or underscores.")
+            )
+        try:
+            key = authorized_keys.read_ssh_key(path) if path else ""
+            if key and name:
+                command = authorized_keys.serve_command(context.places, name, context.environ)
+                encoding = self.terminal.out.encoding or "utf-8"
+                return authorized_keys.authorized_line(command, key, encoding)
+        except (RefusedError, FileAccessError) as error:
+            failures.append(error.detail)
+        return ""
+
+    def _install(self, request: InstallationRequest) -> None:
+        terminal, installation = self.terminal, self.installation
+        connection = cluster_connection.parse(request.config.connect)
+        cluster_connection.require_there(connection)
+        is_script, passwords = self.arguments.secrets_fd is not None, self._passwords()
+        with closing(self.context.open_hsm(connection)) as hsm:
+            installation.check_cluster(request, hsm, passwords, self.context.clock())
+            confirmed = self._confirm_keys(request)
+            # Do not call everyone to the terminal for a run that will change nothing.
+            tests_all = is_script or not (request.is_dry_run or installation.failures)
+            installation.check_passwords(passwords if tests_all else None)
+        cluster, users = installation.cluster, sorted(installation.to_lock)
+        terminal.remark(safe_text(f"Cluster: {cluster.name} (HSMs: {', '.join(cluster.hsms)})"))
+        if request.is_init or request.lock:
+            terminal.remark(f"Users to lock: {', '.join(map(safe_text, users)) or 'none'}")
+        if done := sorted(request.lock - installation.to_lock):
+            terminal.remark(f"Locked by the interrupted run: {', '.join(map(safe_text, done))}")
+        if not tests_all and set(users) - {request.config.username}:
+            terminal.remark("The other users' passwords were not checked.")
+        self._report()
+        if request.is_dry_run:
+            return
+        if users and not is_script:
+            terminal.remark("Only the admins can undo locking, by resetting each password.")
+            typed = terminal.ask(f"To lock these users, type '{safe_text(cluster.name)}': ")
+            if typed.strip() != cluster.name:
+                raise RefusedError(
+                    say("Locking was not confirmed"),
+                    say("You did not type the cluster's name. No password was changed."),
+                    say("Run the command again, and type the name exactly as it is shown."),
+                )
+        try:
+            installation.apply(
+                confirmed,
+                lambda: self.context.open_hsm(connection),
+                lambda name: terminal.remark(f"Locked {safe_text(name)}."),
+            )
+        except FileAccessError as error:  # its hint says that nothing was changed
+            raise FileAccessError(error.title, error.detail, RESUME) from error
+        except BaseException:
+            terminal.remark("Unfinished. Run the same command again to continue.")
+            raise
+        terminal.remark("The executor is ready." if request.is_init else "Executor updated.")
+
+    def _passwords(self) -> Callable[[str], Iterator[Secret]]:
+        descriptor, given = self.arguments.secrets_fd, {}
+        if descriptor is not None:
+            refuse_terminal(descriptor)
+            listed = parse_secrets(read_rest(descriptor)).passwords
+            given = {name.lower(): password for name, password in listed.items()}
+
+        def passwords(name: str) -> Iterator[Secret]:
+            prompt = f"Password for {safe_text(name)}"
+            if descriptor is None and (typed := ask_secret(self.terminal, prompt, None)):
+                yield typed
+                self.terminal.remark("That did not work. Five wrong passwords lock an account.")
+                yield ask_secret(self.terminal, f"{prompt}, last try", None)
+            elif name in given:
+                yield given[name]
+
+        return passwords
+
+    def _confirm_keys(self, request: InstallationRequest) -> set[str]:
+        """Show the roster's changes, and return the users whose new keys were confirmed."""
+        installation, confirmed = self.installation, set()
+        named = {name.lower() for name in self.arguments.confirm or ()}
+        may_ask = self.arguments.secrets_fd is None and not installation.failures
+        for change in installation.changes.items if installation.changes else ():
+            if change.kind not in (ChangeKind.REGISTRATION, ChangeKind.SHARES):
+                self.terminal.remark(str(change.words))
+            name = change.ident.rpartition("/")[2]
+            if not change.must_be_named or request.is_dry_run:
+                continue
+            is_confirmed = name in named
+            if may_ask and not is_confirmed:
+                with suppress(UsageError):  # there is no terminal
+                    typed = self.terminal.ask(f"If the words match, type '{name}': ")
+                    is_confirmed = typed.strip().lower() == name
+            if is_confirmed:
+                confirmed.add(change.ident)
+            elif may_ask or self.arguments.secrets_fd is not None:
+                message = say("The key of {user} was not confirmed (--confirm).")
+                installation.failures.append(message.put(user=name))
+        return confirmed
+
+    def _report(self) -> None:
+        """Show all warnings and failed checks. Raises RefusedError if a check has failed."""
+        for warning in self.installation.warnings:
+            self.terminal.remark(f"Warning: {warning}")
+        for failure in self.installation.failures:
+            self.terminal.remark(f"Stop: {failure}")
+        self.installation.require_passed()
