@@ -14,7 +14,6 @@ from approver_gui.flows.ceremony.ceremony import (
     OutcomeUnknown,
     ReadyToExecute,
     SignatureUnverified,
-    Stage,
     TokenUnusable,
     VoidReason,
     status_of,
@@ -59,7 +58,7 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
     if isinstance(result, TransactionResult):
         return _transaction_outcome(result)
     if not isinstance(result, FolderResult):
-        code = _code(result.stage)
+        code = _code(result)
         if code is ExitCode.TOO_FEW:
             return (
                 code,
@@ -81,7 +80,7 @@ def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:
         return ExitCode.DONE, f"{message} The transaction has not been broadcast."
     if not signed:
         return outcome(result.decisive)
-    code, why = _code(stage), str(status_of(stage).why)
+    code, why = _code(result.decisive), str(status_of(stage).why)
     if isinstance(stage, OutcomeUnknown | SignatureUnverified):
         why = str(status_of(stage).words)
     elif halt := result.halt:
@@ -94,8 +93,10 @@ def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:
     )
 
 
-def _code(stage: Stage) -> ExitCode:
-    match stage:
+def _code(execution: batch.Deed) -> ExitCode:
+    match stage := execution.stage:
+        case TokenUnusable(VoidReason.REJECTED) if execution.who.is_executor:
+            return ExitCode.CLUSTER  # as for the executor's other refusals
         case Executed():
             return ExitCode.REFUSED if stage.receipt.finish_error else ExitCode.DONE
         case SignatureUnverified() | TokenUnusable(VoidReason.REJECTED):
@@ -113,7 +114,7 @@ def _code_of_file(file_status: batch.BatchFileStatus, halt: ApproverError | None
         file_status.item.is_asked or halt
     ):  # --wait ended the batch before this file's turn
         return ExitCode.TOO_FEW
-    code = _code(file_status.deed.stage) if file_status.deed else ExitCode.CLUSTER
+    code = _code(file_status.deed) if file_status.deed else ExitCode.CLUSTER
     if code is ExitCode.DONE:
         return code if file_status.item.saved else ExitCode.FILE
     error = file_status.item.trouble or (halt if code is ExitCode.CLUSTER else None)

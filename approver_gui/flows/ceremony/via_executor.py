@@ -59,36 +59,35 @@ def request_for(
     return replace(request, evidence=evidence)
 
 
-def deliver_rejections(ask: CanAsk, ceremony: Ceremony) -> tuple[VoidReason, Sentence]:
+def deliver_rejections(ask: CanAsk, ceremony: Ceremony) -> Sentence:
     """Let an executor record a ceremony's rejections, and return why the token ends.
 
     The token is sent without approvals, so nothing can be signed.
     """
     operation = ceremony.operation
     if not (ceremony.who.is_executor and isinstance(operation, SignPayload)):
-        return VoidReason.REJECTED, blocked_words(ceremony)
+        return blocked_words(ceremony)
     message = say("The executor did not record the rejection: {why} {hint}")
     why = say("It does not verify with a key in the executor's roster.")
     try:
         ask(request_for(ceremony, operation, ceremony.original))
     except HsmRefusedError as error:
         if error.code in ENDS_TOKEN:
-            return VoidReason.REFUSED, token_end_words(error)
+            return token_end(error)[1]
         why = why if error.code == "E5" else error.detail
     except HsmOutcomeUnknownError as error:
         why = say("The connection ended before the executor had confirmed the rejection.")
         raise HsmSessionLostError(SESSION_OVER, why, NEW_SESSION) from error
-    return VoidReason.REJECTED, message.put(why=why, hint=NO_OVERRIDE)
+    return message.put(why=why, hint=NO_OVERRIDE)
 
 
-def token_end_words(error: HsmRefusedError) -> Sentence:
+def token_end(error: HsmRefusedError) -> tuple[VoidReason, Sentence]:
     """Return why a token cannot be used after a refusal by the cluster or the executor."""
-    if error.code in ENDS_TOKEN:
-        return say("The executor refused the token: {why} {hint}").put(
-            why=error.detail, hint=error.hint
-        )
     message = say(
         "The cluster permanently refused the token: {sentence}. Request a new token. All"
         " approvals must be given again."
-    )
-    return message.put(sentence=error.sentence)
+    ).put(sentence=error.sentence)
+    if error.code in ENDS_TOKEN:
+        message = say("The executor refused the token: {why} {hint}")
+        message = message.put(why=error.detail, hint=error.hint)
+    return VoidReason.REJECTED if error.code == "E4" else VoidReason.REFUSED, message
