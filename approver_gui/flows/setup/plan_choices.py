@@ -13,14 +13,16 @@ from typing import Any
 
 from approver_gui.flows.setup.plan import DEFAULT_HSMS, MOST_HSMS, MOST_YEARS, HostConfig
 from approver_gui.flows.setup.plan_draft import (
+    MAX_PREFILLED_USERS,
     PROPOSALS,
     AuthoritySource,
     PlanDraft,
     Where,
+    cluster_users,
     quorum_choices,
 )
 from approver_gui.keys.algorithms import ClusterMode, KeyKind
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, grouped, say
 
 DraftGetter = Callable[[PlanDraft], Any]
 DraftSetter = Callable[[PlanDraft, Any], PlanDraft]
@@ -151,6 +153,19 @@ def host_summary(draft: PlanDraft) -> tuple[Sentence | str, ...]:
     count = len(draft.subnet_ids)
     subnets = say("1 subnet") if count == 1 else say("{count} subnets").put(count=count)
     return say("{mode} mode").put(mode=draft.mode.value), subnets, location
+
+
+def unlisted_users_note(draft: PlanDraft) -> Sentence | None:
+    """Return a note about the users of a large cluster who are not in the plan, if any."""
+    users = cluster_users(draft.known) if draft.known else ()
+    unlisted = set(users) - set(draft.people)
+    if len(users) <= MAX_PREFILLED_USERS or not unlisted:
+        return None
+    return say(
+        "This cluster has more than {most} users, so only its admins and the key's users are"
+        " filled in automatically. The set-up does not change the users who are not listed"
+        " here ({count} of {total})."
+    ).put(most=MAX_PREFILLED_USERS, count=grouped(len(unlisted)), total=grouped(len(users)))
 
 
 def key_summary(draft: PlanDraft) -> tuple[Sentence | str, ...]:

@@ -394,12 +394,7 @@ class PlanDraft:
             facts, keys
         )
         saved, state = facts.wishes, facts.survey
-        roles = {role.value for role in Role}
-        listed = [
-            UserConfig(user.username, Role(user.role))
-            for user in (state.users if state else ())
-            if user.role in roles
-        ]
+        listed = cluster_users(facts)
         key = _existing_key(facts, keys) or saved.key
         if len(listed) > MAX_PREFILLED_USERS:
             named = {key.owner, *key.share_with} if key else set()
@@ -537,6 +532,13 @@ class PlanDraft:
 
     def _path(self, text: str, default_name: str) -> Path:
         return self.folder / (text if text.strip() else default_name)
+
+
+def cluster_users(facts: Facts) -> list[UserConfig]:
+    """Return a cluster's admins and crypto users."""
+    roles = {role.value for role in Role}
+    users = facts.survey.users if facts.survey else ()
+    return [UserConfig(user.username, Role(user.role)) for user in users if user.role in roles]
 
 
 def quorum_choices(people: int) -> tuple[int, ...]:

@@ -17,6 +17,7 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import ElidedLabel, Label, button, with_accessible_name
 
 _SHORT_NAME = 12  # in characters; a longer name is elided if its chip does not fit
+_FIRST_CHIPS = 20  # the rest of a long list is shown on request
 _NARROWEST_FIELD = 140  # fits a short choice such as "2 (minimum)"
 
 
@@ -119,31 +120,49 @@ class NameChips(QWidget):
         self._check = check
         self._shown: tuple[tuple[str, bool], ...] = ()
         self._chips: list[QWidget] = []
+        self._is_expanded = False
         self.remove_buttons: dict[str, QPushButton] = {}
+        self.show_all = button("", self._expand, role="link")
         self.add = with_accessible_name(button(tr("Add..."), self._open, role="link"), add_name)
         self.field = with_accessible_name(QLineEdit(placeholderText=tr("User name")), add_name)
         self.field.setFixedWidth(scaled(130))
         self.field.editingFinished.connect(self.commit)
         self.error = Label(role="wrong", wrap=True)
-        self._flow = FlowLayout(self.field, self.add, spacing=6)
-        vbox(self, self._flow, self.error, spacing=4)
-        self.field.hide()
-        self.error.hide()
+        self._flow = FlowLayout(self.show_all, self.field, self.add, spacing=6)
+        self._column = vbox(self, self._flow, self.error, spacing=4)
+        for widget in (self.show_all, self.field, self.error):
+            widget.hide()
 
     def show_names(self, names: Sequence[str], fixed: Collection[str]) -> None:
         """Show the names. Those in ``fixed`` cannot be removed."""
         shown = tuple((name, name in fixed) for name in names)
-        if shown == self._shown:
-            return
-        self._shown, self.remove_buttons = shown, {}
+        if shown != self._shown:
+            self._shown = shown
+            self._build_chips()
+
+    def _build_chips(self) -> None:
+        # Qt would otherwise lay out the whole page again for each chip that it shows.
+        self._column.setEnabled(False)
+        controls, self.remove_buttons = (self.show_all, self.field, self.add), {}
         for chip in self._chips:
             chip.hide()
             chip.deleteLater()
-        for widget in (*self._chips, self.field, self.add):
+        for widget in (*self._chips, *controls):
             self._flow.removeWidget(widget)
+        shown = self._shown if self._is_expanded else self._shown[:_FIRST_CHIPS]
         self._chips = [self._chip(name, is_fixed=is_fixed) for name, is_fixed in shown]
-        for widget in (*self._chips, self.field, self.add):
+        for widget in (*self._chips, *controls):
             self._flow.addWidget(widget)
+        for chip in self._chips:
+            chip.show()
+        self.show_all.setText(tr("Show all {count}").format(count=len(self._shown)))
+        self.show_all.setVisible(len(shown) < len(self._shown))
+        self._column.setEnabled(True)
+        self._column.invalidate()
+
+    def _expand(self) -> None:
+        self._is_expanded = True
+        self._build_chips()
 
     def _chip(self, name: str, *, is_fixed: bool) -> QWidget:
         label = ElidedLabel(name) if len(name) > _SHORT_NAME else Label(name)
@@ -178,6 +197,7 @@ class NameChips(QWidget):
                 self.add.setFocus()
             self.field.hide()
             if name:
+                self._is_expanded = True  # the new name is the last one
                 self.added.emit(name)
         return not error
 

@@ -289,7 +289,9 @@ class PlanForm(QWidget):
         line = widget_of(hbox(label, with_accessible_name(reason, caption), grows=1))
         self._only(lambda draft: not draft.admin_quorum, self._lock(Topic.ADMINS, line))
         note = self._summary(lambda _draft: (tr("Each person will type their own password."),))
-        return fields.section(tr("People"), (note,), TurningRow(admins, users), line)
+        others = Label(role="small", wrap=True)
+        self._renderers.append(lambda d: others.tell(translate(choices.unlisted_users_note(d))))
+        return fields.section(tr("People"), (note,), others, TurningRow(admins, users), line)
 
     def _role(self, role: Role, title: str, duty: str, add: str, caption: str) -> QWidget:
         is_admin, icon = role is Role.ADMIN, Icon("good", size=18)

@@ -8,9 +8,11 @@ import pytest
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QWheelEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QLineEdit
+from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QLabel, QLineEdit
 
 from approver_gui.flows.cluster_identity import ClusterRecognition
+from approver_gui.flows.setup.config import ClusterConfig
+from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.plan import HostConfig
 from approver_gui.flows.setup.plan_draft import Where
 from approver_gui.flows.setup.plan_writer import open_plan, save_plan
@@ -325,6 +327,57 @@ def test_connected_cluster_fills_in_its_users(unopened):
     ui.settle()
     assert (ui.page.draft.where, ui.page.draft.crypto_users) == (Where.EXISTING, USERS)
     assert ui.start().target == ui.harness.target
+
+
+def large_cluster_draft(harness, admins, others):
+    """Return the draft for a cluster that has a key, and additional admins and crypto users."""
+    harness.with_key()
+    facts = open_setup(harness.target, ports_of(harness)).look()
+    model = facts.survey.user(USERS[0], Role.CRYPTO_USER.value)
+    users = (
+        *facts.survey.users,
+        *(replace(model, username=f"admin{n}", role=Role.ADMIN.value) for n in range(admins)),
+        *(replace(model, username=f"other{n}") for n in range(others)),
+    )
+    facts = replace(facts, survey=replace(facts.survey, users=users), wishes=ClusterConfig())
+    return a_draft(harness.places.data, users=0).with_target(harness.target).prefilled(facts)
+
+
+def people_notes(ui):
+    labels = (label for label in ui.page.form.findChildren(QLabel) if label.isVisible())
+    return [label.text() for label in labels if "filled in" in label.text()]
+
+
+@pytest.mark.parametrize(("admins", "others"), [(0, 26), (40, 0)])
+def test_no_note_appears_if_every_user_is_prefilled(ui, admins, others):
+    ui.page.show_draft(large_cluster_draft(ui.harness, admins, others))
+    assert len(ui.page.draft.people) == 4 + admins + others
+    assert people_notes(ui) == []
+
+
+def test_note_counts_the_users_of_a_large_cluster_that_are_not_prefilled(ui):
+    ui.page.show_draft(large_cluster_draft(ui.harness, 0, 27))
+    (note,) = people_notes(ui)
+    assert "more than 30 users" in note
+    assert "(27 of 31)" in note
+    ui.page.show_draft(ui.page.draft.with_person("other3", Role.CRYPTO_USER))
+    assert "(26 of 31)" in people_notes(ui)[0]
+
+
+def test_long_list_of_names_is_shown_on_request(ui):
+    ui.page.show_draft(large_cluster_draft(ui.harness, 40, 0))
+    chips = ui.page.form.chips[Role.ADMIN]
+    assert len(chips.remove_buttons) == 19  # the first admin cannot be removed
+    ui.press("Show all 41")
+    assert (len(chips.remove_buttons), chips.show_all.isVisible()) == (40, False)
+    ui.press("Remove admin39")
+    assert (len(ui.page.draft.admins), len(chips.remove_buttons)) == (40, 39)
+
+
+def test_name_added_to_a_long_list_is_visible(ui):
+    ui.page.show_draft(large_cluster_draft(ui.harness, 40, 0))
+    ui.add("sam", role="an admin")
+    assert ui.page.form.chips[Role.ADMIN].remove_buttons["sam"].isVisible()
 
 
 def test_manual_set_up_with_ca_elsewhere_never_queries_aws(ui):
