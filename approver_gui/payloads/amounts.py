@@ -118,8 +118,8 @@ def total(amounts: Iterable[Decimal]) -> Decimal:
 
 def shown(value: Decimal, least_places: int = 2) -> str:
     """Format an amount with thousands separators and all its decimal places."""
-    places = max(least_places, -int(value.as_tuple().exponent))
-    return Figures(f"{value:,.{places}f}")  # Formatting ignores the context's precision.
+    whole, _, places = f"{value:,f}".partition(".")  # This ignores the context's precision.
+    return Figures(f"{whole}.{places.ljust(least_places, '0')}".removesuffix("."))
 
 
 def scaled(value: Decimal, places: int) -> Decimal:

@@ -31,15 +31,13 @@ from approver_gui.payloads.payment_lists import (
     EntryTable,
     ListReading,
     TotalsCheck,
-    add_up,
     currency_name,
     distinct_payees,
     first_cell,
     first_of_each_kind,
     payees_checked,
-    with_gross_sum,
 )
-from approver_gui.payloads.payments import Sums, format_sums
+from approver_gui.payloads.payments import Sums, add_up, format_sums, with_gross_sum
 from approver_gui.payloads.preview import (
     ComparableFacts,
     Item,

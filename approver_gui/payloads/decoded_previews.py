@@ -19,7 +19,6 @@ from approver_gui.payloads.encoded_values import (
     is_text,
 )
 from approver_gui.payloads.formats import CERTIFICATES, RawPayload, format_of
-from approver_gui.payloads.payment_lists import with_gross_sum
 from approver_gui.payloads.preview import (
     MAX_DRAWN_BYTES,
     CheckOutcome,
@@ -278,7 +277,7 @@ def _with_totals(preview: PayloadPreview, lists: Sequence[PayloadPreview]) -> Pa
         facts += [
             fact for fact in lists[0].traits.facts if fact[0] in ("who pays", "from account")
         ]
-    summary = with_gross_sum(payments.summarise(listed), listed)
+    summary = payments.with_gross_sum(payments.summarise(listed), listed)
     if preview.has_unread_payments:
         summary = say("a document in which some payments cannot be read")
     return replace(preview, summary=summary, traits=replace(preview.traits, facts=tuple(facts)))

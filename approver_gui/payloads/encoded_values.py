@@ -99,7 +99,7 @@ def find_encoded(sections: Sequence[PreviewSection]) -> Iterator[EncodedValue]:
         for number, line in enumerate(section.lines, 1):
             others = section.other_fields[number - 1] if section.other_fields else ()
             for label, cell in (*zip_longest(section.columns, line, fillvalue=""), *others):
-                if not isinstance(cell, str) or _may_be_encoded(cell):
+                if not isinstance(cell, str) or len(cell) >= SHORTEST:
                     yield from _in_cell(cell, label, number)
         yield from find_in_text(section.text, section.title)
 

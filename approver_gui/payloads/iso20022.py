@@ -11,6 +11,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from itertools import compress
 
 from approver_gui.payloads import amounts
 from approver_gui.payloads.account_checks import account_fault, failed_account
@@ -98,8 +99,7 @@ _SCHEMES = {
     "CBISDDReqLogMsg": _DEBIT,
 }
 _BLOCK = "PmtInf"
-_TRANSACTIONS = (_TRANSFER.transaction, _DEBIT.transaction)
-RECORD_NAMES = frozenset((*_SCHEMES, _BLOCK, *_TRANSACTIONS))
+RECORD_NAMES = frozenset((*_SCHEMES, _BLOCK, _TRANSFER.transaction, _DEBIT.transaction))
 """The names of the XML elements that must be parsed into separate records."""
 
 _CHARGES = {
@@ -228,7 +228,7 @@ def _children(record: FieldRecord, name: str) -> list[FieldRecord]:
 
 
 def _count_transactions(record: FieldRecord) -> int:
-    own = any(name in record.path for name in _TRANSACTIONS)
+    own = _TRANSFER.transaction in record.path or _DEBIT.transaction in record.path
     return own + sum(map(_count_transactions, record.children))
 
 
@@ -367,13 +367,10 @@ def _table(
     whole_columns: int,
 ) -> PreviewSection:
     """Build a table without the optional columns that are empty in every row."""
-    kept = [
-        column
-        for column in range(len(headings))
-        if column in required or any(cells[column] for _record, cells in rows)
-    ]
-    narrowed = ((record, tuple([cells[column] for column in kept])) for record, cells in rows)
-    return record_table(title, [headings[column] for column in kept], narrowed, whole_columns)
+    columns = zip(*[cells for _record, cells in rows], strict=True)
+    is_kept = [at in required or any(cells) for at, cells in enumerate(columns)]
+    narrowed = ((record, tuple(compress(cells, is_kept))) for record, cells in rows)
+    return record_table(title, [*compress(headings, is_kept)], narrowed, whole_columns)
 
 
 def _header(order: FieldRecord) -> PreviewSection:

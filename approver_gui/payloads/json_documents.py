@@ -17,9 +17,8 @@ from approver_gui.payloads.payment_lists import (
     distinct_payees,
     first_of_each_kind,
     payees_checked,
-    with_gross_sum,
 )
-from approver_gui.payloads.payments import summarise, sums_by_currency
+from approver_gui.payloads.payments import summarise, sums_by_currency, with_gross_sum
 from approver_gui.payloads.preview import (
     ComparableFacts,
     Item,

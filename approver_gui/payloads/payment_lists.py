@@ -18,7 +18,7 @@ from approver_gui.payloads.payment_columns import (
     is_iban,
     plain_account,
 )
-from approver_gui.payloads.payments import UNREADABLE_AMOUNT, Sums, format_sums
+from approver_gui.payloads.payments import UNREADABLE_AMOUNT, Sums, add_up, format_sums
 from approver_gui.payloads.preview import (
     Payee,
     PayloadCheck,
@@ -55,15 +55,6 @@ class EntryTable:
     rows: Sequence[Row]
     place: Callable[[int], Value]  # describes a row by its index, as in "row 7"
     contexts: Sequence[Context]
-
-
-def add_up(values: Iterable[Decimal | None], currencies: Iterable[str]) -> dict[str, Decimal]:
-    """Return the total of each currency, skipping empty cells."""
-    by_currency: dict[str, list[Decimal]] = {}
-    for value, currency in zip(values, currencies, strict=True):
-        if value is not None:
-            by_currency.setdefault(currency, []).append(value)
-    return {currency: amounts.total(group) for currency, group in by_currency.items()}
 
 
 def first_cell(row: Row, indexes: Iterable[int]) -> str:
@@ -394,21 +385,6 @@ def first_of_each_kind(findings: Iterable[Sentence]) -> tuple[Sentence, ...]:
 def distinct_payees(payments: Iterable[Payment]) -> tuple[Payee, ...]:
     """Return the distinct payees that have an account."""
     return tuple(dict.fromkeys(payment.payee for payment in payments if payment.payee.account))
-
-
-def with_gross_sum(summary: Sentence, payments: Sequence[Payment]) -> Sentence:
-    """Append the total of the positive amounts to a summary of the payments.
-
-    This is done only if there are both positive and negative amounts, because the negative ones
-    reduce the overall sum.
-    """
-    values = [payment.amount for payment in payments if payment.amount is not None]
-    if len(values) < len(payments) or not values or not min(values) < 0 < max(values):
-        return summary
-    positive = (value if value > 0 else None for value in values)
-    sums = add_up(positive, (payment.currency for payment in payments))
-    template = say("{summary} ({sums} without the negative amounts)")
-    return template.put(summary=summary, sums=format_sums(sums))
 
 
 class TotalsCheck:

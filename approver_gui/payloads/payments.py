@@ -2,7 +2,7 @@
 """Sums, summaries and checks that apply to payments in every file format."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from itertools import islice
 
@@ -29,6 +29,15 @@ _PAYMENT_ROOT = re.compile(
 )
 _JSON_AMOUNT = re.compile(r'"\w{0,20}(?:amount|betrag)\w{0,20}"\s{0,9}:', re.IGNORECASE)
 _MOST_ACCOUNTS_TRIED = 1000
+
+
+def add_up(values: Iterable[Decimal | None], currencies: Iterable[str]) -> dict[str, Decimal]:
+    """Return the total of each currency, skipping empty cells."""
+    by_currency: dict[str, list[Decimal]] = {}
+    for value, currency in zip(values, currencies, strict=True):
+        if value is not None:
+            by_currency.setdefault(currency, []).append(value)
+    return {currency: amounts.total(group) for currency, group in by_currency.items()}
 
 
 def sums_by_currency(payments: Sequence[Payment]) -> Sums:
@@ -61,6 +70,21 @@ def summarise(payments: Sequence[Payment]) -> Sentence:
     if not sums:
         template = say("{count} payments of unknown amounts")
     return template.put(count=len(payments), sums=_split(sums))
+
+
+def with_gross_sum(summary: Sentence, payments: Sequence[Payment]) -> Sentence:
+    """Append the total of the positive amounts to a summary of the payments.
+
+    This is done only if there are both positive and negative amounts, because the negative ones
+    reduce the overall sum.
+    """
+    values = [payment.amount for payment in payments if payment.amount is not None]
+    if len(values) < len(payments) or not values or not min(values) < 0 < max(values):
+        return summary
+    positive = (value if value > 0 else None for value in values)
+    sums = add_up(positive, (payment.currency for payment in payments))
+    template = say("{summary} ({sums} without the negative amounts)")
+    return template.put(summary=summary, sums=format_sums(sums))
 
 
 def _split(sums: Sums) -> Sentence:

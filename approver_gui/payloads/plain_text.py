@@ -31,7 +31,7 @@ _TEXT_ENCODING = re.compile(
 """The accepted encodings. Unlike UTF-7 and ISO 2022, they cannot disguise markup."""
 _LONE_CR = re.compile(r"\r(?!\r*\n|\Z)")
 _BLANK = "[ \t\u00a0\u2000-\u200a\u202f\u205f\u3000]"
-_BLANK_RUN = re.compile(f"{_BLANK}{{5,}}")
+_BLANK_RUN = re.compile(f"{_BLANK}{_BLANK}{{4,}}")  # {5,} is twice as slow to search for
 _LINE_BREAKS = re.compile(r"\n\s+")
 _TAB_WIDTH = 8
 

@@ -4,6 +4,7 @@
 The readers are listed in ``formats.FORMATS``.
 """
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import chain
@@ -30,7 +31,7 @@ from approver_gui.payloads.preview import (
 from approver_gui.text import Sentence, grouped_hex, misleading, say
 
 _SHOWN_BYTES = 64
-_LAST_LATIN_LETTER = "\u024f"
+_NOT_LATIN = re.compile("[^\\0-\u024f]")
 _MIB = 1024 * 1024
 
 
@@ -244,7 +245,7 @@ def _check_text(preview: PayloadPreview) -> tuple[PayloadCheck, ...]:
         # Each name is also checked separately, because other names in the same alphabet would
         # make its letters seem normal.
         for name in {payee.name: None for payee in preview.traits.payees}:
-            if max(name, default="") > _LAST_LATIN_LETTER:
+            if _NOT_LATIN.search(name):
                 findings += misleading(name)
         yield from {finding.template: finding for finding in reversed(findings)}.values()
         yield from plain_text.hidden_by_whitespace(

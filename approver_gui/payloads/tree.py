@@ -93,7 +93,7 @@ class FieldRecord:
         if self._is_listed:
             return ()
         self._is_listed = True
-        return tuple(item for item in self.fields.items() if item[0] not in self._claimed)
+        return tuple([item for item in self.fields.items() if item[0] not in self._claimed])
 
     def _take(self, prefix: str) -> Iterator[Field]:
         for path, value in self._take_own():

@@ -52,9 +52,10 @@ def read_xml(text: str) -> PayloadPreview | None:
     top = _parse(text)
     walker = _Walker(iso20022.RECORD_NAMES)
     walker.add_children(top, root, "", {}, None, 0)
+    name = next(element.tag for element in top if isinstance(element.tag, str))
+    del top  # The preview of a large document can then reuse the memory.
     preview = iso20022.read_order(root, walker.irregular)
     if preview is None:
-        name = next(element.tag for element in top if isinstance(element.tag, str))
         preview = outline("XML", say("XML: {root}").put(root=name), root)
     message = say(
         "A comment or instruction splits the value of {field}. Some programs read only the"
@@ -110,6 +111,7 @@ class _Layout:
 
     fields: Sequence[tuple[str, int, str]]  # path, position in ``iter()``, attribute or ""
     repeated: Mapping[str, int]
+    parents: Sequence[int]  # the positions of the elements that have children
 
 
 @dataclass
@@ -186,14 +188,18 @@ class _Walker:
         """
         nodes = [*islice(element.iter(), _MOST_LAYOUT_NODES)]
         structure = (depth, *[(node.tag, len(node), *node.keys()) for node in nodes])
-        if structure not in self._layouts:
-            self._layouts[structure] = self._layout(nodes, depth)
-        layout = self._layouts[structure]
+        try:
+            layout = self._layouts[structure]
+        except KeyError:
+            layout = self._layouts[structure] = self._layout(nodes, depth)
         if layout is None:
             return False
-        between = [node.tail for node in nodes[1:]] + [node.text for node in nodes if len(node)]
-        if "".join(filter(None, between)).strip(_BLANKS):
-            return False
+        for node in nodes[1:]:
+            if (text := node.tail) and text.strip(_BLANKS):
+                return False
+        for index in layout.parents:
+            if (text := nodes[index].text) and text.strip(_BLANKS):
+                return False
         for path, index, key in layout.fields:
             node = nodes[index]
             record.fields[path] = node.get(key, "") if key else (node.text or "").strip(_BLANKS)
@@ -220,9 +226,9 @@ class _Walker:
             node.attrib = {key: f"{index}@{key}" for key in node.attrib}
         self.add_children(copy, record, "", {}, "", depth + 1)
         sources = ((path, *value.split("@")) for path, value in record.fields.items())
-        return _Layout(
-            [(path, int(index), key) for path, index, key in sources], record.repeated
-        )
+        fields = [(path, int(index), key) for path, index, key in sources]
+        parents = [index for index, node in enumerate(nodes) if len(node)]
+        return _Layout(fields, record.repeated, parents)
 
     def _add_text(self, element: Element, record: FieldRecord, path: str) -> None:
         """Add the text between an element's children."""

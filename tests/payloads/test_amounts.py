@@ -3,6 +3,7 @@
 
 from decimal import Decimal
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -50,3 +51,18 @@ def test_three_decimal_places_are_ambiguous_unless_the_currency_uses_three():
 def test_total_is_never_rounded(cents):
     total = amounts.total(amounts.scaled(Decimal(value), 2) for value in cents)
     assert int(amounts.shown(total).replace(",", "").replace(".", "")) == sum(cents)
+
+
+@pytest.mark.parametrize(
+    ("value", "least_places", "expected"),
+    [
+        ("1234", 2, "1,234.00"),
+        ("1234", 0, "1,234"),
+        ("1E+3", 2, "1,000.00"),
+        ("-.5", 2, "-0.50"),
+        ("1234.5000", 2, "1,234.5000"),
+        ("1E-9", 0, "0.000000001"),
+    ],
+)
+def test_shown_amount_keeps_all_its_decimal_places(value, least_places, expected):
+    assert amounts.shown(Decimal(value), least_places) == expected
