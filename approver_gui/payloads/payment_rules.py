@@ -408,8 +408,8 @@ class _RunComparison:
                 is_shared |= is_paid_too
                 is_current |= runs[-1:] == index.runs[other][-1:]
                 is_nameless = not (paid.words and index.words[other])
-                is_close = words[source] & index.words[other] and any(
-                    at in same_kind or self._runs[at].stored.is_payee_list for at in runs
+                is_close = words[source] & index.words[other] and self._is_expected(
+                    runs, same_kind
                 )
                 if runs and not is_paid_too and (is_nameless or is_close):
                     renamed[source] = other
@@ -439,6 +439,15 @@ class _RunComparison:
         else:
             return False
         return True
+
+    def _is_expected(self, runs: Sequence[int], same_kind: set[int]) -> bool:
+        """Return whether an account from these runs and payee lists belongs in this file.
+
+        A payee list is not enough if the account was only ever paid in other kinds of run. For
+        example, a supplier is not a new name for an employee who has the same surname.
+        """
+        paid = {at for at in runs if not self._runs[at].stored.is_payee_list}
+        return bool(paid & same_kind) if paid and same_kind else len(paid) < len(runs)
 
     def _accounts_in(self, index: int, key: str) -> set[str]:
         return set(self._runs[index].stored.accounts[key].split())

@@ -10,7 +10,7 @@ import pytest
 
 from approver_gui.payloads.key_history import KeyHistory, compare_payload, record_payload
 from approver_gui.payloads.payment_rules import PaymentOptions
-from approver_gui.payloads.payment_runs import NewPayeeLimit
+from approver_gui.payloads.payment_runs import NewPayeeLimit, RunDetails
 from approver_gui.payloads.preview import Payee, Payment, urgent_headlines
 from tests.payloads.test_key_history import file
 
@@ -32,9 +32,13 @@ def payroll(*, factor=1, first=None, extra=()):
     return [*(rows[:1] if first is None else first), *rows[1:], *extra]
 
 
-def findings(*runs, options=PROFILE, last_gap=30):
+def findings(*runs, options=PROFILE, last_gap=30, payee_list=()):
     """Compare the last run with the others, which were approved 30 days apart."""
     history, day = KeyHistory(bytes(16)), START
+    if payee_list:
+        listed = file(*(Payment(1, payee, None) for payee in payee_list))
+        details = RunDetails(day.toordinal(), is_learned=True)
+        history = record_payload(history, listed, bytes(32), day, details)
     for number, run in enumerate(runs):
         day += timedelta(last_gap if number == len(runs) - 1 else 30)
         preview, digest = file(*run), hashlib.sha256(bytes([number])).digest()
@@ -261,6 +265,22 @@ def test_one_salary_stands_out_from_a_run_that_is_higher_as_a_whole():
     found = findings(payroll(), payroll(factor="1.8", first=[pay(7100, ANNA)]))
     assert [rank for rank, _text in found] == [WARNING, NOTE]
     assert "Anna Gruber is 7,100.00 EUR" in found[0][1]
+
+
+@pytest.mark.parametrize(
+    ("earlier", "others", "rank"),
+    [
+        pytest.param([payroll(), *INVOICES], [pay(800)], URGENT, id="paid in another kind"),
+        pytest.param([payroll(), *INVOICES], payroll(first=[]), NOTE, id="paid in this kind"),
+        pytest.param(INVOICES, [pay(800)], NOTE, id="never paid"),
+        pytest.param([payroll()], [], NOTE, id="file of no known kind"),
+    ],
+)
+def test_listed_account_is_a_close_match_unless_paid_only_in_other_kinds(earlier, others, rank):
+    run = [pay(3000, Payee("Gruber Elektro GmbH", ANNA.account)), *others]
+    found = findings(*earlier, run, payee_list=(ANNA, ACME))
+    text = "closely matches" if rank == NOTE else "account of another payee"
+    assert [actual for actual, words in found if text in words] == [rank]
 
 
 def test_amount_is_compared_under_a_new_name_without_a_profile():
