@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from approver_gui.errors import FileAccessError, RefusedError, UsageError
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError, UsageError
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.cluster_connection import Connection, Local, ViaExecutor
 from approver_gui.flows.executor import authorized_keys
@@ -46,10 +46,15 @@ class InstallationContext:
 def run(terminal: Terminal, arguments: Namespace, context: InstallationContext) -> ExitCode:
     with Installation(ExecutorFolder(context.places, context.journal)) as installation:
         command = _InstallationCommand(terminal, arguments, context, installation)
-        if arguments.act == "init":
-            command.init()
-        else:
-            command.update()
+        try:
+            if arguments.act == "init":
+                command.init()
+            else:
+                command.update()
+        except ApproverError:  # also if, for example, the cluster is unreachable
+            for failure in installation.failures:
+                terminal.remark(f"Stop: {failure}")
+            raise
     return ExitCode.DONE
 
 
@@ -79,9 +84,9 @@ class _InstallationCommand:
             installation.failures.append(
                 say("--connect must reach the cluster directly, not through an executor.")
             )
-            self._report()
+            installation.require_passed()
         if installation.is_initialised:
-            self._report()
+            installation.require_passed()
             self.terminal.remark(
                 "The executor is already initialised, so nothing was checked or changed. To"
                 " replace its roster or lock a user, run 'executor update'."
@@ -158,13 +163,15 @@ class _InstallationCommand:
             terminal.remark(f"Locked by the interrupted run: {', '.join(map(safe_text, done))}")
         if not tests_all and set(users) - {request.config.username}:
             terminal.remark("The other users' passwords were not checked.")
-        self._report()
+        for warning in installation.warnings:
+            terminal.remark(f"Warning: {warning}")
+        installation.require_passed()
         if request.is_dry_run:
             return
         if users and not is_script:
             terminal.remark("Only the admins can undo locking, by resetting each password.")
             typed = terminal.ask(f"To lock these users, type '{safe_text(cluster.name)}': ")
-            if typed.strip() != cluster.name:
+            if typed.strip() not in (cluster.name, safe_text(cluster.name)):
                 raise RefusedError(
                     say("Locking was not confirmed"),
                     say("You did not type the cluster's name. No password was changed."),
@@ -223,11 +230,3 @@ class _InstallationCommand:
                 message = say("The key of {user} was not confirmed (--confirm).")
                 installation.failures.append(message.put(user=name))
         return confirmed
-
-    def _report(self) -> None:
-        """Show all warnings and failed checks. Raises RefusedError if a check has failed."""
-        for warning in self.installation.warnings:
-            self.terminal.remark(f"Warning: {warning}")
-        for failure in self.installation.failures:
-            self.terminal.remark(f"Stop: {failure}")
-        self.installation.require_passed()

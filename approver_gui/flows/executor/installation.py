@@ -45,6 +45,7 @@ from approver_gui.tokens.sheet import SheetCluster
 
 Passwords = Callable[[str], Iterable[Secret]]
 """A function that yields the passwords to try for a user. It may prompt for each one."""
+_NO_PASSWORD_HELPS = (Refusal.ACCOUNT_LOCKED, Refusal.MFA_NEEDED)
 _JOINED = Sentence("{first} {second}")
 
 
@@ -172,9 +173,8 @@ class Installation:
         pinned = roster.steps[-1].change.cluster if self.config and roster.steps else None
         ident = identity.cluster_id or (pinned.ident if pinned else "")
         hsms = tuple(sorted({*identity.hsms, *(pinned.hsms if pinned else ())}))
-        keeper.cluster = self.cluster = SheetCluster(
-            ident or min(hsms, default="hsm"), ident, hsms
-        )
+        name = (pinned and pinned.name) or ident or min(hsms, default="cluster")
+        keeper.cluster = self.cluster = SheetCluster(name, ident, hsms)
         if path is None:
             return roster
         try:
@@ -189,8 +189,10 @@ class Installation:
             self.warnings.append(
                 say("The policy has no number, so its cluster cannot be checked (P9).")
             )
-        elif self.changes and (name := roster.steps[-1].change.cluster.name):
-            self.cluster = replace(self.cluster, name=name)
+        elif self.changes:
+            self.cluster = replace(
+                self.cluster, name=roster.steps[-1].change.cluster.name or name
+            )
         return roster
 
     def _check_keys(self, roster: Roster) -> None:
@@ -260,7 +262,7 @@ class Installation:
                 log_in(self._hsm, Login(name, Role.CRYPTO_USER, password), journal)
             except (HsmRefusedError, RefusedError) as error:
                 failure = say("Cannot log in as {user}: {why}").put(why=error.detail)
-                if isinstance(error, HsmRefusedError) and error.code != Refusal.LOGIN_FAILED:
+                if isinstance(error, HsmRefusedError) and error.code in _NO_PASSWORD_HELPS:
                     break
                 if self._may_write and password == self._locker.pending():
                     self._locker.save(replace(self._locker.progress, may_have_changed=False))

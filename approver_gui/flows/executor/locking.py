@@ -100,7 +100,8 @@ class UserLocker:
                 self.save(replace(self.progress, may_have_changed=login.password == password))
                 raise
         users = hsm.ask(requests.ListUsers())
-        if not all(user.is_consistent for user in users if user.username == name):
+        accounts = (user for user in users if user.username == name and user.role != Role.ADMIN)
+        if not all(user.is_consistent for user in accounts):
             raise HsmOutcomeUnknownError(
                 NOBODY_KNOWS,
                 say("The new password of {user} did not reach every HSM.").put(user=name),

@@ -26,7 +26,7 @@ from tests.flows.executor.harness import (
     USERS,
     secrets_of,
 )
-from tests.headless.codes import DONE, REFUSED, USAGE
+from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import everything_below
 from tests.hsm.approvers import key_of, public_pem, signed
 from tests.hsm.harness import as_user, password
@@ -188,6 +188,11 @@ def test_connection_to_an_executor_is_refused(host):
 def test_relative_tool_path_is_refused(host):
     ended = host.init("--connect", "local: tool=cloudhsm-cli")
     assert_refused(host, ended, "must be absolute")
+
+
+def test_failed_checks_are_also_shown_if_the_cluster_is_missing(host):
+    ended = host.init("--connect", f"embedded:{host.base / 'none'}", "--coordinator", "a b")
+    assert (ended.code, len(stops(ended))) == (FILE, 1)
 
 
 def test_coordinator_without_ssh_key_is_refused(host):

@@ -139,6 +139,18 @@ def test_repeated_runs_without_the_old_password_do_not_lock_the_account(host):
     assert host.init().code == DONE
 
 
+def test_old_password_is_tried_after_a_refusal_with_unknown_wording(host):
+    def reworded(hsm, request):
+        if not host.can_log_in(request.username, request.password):
+            raise refused()
+        return hsm.ask(request)
+
+    on_change_of(host, OWNER, before(unknown()))
+    host.init()
+    host.troubles[requests.LogIn] = reworded
+    assert host.init().code == DONE
+
+
 def test_change_that_takes_effect_late_is_still_recovered(host):
     on_change_of(host, OWNER, before(unknown()))
     host.init()
