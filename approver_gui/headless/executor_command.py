@@ -86,10 +86,11 @@ class _InstallationCommand:
             )
             installation.require_passed()
         if installation.is_initialised:
+            installation.check_pinned(arguments.roster)
             installation.require_passed()
             self.terminal.remark(
-                "The executor is already initialised, so nothing was checked or changed. To"
-                " replace its roster or lock a user, run 'executor update'."
+                "The executor is already initialised. The cluster was not contacted, and nothing"
+                " was changed. To lock another user, run 'executor update'."
             )
         else:
             coordinator = (arguments.coordinator or "").lower()

@@ -38,7 +38,7 @@ from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.requests import ListTokens
 from approver_gui.hsm.types import KeyClass, Role, Service
-from approver_gui.keys.roster import Changes, Roster
+from approver_gui.keys.roster import Changes, Roster, people_of
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.sheet import SheetCluster
@@ -95,6 +95,20 @@ class Installation:
         return self.config is not None and not self._locker.progress.is_init
 
     # --- Checks ---
+
+    def check_pinned(self, path: Path) -> None:
+        """Check that a roster has the same keys, persons and policy as the pinned one."""
+        keeper = self._folder.keeper
+        given, pinned = (
+            (people_of(roster), roster.policy, roster.steps)
+            for roster in (read_roster(path), keeper.stored())
+        )
+        if given != pinned:
+            message = say(
+                "The keys or the policy of this roster differ from the pinned ones. Pin it with"
+                " executor update --roster, or specify {pinned}."
+            )
+            self.failures.append(message.put(pinned=str(keeper.path)))
 
     def check_cluster(
         self, request: InstallationRequest, hsm: HsmSession, passwords: Passwords, now: datetime

@@ -236,6 +236,24 @@ def test_finished_init_prints_the_line_again_without_any_change(executor):
     assert everything_below(executor.home) == before
 
 
+def test_finished_init_refuses_a_roster_that_is_not_the_pinned_one(executor):
+    pinned, path = executor.folder.keeper.load(), executor.base / "new.json"
+    for roster in (
+        pinned.with_key("crypto-user/user1", key_of("new").public),
+        replace(pinned, members=pinned.members[1:]),
+        Roster(pinned.members, policy=replace(SHEETS, needed=3)),
+    ):
+        path.write_bytes(dump(roster))
+        ended = executor.init("--roster", path)
+        assert (ended.code, ended.out) == (REFUSED, "")
+        assert "executor update --roster" in stops(ended)[0]
+    path.write_bytes(
+        dump(pinned.proved(["crypto-user/user1"], executor.cluster.status().created_at))
+    )
+    for same in (path, executor.folder.keeper.path):
+        assert executor.init("--roster", same).code == DONE
+
+
 def test_second_run_is_refused_while_the_first_is_locking(host):
     others = []
 
