@@ -89,8 +89,8 @@ class _InstallationCommand:
             installation.check_pinned(arguments.roster)
             installation.require_passed()
             self.terminal.remark(
-                "The executor is already initialised. The cluster was not contacted, and nothing"
-                " was changed. To lock another user, run 'executor update'."
+                "The executor is already initialised. The cluster was not contacted, and"
+                " nothing was changed. To lock another user, run 'executor update'."
             )
         else:
             coordinator = (arguments.coordinator or "").lower()
