@@ -14,24 +14,53 @@ from approver_gui.flows.ceremony.batch import (
 )
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
+    LoggedIn,
     ReadyToExecute,
     TokenUnusable,
     VoidReason,
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.objections import Acknowledgement
+from approver_gui.flows.ceremony.objections import Acknowledgement, acknowledge
 from approver_gui.flows.ceremony.operations import PasswordOperation
 from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.flows.cluster_state import Drill
 
 
+def is_vetoed(ceremony: Ceremony) -> bool:
+    """Return whether a ceremony was rejected and uses an executor, which has no override."""
+    return ceremony.who.is_executor and bool(ceremony.verified_rejections)
+
+
+def send_rejections(flow: CoordinateFlow) -> None:
+    """Have the executor record the final rejections, unless the session has ended."""
+    if isinstance(flow.state, LoggedIn):
+        flow.cancel_blocked()
+
+
+def signable(status: BatchStatus) -> tuple[int, ...]:
+    """Return the indexes of a batch's files that are ready and have not been vetoed."""
+    vetoed = {at for at, file in enumerate(status.places) if file.live and is_vetoed(file.live)}
+    if vetoed and status.batch.transaction:
+        return ()
+    return tuple(at for at in status.ready if at not in vetoed)
+
+
+def implied_acknowledgement(ceremonies: Sequence[Ceremony]) -> Acknowledgement:
+    """Acknowledge the token-only approvals that an executor ignores, and nothing else."""
+    return acknowledge(c for c in ceremonies if c.who.is_executor and not is_vetoed(c))
+
+
 def needing_confirmation(ceremonies: Sequence[Ceremony]) -> list[Ceremony]:
-    """Return the ceremonies that are ready to execute if any has an objection, or else none."""
+    """Return the ceremonies that are ready to execute if any has an objection, or else none.
+
+    An executor accepts no override, so its ceremonies never need a confirmation.
+    """
     ready = [
         ceremony
         for ceremony in ceremonies
         if isinstance(ceremony.stage, ReadyToExecute)
         and not isinstance(ceremony.operation, Drill)
+        and not ceremony.who.is_executor
     ]
     return ready if any(c.verified_rejections or c.token_only for c in ready) else []
 

@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import key_addresses
 from approver_gui.errors import ApproverError
-from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.cluster_state import KeyName
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.layouts import clear, hbox, vbox
@@ -106,7 +105,7 @@ def show_addresses(
     is_new: bool = False,
 ) -> None:
     """Export a key's public key from the cluster, then open the dialog with its addresses."""
-    is_embedded = isinstance(context.connection, Embedded)
+    is_embedded = context.is_embedded
 
     def show(public_key: bytes) -> None:
         AddressDialog(key, public_key, parent, is_embedded=is_embedded, is_new=is_new).open()

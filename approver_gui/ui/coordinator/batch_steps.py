@@ -15,7 +15,9 @@ from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.execution_steps import (
     BatchRun,
     execute_ceremony,
+    implied_acknowledgement,
     needing_confirmation,
+    signable,
 )
 from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.page_state import batch_status, idle_batch
@@ -106,7 +108,8 @@ class ExecutionStage(PagePart):
 
     def execute_batch(self) -> None:
         if status := idle_batch(self._state):
-            self._confirm(status.live, partial(self.batches.begin, status.batch, status.ready))
+            begin = partial(self.batches.begin, status.batch, signable(status))
+            self._confirm(status.live, begin)
 
     def _confirm(
         self, ceremonies: Sequence[Ceremony], execute: Callable[[Acknowledgement], None]
@@ -114,7 +117,7 @@ class ExecutionStage(PagePart):
         if ready := needing_confirmation(ceremonies):
             ConfirmExecutionDialog(ready, execute, self._page).open()
         else:
-            execute(Acknowledgement())
+            execute(implied_acknowledgement(ceremonies))
 
     def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
         self._model.set(replace(self._state, acting=ceremony.id, trouble=None))

@@ -26,8 +26,10 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
+from approver_gui.flows.ceremony.execution_steps import is_vetoed
 from approver_gui.flows.ceremony.objections import (
     override_words,
+    rejected_by,
     rejection_words,
     token_only_words,
 )
@@ -66,6 +68,7 @@ from approver_gui.ui.coordinator.ceremony_words import (
     expiry_message,
     facts,
     headline,
+    veto_words,
 )
 
 # --- Drop area for signed files ---
@@ -421,12 +424,17 @@ class ObjectionPanels(QWidget):
             titles = (translate(c.operation.title()) for c in ceremonies if c.token_only)
             title = ", ".join(titles) if with_titles else ""
             panels.append(("doubt", title, translate(token_only_words(names))))
+        # The outcome of a single ceremony already says how to continue.
+        if vetoed := [c for c in ceremonies if is_vetoed(c) and (c.is_live or with_titles)]:
+            has_token = all(ceremony.is_live for ceremony in vetoed)
+            advice = veto_words(rejected_by(vetoed), has_token=has_token)
+            panels.append(("note", "", translate(advice)))
         panels = [*dict.fromkeys(panels)]  # the tokens of a transaction repeat a rejection
         if panels != self._shown:
             self._shown = panels
             clear(self._layout)
             for panel in panels:
-                check_id = "M28" if panel[0] == "stop" else "M24"
+                check_id = {"stop": "M28", "doubt": "M24"}.get(panel[0], "")
                 self._layout.addWidget(MessagePanel(*panel).link_checks([check_id]))
         self.setVisible(bool(panels))
 

@@ -16,6 +16,7 @@ from approver_gui.flows.ceremony.ceremony import (
     ReadyToExecute,
 )
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
+from approver_gui.flows.ceremony.execution_steps import is_vetoed, signable
 from approver_gui.flows.ceremony.operations import (
     SignPayload,
 )
@@ -175,7 +176,7 @@ class CeremonyButtons(Footer):
 
     def show_ceremony(self, ceremony: Ceremony, *, is_acting: bool) -> None:
         is_drill = isinstance(ceremony.operation, Drill)
-        is_ready = isinstance(ceremony.stage, ReadyToExecute)
+        is_ready = isinstance(ceremony.stage, ReadyToExecute) and not is_vetoed(ceremony)
         label = translate(ceremony.operation.button())
         self._words = safe_text(label)
         if isinstance(ceremony.operation, SignPayload):  # the screen's title names the file
@@ -255,7 +256,7 @@ class BatchBar(Footer):
         self.lines.addLayout(FlowLayout(*parts, apart=3, spacing=12))
 
     def show_overview(self, status: BatchStatus, state: CeremonyViewState) -> None:
-        live, ready, unsaved = len(status.live), len(status.ready), status.unsaved
+        live, ready, unsaved = len(status.live), len(signable(status)), status.unsaved
         is_acting = state.is_acting
         is_idle = state.is_logged_in and not is_acting
         asked = status.batch.next
@@ -358,7 +359,9 @@ class BatchView(LiveView):
         self.steps.show_step(
             step, is_reviewed=scene.reviewed is not None, signs=True, mark=status
         )
-        self.objections.show_ceremonies(found.live, with_titles=True)
+        ceremonies = (file.deed for file in found.places if isinstance(file.deed, Ceremony))
+        objected = [c for c in ceremonies if c.is_live or is_vetoed(c)]
+        self.objections.show_ceremonies(objected, with_titles=True)
         if found.places != self.rows.rows:
             at, seen = self.table.currentIndex().row(), self.table.verticalScrollBar().value()
             self.table.show_rows(found.places)

@@ -28,6 +28,7 @@ from approver_gui.flows.ceremony.ceremony import (
     VoidReason,
     status_of,
 )
+from approver_gui.flows.ceremony.execution_steps import is_vetoed
 from approver_gui.flows.ceremony.objections import rejected_by
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
@@ -150,11 +151,27 @@ def missing(ceremony: Ceremony) -> Sentence | None:
 
     Returns None if no approvals are missing.
     """
+    if is_vetoed(ceremony):
+        return say("Approval needed from {names}").put(names=rejected_by([ceremony]))
     if ceremony.tally.is_complete:
         return None
     return _missing_count_text(
         ceremony, say("1 approval missing"), say("{count} approvals missing")
     )
+
+
+def veto_words(names: str, *, has_token: bool) -> Sentence:
+    """Explain how an operation can continue through an executor after a rejection."""
+    message = say(
+        "The executor allows no override. To continue, request a new token. It needs approval"
+        " from {names}."
+    )
+    if has_token:
+        message = say(
+            "The executor allows no override. To continue, this token needs approval from"
+            " {names}."
+        )
+    return message.put(names=names)
 
 
 def demand(ceremony: Ceremony) -> Sentence | None:

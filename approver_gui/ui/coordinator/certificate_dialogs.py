@@ -53,7 +53,7 @@ class OrderDialog(TaskDialog):
             tr("Cluster key"), KeyChoice(lambda key: not is_secp256k1(key), has_default=False)
         )
         if isinstance(state := context.state, LoggedIn):
-            self.key.offer_keys(state.survey.keys, manage=False)
+            self.key.offer_signing_keys(state)
             self.key.choose(root_ca.remembered_key(ca, state.survey))
         self.key.currentTextChanged.connect(lambda _text: self.refresh())
         self._accepts_risk: Callable[[], bool] = lambda: True

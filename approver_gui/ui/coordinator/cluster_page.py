@@ -520,6 +520,11 @@ class ClusterPage(Page):
             text = tr("As reported by the cluster at {when}.").format(when=taken_at)
             if not isinstance(state, LoggedIn):
                 text += " " + tr("Log in to see keys and tokens.")
+            elif state.who.is_executor:
+                text += " " + tr(
+                    "The executor does not delete tokens or run the admins' drill. Your tokens"
+                    " become invalid when you log out."
+                )
             elif not is_admin(state):
                 text += " " + tr(
                     "Only admins can delete tokens. Your tokens become invalid when you log"

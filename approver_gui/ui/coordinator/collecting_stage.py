@@ -13,6 +13,7 @@ from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
 from approver_gui.flows.ceremony.checks import key_caution
 from approver_gui.flows.ceremony.event_log import NewEvents, error_event
+from approver_gui.flows.ceremony.execution_steps import is_vetoed, send_rejections
 from approver_gui.flows.ceremony.importing import (
     File,
     add_late_rejections,
@@ -77,13 +78,19 @@ class CollectingStage(PagePart):
         )
 
     def report_changes(self, before: CeremonyPageState) -> None:
-        """Report the tokens that have ended, were rejected or have become ready."""
+        """Report the tokens that have ended, were rejected or have become ready.
+
+        A new rejection is also sent to the executor, if there is one.
+        """
         live = {ceremony.id for ceremony in self._state.live}
         for ceremony in before.live:
             if ceremony.id not in live:
                 self._hand_over.end(ceremony.id)
         state = self._state
-        changed = (*state.newly_rejected(before), *state.grown_ready(before))
+        rejected = state.newly_rejected(before)
+        if any(map(is_vetoed, rejected)):
+            self._context.do(send_rejections, failed=self._model.fail)
+        changed = (*rejected, *state.grown_ready(before))
         for message in dict.fromkeys(translate(headline_in_list(c, state)) for c in changed):
             alert_user(self._page, message)
             self._model.said.emit(message)

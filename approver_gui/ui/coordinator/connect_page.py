@@ -26,6 +26,7 @@ from approver_gui.flows.cluster_connection import (
     Embedded,
     Local,
     OverSsh,
+    ViaExecutor,
     destination_error,
     embedded,
     is_mfa_wanted,
@@ -34,6 +35,7 @@ from approver_gui.flows.cluster_connection import (
     parse,
     require_there,
     to_text,
+    via_executor,
 )
 from approver_gui.flows.cluster_identity import KnownCluster
 from approver_gui.flows.files import read_file, write_file
@@ -53,7 +55,14 @@ from approver_gui.ui.controls.layouts import (
 from approver_gui.ui.controls.page_stack import ScrollArea
 from approver_gui.ui.controls.panels import MessageBar
 from approver_gui.ui.controls.theme import colours, tr, translate
-from approver_gui.ui.controls.widgets import FormRows, Icon, Label, button, progress_bar
+from approver_gui.ui.controls.widgets import (
+    FormRows,
+    Icon,
+    Label,
+    button,
+    progress_bar,
+    set_property,
+)
 from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.shell.welcome import centred
@@ -282,11 +291,11 @@ class SshDestinationField(QLineEdit):
         return over_ssh(self.text(), tool, cluster)
 
 
-LOCAL, SSH = 1, 2
+LOCAL, SSH, EXECUTOR = 1, 2, 3
 
 
 class ConnectionForm(ConnectionKindForm):
-    """A form for an embedded, local or SSH connection."""
+    """A form for an embedded, local, SSH or executor connection."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -305,7 +314,30 @@ class ConnectionForm(ConnectionKindForm):
         form.add(tr("Destination"), line, vbox(None, line, self.no_destination))
         self.far_tool = form.add(tr("Remote cloudhsm-cli path"), QLineEdit(TOOL))
         self.far_cluster = form.add(tr("Cluster ID"), QLineEdit(placeholderText=optional))
+        form = self._form(tr("Executor, which signs only what was approved (experimental)"))
+        self.executor = QLineEdit(placeholderText="executor@bastion")
+        self.executor_note = Label(wrap=True)
+        self.executor.textChanged.connect(lambda _text: self._explain_executor())
+        executor_field = vbox(None, self.executor, self.executor_note)
+        form.add(tr("Executor's destination"), self.executor, executor_field)
+        self._explain_executor()
         self.start()
+
+    def _explain_executor(self) -> None:
+        text, role = tr("An SSH destination, or home=DIR for tests (no isolation)."), "small"
+        typed = self.executor.text().strip()
+        try:
+            if via_executor(typed).home is not None:
+                role = "doubt"
+                text = tr(
+                    "This executor runs on this computer and gives no isolation. Use it only"
+                    " for rehearsals and tests."
+                )
+        except ValueError:
+            if typed and (error := destination_error(typed)):
+                text, role = f"{translate(error)}.", "stop"
+        self.executor_note.show_text(text)
+        set_property(self.executor_note, "role", role)
 
     def _form(self, label: str) -> FormRows:
         self.add_way(label, page := QWidget())
@@ -318,6 +350,8 @@ class ConnectionForm(ConnectionKindForm):
                 return local(self.tool.text(), self.cluster.text())
             if kind == SSH:
                 return self.destination.way(self.far_tool.text(), self.far_cluster.text())
+            if kind == EXECUTOR:
+                return via_executor(self.executor.text().strip())
             return embedded(self.state_file.text())
         except ValueError:
             return None
@@ -328,6 +362,8 @@ class ConnectionForm(ConnectionKindForm):
         kind = self.ways.checkedId()
         if kind == EMBEDDED:
             return tr("Choose a cluster file or create a new one.")
+        if kind == EXECUTOR:
+            return tr("Enter the SSH destination, such as executor@bastion.")
         if kind == SSH and (not self.destination.text().strip() or self.destination.lacks()):
             return tr("Enter the SSH destination, such as custodian@bastion.")
         tool = self.far_tool if kind == SSH else self.tool
@@ -349,6 +385,9 @@ class ConnectionForm(ConnectionKindForm):
                 self.destination.show_way(connection)
                 self.far_tool.setText(connection.tool)
                 self.far_cluster.setText(connection.cluster_id or "")
+            case ViaExecutor():
+                self.ways.button(EXECUTOR).setChecked(True)
+                self.executor.setText(to_text(connection).partition(":")[2])
         self.note_old()
 
 
@@ -356,6 +395,15 @@ class ConnectionForm(ConnectionKindForm):
 
 WIDEST = 720
 CHALLENGE_FILE = "login.token.json"
+
+
+def _log_in_to_executor(flow: "CoordinateFlow") -> None:
+    """Log in as the executor's user. On failure, disconnect so that no login form appears."""
+    try:
+        flow.log_in("", Role.CRYPTO_USER, None)
+    except ApproverError:
+        flow.close()
+        raise
 
 
 class ConnectPage(Page):
@@ -477,6 +525,8 @@ class ConnectPage(Page):
             if not is_new:
                 require_there(connection)
             flow.open_session()
+            if isinstance(connection, ViaExecutor):
+                _log_in_to_executor(flow)
 
         def connected() -> None:
             settings = self._context.settings.with_connection(to_text(connection))

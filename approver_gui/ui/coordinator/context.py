@@ -13,8 +13,9 @@ from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.ceremony.ceremony import CoordinateState, SignedOut
+from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn, SignedOut
 from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import ClusterRecognition
 from approver_gui.flows.files import media, write_private_file
 from approver_gui.flows.watched_folder import FileKinds, FolderContent, FolderScan, scan_folder
@@ -28,7 +29,6 @@ from approver_gui.ui.shell.context import WindowContext
 if TYPE_CHECKING:
     from approver_gui.flows.ceremony.coordinator import CoordinateFlow
     from approver_gui.flows.ceremony.review_requests import ReviewRequests
-    from approver_gui.flows.cluster_connection import Connection
     from approver_gui.flows.roster_keeper import FileRosterKeeper
     from approver_gui.flows.setup.flow import SetupPorts
     from approver_gui.flows.setup.runner import SetupRunner
@@ -112,6 +112,17 @@ class CoordinatorContext(WindowContext):
         ports = self._setup_ports() if callable(self._setup_ports) else self._setup_ports
         return ports and replace(ports, open_hsm=self._watched(ports.open_hsm))
 
+    @property
+    def uses_executor(self) -> bool:
+        """Whether the session goes through an executor, which only signs and runs drills."""
+        return isinstance(self.state, LoggedIn) and self.state.who.is_executor
+
+    @property
+    def is_embedded(self) -> bool:
+        """Whether the cluster is an embedded one, even if it is behind an executor."""
+        cluster = None if isinstance(self.state, SignedOut) else self.state.face
+        return isinstance(self.connection, Embedded) or bool(cluster and cluster.is_embedded)
+
     def do(
         self,
         step: "Callable[[CoordinateFlow], T]",
@@ -142,10 +153,12 @@ class CoordinatorContext(WindowContext):
     def at_tool(self) -> "ToolSetup | None":
         """Return a ToolSetup that logs in separately from the open session.
 
-        Returns None if no cluster is connected.
+        Returns None if no cluster is connected directly.
         """
         connection, recognition = self.connection, self.meeting
         if connection is None or recognition is None or isinstance(self.state, SignedOut):
+            return None
+        if self.uses_executor:
             return None
         begin = partial(self._open_hsm, connection)
         from approver_gui.flows.setup.tool_setup import ToolSetup
@@ -206,8 +219,10 @@ class _MonitoredSession:
 
     def ask(self, request: "Request[A]") -> A:
         from approver_gui.hsm.port import command_of
+        from approver_gui.hsm.requests import LogIn
 
-        self._notify(command_of(request))
+        # The login to an executor has no user name, so it has no command line.
+        self._notify("login" if isinstance(request, LogIn) else command_of(request))
         try:
             return self._hsm.ask(request)
         finally:

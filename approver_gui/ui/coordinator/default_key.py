@@ -57,7 +57,7 @@ class DefaultKey(QObject):
 
     def show_state(self, state: LoggedIn) -> None:
         with self._selecting():
-            self._choice.offer_keys(state.survey.keys, manage=False)
+            self._choice.offer_signing_keys(state)
         self._is_chosen &= bool(self._choice.currentText())
         self._select()
 

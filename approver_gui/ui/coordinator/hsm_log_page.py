@@ -296,6 +296,9 @@ class TimelinePage(QWidget):
         text = tr("Audit log compared with the journal")
         title = ElidedLabel(text, role="headline")
         line = FlowLayout(title, self.embedded, self.folder, self.open, apart=3)
+        text = tr("The executor does not provide the audit log. Open the log's files instead.")
+        self.executor_note = Label(text, role="muted", wrap=True)
+        top = vbox(None, line, self.executor_note, spacing=4)
         self.notes = MessagePanel("doubt")
         self.show_unexplained = button(tr("Show these events"), self._show_unexplained)
         self.findings = MessagePanel("doubt", acts=(self.show_unexplained,))
@@ -315,7 +318,7 @@ class TimelinePage(QWidget):
         )
         self.fetching = CommandLines(tr("Download the audit logs"))
         self.empty = nothing_open(self.fetching)
-        above = (line, self.notes, self.findings, self.trouble, self._progress, self._filters)
+        above = (top, self.notes, self.findings, self.trouble, self._progress, self._filters)
         layout = vbox(self, *above, self.both, spacing=12, margin=24, grows=len(above))
         layout.addWidget(self.empty, 1, Qt.AlignmentFlag.AlignTop)
         self._look = Timer(self, LOOK_MS, self._render_progress)
@@ -456,8 +459,11 @@ class TimelinePage(QWidget):
 
     def _render_buttons(self) -> None:
         connection, set_up = self._context.connection, self._context.settings.setup_target
-        self.embedded.setVisible(isinstance(connection, Embedded))
-        for control in (self.embedded, self.open, self.folder):
+        uses_executor = self._context.uses_executor
+        self.executor_note.setVisible(uses_executor)
+        self.embedded.setVisible(self._context.is_embedded)
+        self.embedded.setEnabled(self._reading is None and not uses_executor)
+        for control in (self.open, self.folder):
             control.setEnabled(self._reading is None)
         set_property(self.open, "role", "" if self.beside else "primary")
         self.fetching.show_instruction(how_to_fetch(connection, set_up))

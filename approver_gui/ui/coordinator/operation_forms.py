@@ -128,6 +128,13 @@ class KeyChoice(SearchableComboBox):
         self.names: tuple[KeyName, ...] = ()
         self._is_offered = is_offered
         self._seen: Sequence[Key] | None = None
+        self._without_quorum: frozenset[KeyName] = frozenset()
+        self._needs_quorum = False
+
+    def offer_signing_keys(self, state: LoggedIn) -> None:
+        """List the keys for signing. An executor accepts only those that need approvals."""
+        self._needs_quorum = state.who.is_executor
+        self.offer_keys(state.survey.keys, manage=False)
 
     def offer_keys(self, keys: Sequence[Key], *, manage: bool) -> None:
         """List the private keys, starting with those that need approvals.
@@ -158,6 +165,7 @@ class KeyChoice(SearchableComboBox):
                 (name, template.format(label=name.label, key=name.short, count=needed))
             )
         self.names = tuple(name for name, _label in offered)
+        self._without_quorum = frozenset(name for needed, name in private if needed < LEAST_M)
         self.offer(offered)
         longest = max((label for _name, label in offered), key=len, default="")
         width = self.fontMetrics().horizontalAdvance(longest) + scaled(AROUND_PX)
@@ -172,6 +180,8 @@ class KeyChoice(SearchableComboBox):
         self.setCurrentIndex(self.names.index(name) if name in self.names else -1)
 
     def lacks(self, nothing: str) -> str:
+        if self._needs_quorum and self.name() in self._without_quorum:
+            return tr("The executor signs only with keys that need approvals.")
         if self.names and not self.currentText().strip():
             return tr("Choose the key.")
         return super().lacks(nothing)

@@ -10,13 +10,13 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal, SignalInstance
-from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent
+from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent, QStandardItemModel
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
-from approver_gui.errors import ApproverError, ChangedKeyError, RefusedError
+from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError, RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, request_next_token, sentence_of
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.checks import cautions, needed, require_allowed
@@ -30,6 +30,7 @@ from approver_gui.flows.ceremony.review_requests import (
 )
 from approver_gui.flows.ceremony.sheets import SheetPurpose
 from approver_gui.flows.ceremony.transactions import transaction_of
+from approver_gui.flows.ceremony.via_executor import require_offered
 from approver_gui.flows.cluster_state import KeyName, number_of
 from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.signing.approval import is_reason
@@ -97,17 +98,18 @@ class OperationPreview:
     approvers: Sentence  # how many approvals are needed and how many users can approve
     button: Sentence  # the button label if no approvals are needed
     cautions: tuple[Sentence, ...] = ()
-    refusal: RefusedError | None = None  # why the operation cannot be started
+    refusal: ApproverError | None = None  # why the operation cannot be started
 
 
 def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
     """Return a preview of an operation, based on the last known cluster state."""
     sentence, button = operation.sentence(), operation.button()
     try:
+        require_offered(state.who, operation)
         require_allowed(operation, state.survey, state.who)
         how_many = needed(operation, state.survey, state.who)
         warnings = cautions(operation, state.survey)
-    except RefusedError as error:
+    except (RefusedError, HsmRefusedError) as error:
         return OperationPreview(sentence, 0, error.detail, button, refusal=error)
     if not how_many:
         return OperationPreview(sentence, 0, _AT_ONCE, button, warnings)
@@ -333,7 +335,13 @@ class OperationPage(FileDropPage):
         self._grid, self._arrangement = QGridLayout(), (False, False)
         self._grid.setSpacing(GAP)
         self._place(is_beside=False)
-        parts = (title, self.trouble, self.anew, self._grid)
+        text = tr(
+            "The executor only signs. Managing users and keys needs a direct connection to the"
+            " cluster."
+        )
+        self.executor_note = Label(text, role="muted", wrap=True)
+        top = vbox(None, title, self.executor_note, spacing=4)
+        parts = (top, self.trouble, self.anew, self._grid)
         content = vbox(None, *parts, spacing=GAP, margin=PAGE_MARGIN, grows=3)
         content.setAlignment(self.anew, Qt.AlignmentFlag.AlignLeft)
         self._area = ScrollArea(content)
@@ -352,6 +360,7 @@ class OperationPage(FileDropPage):
         if isinstance(state, LoggedIn):
             self._offer_kinds(state)
             self._form().show_state(state)  # other forms are updated when they are selected
+        self.executor_note.setVisible(self._context.uses_executor)
         self._render()
 
     def _offer_kinds(self, state: LoggedIn) -> None:
@@ -365,6 +374,11 @@ class OperationPage(FileDropPage):
         if state.survey.trust_anchors is not None:
             offered += (self.register_anchor, self.deregister_anchor, self.enforcement)
         self.kind.offer([(form, self._titles[form]) for form in offered])
+        for row, form in enumerate(offered):
+            item = cast("QStandardItemModel", self.kind.model()).item(row)
+            item.setEnabled(form in signing or not state.who.is_executor)
+        if state.who.is_executor and self._form() not in signing:
+            self.choose(self.sign)
 
     def _on_kind(self, _title: str) -> None:
         if isinstance(form := self.kind.thing(), OperationForm):

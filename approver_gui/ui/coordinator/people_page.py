@@ -190,8 +190,10 @@ class PersonPanel(ScrollArea):
         vbox(self.panel, title, *facts, self._advice, FlowLayout(*self.acts), margin=16)
         vbox(holder, self.panel, None)
 
-    def show_member(self, member: RosterUser | None) -> None:
+    def show_member(self, member: RosterUser | None, *, uses_executor: bool = False) -> None:
         self.member = member
+        for control in (self.register, self.retire):
+            control.setEnabled(not uses_executor)
         self.panel.setVisible(member is not None)
         if member is None:
             return
@@ -214,10 +216,13 @@ class PersonPanel(ScrollArea):
         again, first = tr("Register a new key..."), tr("Register a key...")
         self.register.setText(again if member.is_registered else first)
         self.add.setText(tr("Change key...") if member.key else tr("Add public key..."))
-        is_next = can_register and not (member.key or member.is_registered)
+        is_next = can_register and not (member.key or member.is_registered or uses_executor)
         set_property(self.register, "role", "primary" if is_next else "")
         set_property(self.add, "role", "" if member.key or is_next else "primary")
-        self._advice.tell(_key_advice(member) if can_register else "")
+        advice = _key_advice(member) if can_register else ""
+        if uses_executor:
+            advice = tr("The executor does not register keys or delete users.")
+        self._advice.tell(advice)
         spoken = ""
         if member.key:
             self._digest.show_digest(member.key.fingerprint())
@@ -305,10 +310,17 @@ class PeoplePage(Page):
         self.policy_panel = PolicyPanel(self)
         self.bar.report_to(self.said, self.trouble)
         above = FlowLayout(title, self.load, self.export, apart=2)
-        layout = vbox(self, above, self.trouble, self.warnings, spacing=16, margin=24)
+        text = tr(
+            "Changes here affect only this computer. The executor counts approvals with its own"
+            " pinned roster, which is changed on its host with approver-gui executor update."
+        )
+        self.executor_note = Label(text, role="muted", wrap=True)
+        top = vbox(None, above, self.executor_note, spacing=4)
+        layout = vbox(self, top, self.trouble, self.warnings, spacing=16, margin=24)
         layout.addWidget(self._both, 1)
         layout.addWidget(self._empty, 1, Qt.AlignmentFlag.AlignTop)
         layout.addWidget(self.policy_panel)
+        self.executor_note.setVisible(context.uses_executor)
         context.state_changed.connect(self._take)
         self._render()
 
@@ -410,6 +422,7 @@ class PeoplePage(Page):
             if roster is not self.roster:
                 self.roster = roster
                 self._render()
+        self._render_panel()
 
     def showEvent(self, event: QShowEvent) -> None:
         """Reload the roster when the page is shown, in case another program changed it."""
@@ -448,7 +461,9 @@ class PeoplePage(Page):
         selected = next(
             (member for member in self.roster.members if member.ident == self._chosen), None
         )
-        self.panel.show_member(selected)
+        uses_executor = self.context.uses_executor
+        self.executor_note.setVisible(uses_executor)
+        self.panel.show_member(selected, uses_executor=uses_executor)
 
 
 def _columns() -> tuple[Column[RosterUser], ...]:

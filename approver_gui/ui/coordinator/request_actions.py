@@ -33,6 +33,7 @@ from approver_gui.ui.controls.dialogs import ask_to_discard
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.coordinator.ceremony_model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony_parts import ApproverLine, CeremonyViewState
+from approver_gui.ui.coordinator.ceremony_words import veto_words
 from approver_gui.ui.coordinator.request_view import (
     RequestCodeDialog,
     RequestScene,
@@ -202,6 +203,15 @@ class ReviewStage(PagePart):
         if sheet.key:
             summary.insert(0, f"{sheet.key.label} ({sheet.key.reference})")
         unmet = sorted({name for status in group.statuses for name in status.unmet})
+        rejections = [*_rejections(group)]
+        obstacle = translate(group.obstacle(self._context.state, now))
+        if self._context.uses_executor:
+            if sheet.payload is None:
+                obstacle = tr("The executor only signs.")
+            elif rejections:
+                files = (file for stored in group.requests for file in stored.rejections)
+                names = sorted({file.rejection.username.lower() for file in files})
+                rejections.append(veto_words(", ".join(names), has_token=False))
         return RequestScene(
             id=group.id,
             title=translate(group.title),
@@ -209,7 +219,7 @@ class ReviewStage(PagePart):
             names=tuple(translate(request_title(stored)) for stored in group.requests),
             digest=group.requests[at].request.digest,
             lines=tuple(self._lines(group)),
-            rejections=tuple(translate(words) for words in _rejections(group)),
+            rejections=tuple(map(translate, rejections)),
             ready=group.ready,
             needed=group.needed,
             unmet=tr("The policy requires approval from {names}.").format(
@@ -220,7 +230,7 @@ class ReviewStage(PagePart):
             until=group.until,
             is_expired=now >= group.until,
             signs=sheet.payload is not None,
-            obstacle=translate(group.obstacle(self._context.state, now)),
+            obstacle=obstacle,
             tokens=sheet.parts if sheet.is_transaction else len(group.requests),
         )
 

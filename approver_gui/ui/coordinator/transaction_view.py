@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
 from approver_gui.flows.ceremony.ceremony import Ceremony, OutcomeUnknown, status_of
 from approver_gui.flows.ceremony.drive_copies import HandOverState
+from approver_gui.flows.ceremony.execution_steps import signable
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.flows.ceremony.transactions import UnsignedTransaction, comparison_digest
@@ -134,7 +135,7 @@ class TransactionView(LiveView):
             follows_request=slowest.review is not None,
         )
         self.bar.show_ceremony(slowest, is_acting=state.is_acting)
-        self.act.setEnabled(bool(status.ready) and not state.is_acting)
+        self.act.setEnabled(bool(signable(status)) and not state.is_acting)
         if any(ceremony.verified_rejections for ceremony in status.live):
             set_property(self.act, "role", "")
         self.show_around(state)

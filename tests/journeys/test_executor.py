@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Journeys through a real executor, in the coordinator's and the approvers' windows."""
+
+from collections.abc import Iterator
+
+import pytest
+
+from approver_gui.flows import receipt
+from approver_gui.flows.evidence.report import REHEARSAL
+from approver_gui.journal import Act
+from approver_gui.ui.approver.approve_dialogs import RejectDialog
+from approver_gui.ui.coordinator.certificate_dialogs import CreateRootDialog, PublishCrlDialog
+from tests.flows.executor.conftest import executor, make_executor
+from tests.flows.executor.harness import LABEL
+from tests.journeys.coordinator.conftest import approver
+from tests.journeys.test_review_first import Approver, ByDrive
+from tests.journeys.window_user import Effort, WindowUser
+from tests.payloads.real_life import SUPPLIERS, payments
+from tests.ui.coordinator.executor_stage import ExecutorStage
+from tests.ui.coordinator.test_certificates_page import Operator, choose_key
+from tests.ui.findings import told
+from tests.ui.onlooker import drop_on
+
+__all__ = ["approver", "executor", "make_executor"]
+
+DRIVE = ByDrive()
+
+
+class FormStage(ExecutorStage):
+    """A coordinator who connects by filling in the form."""
+
+    def log_in(self, name: str = ""):
+        user = WindowUser(self, effort := Effort(), by_keyboard=False)
+        user.click("Connect to a cluster")
+        user.click("Executor.*experimental")
+        user.type("Executor's destination", f"home={self.host.home}")
+        user.read("gives no isolation")
+        user.click("Connect$")
+        user.read("New operation")
+        assert not effort.passwords
+        return super().log_in()
+
+
+@pytest.fixture
+def coordinator(qtbot, tmp_path, executor, approver) -> Iterator[Operator]:
+    stage = FormStage(qtbot, tmp_path, executor)
+    coordinator = Operator(stage)
+    coordinator.people = [Approver(n, approver(n, stage.clock)) for n in ("user1", "user2")]
+    yield coordinator
+    stage.close()
+
+
+def review(coordinator: Operator) -> None:
+    coordinator.send_for_review(suppliers=payments(SUPPLIERS))
+    words = coordinator.view.phrase.words
+    for person in coordinator.people:
+        DRIVE.send(coordinator, person)
+        person.accept(words)
+        DRIVE.reply(person, coordinator)
+    coordinator.press(coordinator.view.act)
+
+
+def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, executor):
+    stage = coordinator.stage
+    assert stage.window.who.accessibleName() == "owner \u00b7 executor, no isolation"
+    assert "rehearsal" in stage.window.cluster.accessibleName()
+    assert stage.context.settings.connection == executor.via
+    review(coordinator)
+    words = coordinator.view.phrase.words
+    for person in coordinator.people:
+        DRIVE.send(coordinator, person)
+        person.confirm(words)
+        DRIVE.reply(person, coordinator)
+    coordinator.press(coordinator.view.act)
+    outcome = coordinator.page.outcome
+    assert outcome.headline.text() == "Signed and verified"
+
+    stage.choose(saved := stage.folder / "suppliers.receipt.json")
+    coordinator.press(outcome.receipt)
+    (kept,) = executor.folder.path.glob("*.receipt.json")
+    ours, theirs = (receipt.parse(path.read_bytes()) for path in (saved, kept))
+    assert ours.signature == theirs.signature
+
+    coordinator.press(outcome.report)
+    report = stage.controller.evidence.done.report.paper.toPlainText()
+    assert str(REHEARSAL) in report
+
+
+def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
+    review(coordinator)
+    first = coordinator.people[0]
+    DRIVE.send(coordinator, first)
+    first.press(first.page.confirmation.reject)
+    dialog = first.stage.dialog(RejectDialog)
+    dialog.reason.setText("The supplier has changed its account")
+    first.sign_in(dialog)
+    assert drop_on(coordinator.page, first.stage.stick)
+    coordinator.settle()
+    outcome = coordinator.page.outcome
+    assert (
+        outcome.headline.text() == "An approver rejected this operation. Nothing was executed."
+    )
+    assert "user1 rejected this operation: The supplier has changed" in told(outcome)
+    assert "ask the person who rejected the operation to approve it" in told(outcome)
+    assert coordinator.stage.executor_facts(Act.TOKEN_VOID, "reason") == ["rejected"]
+
+    coordinator.press(outcome.again)
+    assert "this token needs approval from user1" in told(coordinator.view)
+    assert not coordinator.view.act.isEnabled()
+
+
+def test_root_certificate_and_crl_are_signed(coordinator):
+    stage, page = coordinator.stage, coordinator.certificates()
+    (folder := stage.folder / "ca").mkdir()
+    stage.choose(folder)
+    coordinator.press(page.choose)
+    coordinator.press(page.create_root)
+    dialog = stage.dialog(CreateRootDialog)
+    choose_key(dialog, LABEL)
+    dialog.common_name.setText("Example Root")
+    coordinator.submit(dialog)
+    coordinator.approve_and_execute()
+    coordinator.press(coordinator.certificates().publish)
+    coordinator.submit(stage.dialog(PublishCrlDialog))
+    coordinator.approve_and_execute()
+    assert "CRL 1 is current" in told(coordinator.certificates().crl)
+    assert len(stage.executor_facts(Act.EXECUTION_DONE, "receipt")) == 2

@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Test driver for the coordinator's window with a real executor in a subprocess."""
+
+from pathlib import Path
+
+from pytestqt.qtbot import QtBot
+
+from approver_gui import dependencies
+from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.cluster_connection import Connection, parse
+from approver_gui.hsm.port import HsmSession
+from approver_gui.keys.roster import Roster, RosterUser
+from tests.flows.executor.harness import USERS, ExecutorHost, now
+from tests.hsm.approvers import key_of
+from tests.ui.coordinator.stage import CoordinatorStage
+
+
+class ExecutorStage(CoordinatorStage):
+    """A coordinator whose own roster has the approvers' keys, but no policy."""
+
+    def __init__(self, bot: QtBot, folder: Path, host: ExecutorHost) -> None:
+        super().__init__(bot, folder, with_roster=False, knows_clusters=True)
+        self.host, self.clock.now = host, now()
+
+    def _open_hsm(self, connection: Connection) -> HsmSession:
+        self.sessions.append(dependencies.open_hsm(connection))
+        return self.sessions[-1]
+
+    def log_in(self, name: str = "") -> LoggedIn:
+        """Connect as ``--connect`` does, unless a session is open, and save the roster."""
+        if not isinstance(self.context.state, LoggedIn):
+            self.controller.connecting.connect_to(parse(self.host.via))
+            self.settle()
+        members = tuple(RosterUser(u, "crypto-user", u, key_of(u).public) for u in USERS)
+        self.context.keeper.load()
+        self.context.keeper.save(Roster(members), {member.ident for member in members})
+        self.do(lambda flow: flow.reload_roster())
+        return self.state
+
+    def executor_facts(self, event: str, name: str) -> list[str]:
+        """Return one fact of each entry for an event in the executor's journal."""
+        return [entry.text(name) for entry in self.host.journal.find(event)]
