@@ -11,6 +11,8 @@ from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.cluster_connection import ViaExecutor, parse
 from approver_gui.journal import Act
 from approver_gui.keys.algorithms import KeyKind
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.tokens import rejection
 from approver_gui.ui.coordinator.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.cluster_page import DrillDialog
 from approver_gui.ui.coordinator.connect_page import EXECUTOR, ConnectionForm
@@ -18,7 +20,7 @@ from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SE
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.executor.conftest import make_executor
 from tests.flows.executor.harness import LABEL
-from tests.hsm.approvers import approved_sheet
+from tests.hsm.approvers import approved_sheet, key_of
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.coordinator.test_objections import REASON, rejected
 from tests.ui.findings import told
@@ -165,7 +167,7 @@ def test_rejected_file_of_a_batch_is_signed_only_after_the_same_person_approves(
     assert window.signed == ["a.txt", "b.txt"]
 
 
-def test_transaction_is_signed_and_its_addresses_are_marked_as_embedded(window):
+def test_rejected_transaction_is_signed_only_after_the_same_person_approves(window):
     pages, exported = window.controller, []
     form = pages.operation.transaction
     pages.operation.choose(form)
@@ -175,14 +177,37 @@ def test_transaction_is_signed_and_its_addresses_are_marked_as_embedded(window):
     form.network.list.choose("bitcoin")
     window.settle()
     window.press(pages.operation.ask)
+    view, outcome = pages.ceremony.transaction_view, pages.ceremony.transaction_outcome
+    window.add(rejected(window.state.live()[-1].token, "user3"))
+    assert "(E4)" in told(outcome)
+    window.press(outcome.again)
     window.approve("user1", "user2")
-    window.press(pages.ceremony.transaction_view.act)
-    assert pages.ceremony.transaction_outcome.save.isVisible()
+    assert (view.act.isEnabled(), view.missing.text()) == (False, "Approval needed from user3")
+    window.approve("user3")
+    window.press(view.act)
+    assert outcome.save.isVisible()
     assert window.signed == ["payment.psbt"] * 2
 
-    pages.operation.transaction_key_created.emit(key)
+
+def test_addresses_warn_about_an_embedded_cluster_behind_the_executor(window):
+    page = window.controller.operation
+    page.choose(page.transaction)
+    page.transaction_key_created.emit(page.transaction.key.names[0])
     window.settle()
-    assert "embedded" in told(window.dialog(AddressDialog))
+    assert "embedded cluster" in told(window.dialog(AddressDialog))
+
+
+def test_rejection_in_review_says_whose_approval_the_token_needs(window):
+    window.prepare("a.txt")
+    window.press(window.controller.operation.review)
+    page = window.controller.ceremony
+    request = page.requests.selected.requests[0].request
+    body = rejection.body_of(
+        rejection.Rejection(request.digest, "user3", REASON, window.clock())
+    )
+    signature = signature_over(key_of("user3"), rejection.signed_bytes(body))
+    window.add(("user3.rejected.json", rejection.dump(body, signature)))
+    assert "It needs approval from user3" in told(page.request_view)
 
 
 def test_logging_in_again_after_a_drill_or_a_lost_session_needs_no_password(window):
