@@ -219,10 +219,8 @@ class _MonitoredSession:
 
     def ask(self, request: "Request[A]") -> A:
         from approver_gui.hsm.port import command_of
-        from approver_gui.hsm.requests import LogIn
 
-        # The login to an executor has no user name, so it has no command line.
-        self._notify("login" if isinstance(request, LogIn) else command_of(request))
+        self._notify(command_of(request))
         try:
             return self._hsm.ask(request)
         finally:
