@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The user who last logged in to a cluster as its coordinator."""
 
-from itertools import zip_longest
+from collections.abc import Iterator
+from heapq import merge
 
 from approver_gui.flows.cluster_identity import CLUSTER, KnownCluster
 from approver_gui.hsm.answers import UserRef
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Act, Entry, Journal
 
 
 def last_login(journal: Journal, cluster: KnownCluster | None) -> UserRef | None:
@@ -14,21 +15,22 @@ def last_login(journal: Journal, cluster: KnownCluster | None) -> UserRef | None
     People also log in briefly during a set-up or to register a key. Those logins do not count.
     Returns None if there was no other login. Raises JournalError.
     """
-    cluster_ids = cluster.idents if cluster else {""}
-    entries = [
-        entry
-        for entry in journal.find(Act.SESSION_OPENED, Act.LOGGED_IN, Act.LOGGED_OUT)
-        if entry.text(CLUSTER) in cluster_ids
-    ]
-    last, is_awaited = None, False  # A session has one login, because logging out ends it.
-    for entry, following in zip_longest(entries, entries[1:]):
-        if entry.act == Act.SESSION_OPENED:
-            is_awaited = True
-        elif entry.act == Act.LOGGED_IN and is_awaited:
-            # Only the logout that ends a brief login names its user.
-            is_brief = (
-                following and following.act == Act.LOGGED_OUT and following.text("username")
-            )
-            if not is_brief:
-                last, is_awaited = UserRef(entry.text("username"), entry.text("role")), False
-    return last
+    login, is_brief = None, False
+    for entry in _session_entries(journal, cluster):
+        if entry.act == Act.SESSION_OPENED and login:
+            return login
+        if entry.act == Act.LOGGED_IN and not is_brief:
+            # Only a session's first login counts, because logging out ends the session.
+            login = UserRef(entry.text("username"), entry.text("role"))
+        # Only the logout that ends a brief login names its user.
+        is_brief = entry.act == Act.LOGGED_OUT and bool(entry.text("username"))
+    return None
+
+
+def _session_entries(journal: Journal, cluster: KnownCluster | None) -> Iterator[Entry]:
+    """Return the entries about a cluster's sessions and logins, latest first."""
+    acts = Act.SESSION_OPENED, Act.LOGGED_IN, Act.LOGGED_OUT
+    if cluster is None:
+        return (entry for entry in journal.find_latest_first(*acts) if not entry.text(CLUSTER))
+    by_id = [journal.find_latest_first(*acts, **{CLUSTER: name}) for name in cluster.idents]
+    return merge(*by_id, key=lambda entry: entry.number, reverse=True)

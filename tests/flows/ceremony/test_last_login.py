@@ -27,3 +27,16 @@ def test_last_login_ignores_other_clusters_and_brief_logins(tmp_path):
         register_key(cluster, "eve")
         journal.record(Act.LOGGED_OUT, cluster=cluster)
     assert (last("one"), last("two")) == (UserRef("ann", "admin"), UserRef("sam", "admin"))
+
+
+def test_last_login_is_the_first_of_the_latest_session_that_has_one(tmp_path):
+    journal = Journal(tmp_path / "journal.jsonl", lambda: NOW)
+    assert last_login(journal, None) is None
+    for usernames in (["ann"], ["sam", *["eve"] * 400], []):  # longer than one block
+        journal.record(Act.SESSION_OPENED)
+        for username in usernames:
+            journal.record(Act.LOGGED_IN, username=username, role="admin")
+    journal.record(Act.LOGGED_IN, cluster="other", username="bob", role="admin")
+
+    assert last_login(journal, None) == UserRef("sam", "admin")
+    assert [*journal.find_latest_first(Act.LOGGED_IN)] == [*journal.find(Act.LOGGED_IN)][::-1]
