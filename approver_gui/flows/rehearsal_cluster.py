@@ -7,7 +7,7 @@ programs that have a session but no home folder. They use a temporary journal an
 """
 
 import secrets
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -64,6 +64,7 @@ class RehearsalStep:
 PASSWORDS = "passwords.txt"  # stored next to the cluster file if the rehearsal is kept
 
 ADMIN = FIRST_ADMIN
+ADMINS = (ADMIN, "admin2")  # after ``RehearsalCluster.add_admin``
 # the first user owns the key and requests tokens; it is shared with the others
 USERS = ("user1", "user2", "user3")
 LABEL = "release-key"
@@ -86,6 +87,10 @@ def rehearsal_config(users: Sequence[str], kind: KeyKind = KeyKind.RSA_2048) -> 
         declined="One admin only: a rehearsal",
         key=replace(KEY, owner=users[0], share_with=tuple(users[1:]), kind=kind),
     )
+
+
+def role_of(username: str) -> Role:
+    return Role.ADMIN if username in ADMINS else Role.CRYPTO_USER
 
 
 @contextmanager
@@ -305,12 +310,31 @@ class RehearsalCluster:
         return self.setup.activate(self.passwords[ADMIN])
 
     def create_users(self) -> Facts:
-        admin = Login(ADMIN, Role.ADMIN, self.passwords[ADMIN])
         users = [(user, self.passwords[user.username]) for user in self._config.crypto_users]
-        return self.setup.create_users(admin, users)
+        return self.setup.create_users(self._login(ADMIN), users)
+
+    def add_admin(self) -> Facts:
+        """Create the second admin, whom :meth:`set_admin_quorum` needs."""
+        admin, password = UserConfig(ADMINS[1], Role.ADMIN), easy_secret()
+        self.passwords = {**self.passwords, admin.username: password}
+        users = (*self._config.users, admin)
+        self._config = replace(self._config, users=users, admin_quorum=NEEDED, declined="")
+        self.setup.save_wishes(self._config)
+        return self.setup.create_user(self._login(ADMIN), admin, password)
+
+    def set_admin_quorum(self, approve: Callable[[str, bytes], bytes]) -> Facts:
+        """Require both admins' approvals for the ``quorum`` and ``user`` services.
+
+        Both must have registered a key. ``approve`` takes an admin's name and a token file, and
+        returns the signed file.
+        """
+        self.setup.set_quorum_values(self._login(ADMIN))
+        change = self.setup.begin_user_value(self._login(ADMIN))
+        change.add([(name, approve(name, change.token_file)) for name in ADMINS])
+        return self.setup.finish_user_value()
 
     def register(self, username: str, sign: Signed) -> Facts:
-        """Register a crypto user's approval key. ``sign`` signs the registration token."""
+        """Register a user's approval key. ``sign`` signs the registration token."""
         opened = self.setup.begin_registration(self._login(username))
         public_pem, signed_file = sign(opened.token_file)
         return self.setup.finish_registration(signed_file, public_pem)
@@ -324,17 +348,24 @@ class RehearsalCluster:
         return self.setup.make_key(self._login(self._config.crypto_users[0].username))
 
     def _login(self, username: str) -> Login:
-        return Login(username, Role.CRYPTO_USER, self.passwords[username])
+        return Login(username, role_of(username), self.passwords[username])
 
-    def write_passwords(self, approvers: Mapping[str, Secret]) -> None:
-        """Write all passwords to a private file, for later use of this cluster."""
+    def write_passwords(
+        self, approvers: Mapping[str, Secret], locked: Collection[str] = ()
+    ) -> None:
+        """Write all passwords to a private file, for later use of this cluster.
+
+        The users in ``locked`` are omitted, because an executor has replaced their passwords.
+        """
+        valid = (item for item in self.passwords.items() if item[0] not in locked)
         rows = [
-            *((f"{name} at the cluster", secret) for name, secret in self.passwords.items()),
+            *((f"{name} at the cluster", secret) for name, secret in valid),
             (f"the issuing CA {AUTHORITY_NAME}", self.authority),
             *((f"the approver's key {name}", secret) for name, secret in approvers.items()),
         ]
         lines = [f"{whose}: {secret.reveal().decode()}" for whose, secret in rows]
         text = "\n".join([_PASSWORDS_OF, "", *lines, ""])
+        (self._folder / PASSWORDS).unlink(missing_ok=True)
         write_private_file(self._folder / PASSWORDS, text.encode())
 
     def connect(self) -> CloudhsmCli:

@@ -21,9 +21,8 @@ from approver_gui.flows.evidence.hsm_log import LogBesideJournal
 from approver_gui.flows.people.policy import PolicyChanging
 from approver_gui.flows.people.roster import read_roster
 from approver_gui.flows.receipt import verify
-from approver_gui.flows.rehearsal_cluster import NEEDED
+from approver_gui.flows.rehearsal_cluster import NEEDED, role_of
 from approver_gui.hsm.port import HsmSession
-from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import Roster
@@ -69,6 +68,8 @@ class RehearsalFiles:
     # key derivation cost for the issuing CA's passphrase
     cost: Argon2Parameters = STANDARD_COST
     kind: KeyKind = KeyKind.RSA_2048  # type of the HSM signing key
+    # creates a session with an executor; None for a rehearsal without one
+    open_executor: Callable[[Connection], HsmSession] | None = None
 
 
 # --- Approver ---
@@ -140,14 +141,15 @@ class ApproverDriver:
             raise StepFailedError(f"{stop.check_id}: {stop.words}")
         return opened
 
-    def approve(self) -> TokenSaved:
+    def approve(self, *, saves_requester: bool = False) -> TokenSaved:
         page = self.controller.approve
         page.review.approve.click()
         dialog = self._driver.dialog(self.window, ApproveDialog)
         dialog.username.setText(self.name)
-        dialog.role.setCurrentText(Role.CRYPTO_USER.value)
+        dialog.role.setCurrentText(role_of(self.name).value)
         dialog.reason.setText("Rehearsal")
         dialog.unseen.setChecked(True)
+        dialog.only_requester.setChecked(saves_requester)
         dialog.passphrase.setText(self._passphrase)
         dialog.primary.click()
         return self._driver.wait(lambda: of_kind(page.state, TokenSaved), "the signed file")
@@ -221,6 +223,13 @@ class CoordinatorDriver:
         page.way.show_connection(connection)
         page.connect_button.click()
         return self._wait_for(lambda: of_kind(self.context.state, Connected), "the session")
+
+    def connect_to_executor(self, connection: Connection) -> LoggedIn:
+        """Connect to an executor, which needs no login."""
+        page = self.controller.connecting
+        page.way.show_connection(connection)
+        page.connect_button.click()
+        return self._wait_for(lambda: of_kind(self.context.state, LoggedIn), "the executor")
 
     def log_in(self, username: str, password: Secret) -> LoggedIn:
         form = self.controller.connecting.login
