@@ -22,6 +22,7 @@ from bench.cluster import BenchCluster, measure, measure_log
 from bench.coins import measure_coins
 from bench.crl import measure_crl
 from bench.crowd import crowd
+from bench.executor import measure_executor
 from bench.figures import best_times, busy_cores, child, say
 from bench.inbox import measure_inbox
 from bench.journal import journals, write_journal
@@ -61,6 +62,7 @@ def main() -> int:
         "year": measure_year,
         "journal": journals,
         "cluster": measure,
+        "executor": measure_executor,
         "merging": _merging,
         "log": measure_log,
         "crowd": _crowd,
