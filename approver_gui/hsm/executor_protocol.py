@@ -7,8 +7,9 @@ The executor sends a :class:`Greeting`, and then answers each :class:`ExecutorRe
 
 import base64
 import json
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field, fields
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Annotated, Any
 
@@ -24,7 +25,7 @@ MAX_LINE_BYTES = 32 * 1024 * 1024  # including the line ending
 MAX_FILE_BYTES = 1024 * 1024  # for a token or a sheet
 MAX_PAYLOAD_BYTES = 16 * 1024 * 1024
 MAX_REJECTIONS, MAX_REJECTION_BYTES = 16, 64 * 1024
-_MAX_SEPARATORS = 64  # A valid request has at most 22. Millions would take seconds to parse.
+_MAX_SEPARATORS = 64  # A valid request has at most 21. Millions would take seconds to parse.
 
 QUERIES: Mapping[str, requests.AnyRequest] = {
     "hsms": requests.DescribeHsms(),
@@ -117,17 +118,30 @@ def encode_answer(ask: str, answer: object) -> bytes:
     return _line({"answer": records.write(ANSWERS[ask], answer)})
 
 
+@contextmanager
+def _reading() -> Iterator[None]:
+    """Report every fault in a line as a ValueError that can be shown."""
+    try:
+        yield
+    except RecursionError as error:  # Describing a nested value can also exceed the limit.
+        raise ValueError("nested too deeply") from error
+    except RecordError as error:
+        raise ValueError(str(error) if error.where else str(error.what)) from error
+
+
+@_reading()
 def read_request(untrusted: bytes) -> ExecutorRequest:
     """Parse a coordinator's line. Raises ValueError if it is invalid or too long."""
     if sum(map(untrusted.count, (b",", b"[", b"{"))) > _MAX_SEPARATORS:
         raise ValueError("too many values")
-    request = records.read(ExecutorRequest, _decode(untrusted))
-    given = {item.name for item in fields(request) if getattr(request, item.name) is not None}
-    if unknown := sorted(given - {"ask"} - _FIELDS.get(request.ask, set())):
+    message = _decode(untrusted)
+    request = records.read(ExecutorRequest, message)
+    if unknown := sorted(message.keys() - {"ask"} - _FIELDS.get(request.ask, set())):
         raise ValueError(f"this request has no field {unknown[0]}")
     return request
 
 
+@_reading()
 def read_response(ask: str | None, untrusted: bytes) -> object:
     """Parse the response to a request, or the greeting if ``ask`` is None.
 
@@ -152,10 +166,7 @@ def _decode(untrusted: bytes) -> dict[str, object]:
         raise ValueError("longer than 32 MiB")
     if not untrusted.endswith(b"\n"):
         raise ValueError("the line is incomplete")
-    try:
-        value = json.loads(untrusted.decode("ascii"), object_pairs_hook=_without_duplicates)
-    except RecursionError as error:
-        raise ValueError("nested too deeply") from error
+    value = json.loads(untrusted.decode("ascii"), object_pairs_hook=_without_duplicates)
     return exactly(dict, value)
 
 

@@ -32,7 +32,7 @@ from approver_gui.hsm.executor_protocol import ExecutorFailure, ExecutorRequest,
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act, error_facts
+from approver_gui.journal import Act, Fact, error_facts
 from approver_gui.text import say
 
 
@@ -55,11 +55,14 @@ def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None
 
     An error that ends the session is sent to the coordinator, and then raised.
     """
+    coordinator = coordinator.lower()  # as the names in a roster are
     try:
         _serve(folder, coordinator, ports)
     except ApproverError as error:
+        facts = _facts_of(error)
+        event = Act.EXECUTION_REFUSED if "check" in facts else Act.SESSION_LOST
         with suppress(JournalError):  # The error may be that the journal cannot be written.
-            _record_failure(folder, Act.SESSION_LOST, coordinator, error)
+            folder.journal.record(event, coordinator=coordinator, **facts)
         is_unknown = isinstance(error, HsmOutcomeUnknownError | UnexpectedAnswerError)
         kind = FailureKind.UNKNOWN if is_unknown else FailureKind.LOST
         text = f"{error.detail} {error.hint}"
@@ -96,16 +99,7 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
         while untrusted := ports.read_line(protocol.MAX_LINE_BYTES + 1):
             request = _parse(untrusted)
             with ports.uninterrupted():
-                try:
-                    response = protocol.encode_answer(
-                        request.ask, _answer(request, signer, hsm.ask)
-                    )
-                except (RefusedError, HsmRefusedError, TokenFileError) as error:
-                    if request.ask not in protocol.QUERIES:  # Clusters may lack some lists.
-                        _record_failure(folder, Act.EXECUTION_REFUSED, coordinator, error)
-                    why = error.why if isinstance(error, ExecutorRefusalError) else error.detail
-                    failure = ExecutorFailure(FailureKind.REFUSED, _code_of(error), str(why))
-                    response = protocol.encode(failure)
+                response = _respond(request, signer, hsm.ask)
             ports.send(response)
     folder.journal.record(Act.SESSION_CLOSED, coordinator=coordinator)
 
@@ -134,6 +128,18 @@ def _parse(untrusted: bytes) -> ExecutorRequest:
     except ValueError as error:
         why = say("The message is invalid: {problem}.").put(problem=error)
         raise ExecutorRefusalError("E1", why) from error
+
+
+def _respond(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> bytes:
+    """Return the line with a request's answer, or record and return its refusal."""
+    signer.subject = {}
+    try:
+        return protocol.encode_answer(request.ask, _answer(request, signer, ask))
+    except (RefusedError, HsmRefusedError, TokenFileError) as error:
+        if request.ask not in protocol.QUERIES:  # Clusters may lack some lists.
+            signer.record(Act.EXECUTION_REFUSED, **_facts_of(error))
+        why = error.why if isinstance(error, ExecutorRefusalError) else error.detail
+        return protocol.encode(ExecutorFailure(FailureKind.REFUSED, _code_of(error), str(why)))
 
 
 def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> object:
@@ -171,10 +177,8 @@ def _code_of(error: ApproverError) -> str:
     return str(error.code) if isinstance(error, HsmRefusedError) else ""
 
 
-def _record_failure(
-    folder: ExecutorFolder, event: Act, coordinator: str, error: ApproverError
-) -> None:
+def _facts_of(error: ApproverError) -> dict[str, Fact]:
     facts = error_facts(error)
     if isinstance(error, ExecutorRefusalError):
-        event, facts["check"] = Act.EXECUTION_REFUSED, error.check_id
-    folder.journal.record(event, coordinator=coordinator, **facts)
+        facts["check"] = error.check_id
+    return facts

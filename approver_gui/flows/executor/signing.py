@@ -21,6 +21,7 @@ from approver_gui.errors import (
     HsmOutcomeUnknownError,
     HsmRefusedError,
     JournalError,
+    RefusedError,
     TokenFileError,
     UnexpectedAnswerError,
 )
@@ -35,6 +36,7 @@ from approver_gui.flows.ceremony.record import ID_DIGITS, index_of
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, is_signed_by
 from approver_gui.flows.ceremony.transactions import padded_signature, transaction_operations
 from approver_gui.flows.ceremony.via_executor import can_omit_payload
+from approver_gui.flows.cluster_identity import unique_serials
 from approver_gui.flows.cluster_state import (
     CanAsk,
     ClusterState,
@@ -68,6 +70,7 @@ from approver_gui.tokens.sheet import (
     SheetCluster,
     SheetKey,
     SignedOperationRequest,
+    impossible_signing,
 )
 
 _USAGE = Service.KEY_USAGE
@@ -100,6 +103,7 @@ class ExecutorSigner:
         warn: Callable[[ApproverError], None],
     ) -> None:
         self.state = state
+        self.subject: dict[str, Fact] = {}  # identifies the current request's token, if known
         self._folder, self._ask, self._clock, self._warn = folder, ask, clock, warn
         self._username, self._coordinator = username, coordinator
         self._issued: dict[bytes, IssuedToken] = {}  # by token digest
@@ -107,23 +111,25 @@ class ExecutorSigner:
     def issue(self, name: KeyName) -> bytes:
         """Request a token for a key, and return the token file."""
         key = self._protected_key(name)
+        self._pinned_roster()  # Approvals for the token would be wasted if this fails.
         name = KeyName(key.reference, key.label)
         public_pem = collecting.export_public_key(self._ask, name, self.state)
-        ceremony = self._record(Act.TOKEN_ASKED, **name.facts()).seal[:ID_DIGITS]
+        ceremony = self.record(Act.TOKEN_ASKED, **name.facts()).seal[:ID_DIGITS]
+        self.subject = {"ceremony": ceremony, **name.facts()}
         original = self._ask(GenerateToken(_USAGE, name.filter()))
         token = codec.parse(original)
         if not isinstance(token, ServiceToken):
             raise ExecutorRefusalError("E3", say("The token is not for the requested service."))
-        facts = {"ceremony": ceremony, "token": token.digest.hex(), **name.facts()}
-        self._record(Act.TOKEN_ISSUED, **facts)
+        self.record(Act.TOKEN_ISSUED, token=token.digest.hex())
         self._issued[token.digest] = IssuedToken(ceremony, token, name, public_pem)
         return original
 
     def sign(self, request: ExecutorRequest) -> Signature:
         """Run all checks on a ``sign`` request, and then sign once."""
         issued, signed_token = self._own_token(request.token)
-        key = self._protected_key(issued.key)
-        roster = roster_with_cluster(self._folder.keeper.load(), self.state)
+        self.subject = {"ceremony": issued.ceremony, "token": issued.token.digest.hex()}
+        self.subject |= issued.key.facts()
+        key, roster = self._protected_key(issued.key), self._pinned_roster()
         self._refuse_rejections(issued, request, roster)
         file, tally = self._require_quorum(issued, signed_token, request.sheet, key, roster)
         self._require_matching_sheet(issued, file.sheet, key)
@@ -147,6 +153,17 @@ class ExecutorSigner:
             raise ExecutorRefusalError("E2", fault)
         return key
 
+    def _pinned_roster(self) -> Roster:
+        """Load the pinned roster, unless an older copy has replaced it (E2)."""
+        try:
+            roster = self._folder.keeper.load()
+        except RefusedError as error:
+            raise ExecutorRefusalError("E2", error.detail) from error
+        if not roster.steps:  # Only a numbered policy can be compared with the journal.
+            why = say("The executor's roster is missing, or its policy has no number.")
+            raise ExecutorRefusalError("E2", why)
+        return roster
+
     def _own_token(self, untrusted: bytes | None) -> tuple[IssuedToken, ServiceToken]:
         with suppress(TokenFileError):
             token = codec.parse(untrusted or b"")
@@ -164,11 +181,10 @@ class ExecutorSigner:
         except TokenFileError as error:
             why = say("A rejection cannot be read. {why}").put(why=error.detail)
             raise ExecutorRefusalError("E1", why) from error
-        users = roster.signers(_USAGE)
+        users = roster.members
         verified = [file for file in files if any(is_signed_by(user, file) for user in users)]
         if not verified:
             return
-        del self._issued[issued.token.digest]
         with suppress(TokenFileError):  # Without a sheet, the operation is unknown.
             sheet = parse_operation(request.sheet or b"")
             if sheet.sheet.token == issued.token.digest:
@@ -183,24 +199,19 @@ class ExecutorSigner:
         signed_token: ServiceToken,
         untrusted: bytes | None,
         key: Key,
-        roster: Roster,
+        pinned: Roster,
     ) -> tuple[SignedOperationRequest, approval_count.ApprovalCount]:
         """Return the sheet and the count, if enough approvals cover it and the token (E5)."""
         try:
             file = parse_operation(untrusted or b"")
         except TokenFileError as error:
             raise ExecutorRefusalError("E5", say("There is no readable sheet.")) from error
+        roster = roster_with_cluster(pinned, self.state)
         policy = collecting.effective_policy(
             max(key.use_quorum, file.sheet.needed), replace(roster.policy, requires_sheet=True)
         )
-        voters = roster.voters(_USAGE, key.reference)
-        if policy.excludes_requester:
-            persons = {voter.person for voter in voters if voter.name == self._coordinator}
-            voters = tuple(
-                voter
-                for voter in voters
-                if voter.name != self._coordinator and voter.person not in persons - {None}
-            )
+        excluded = _names_of(self._coordinator, pinned) if policy.excludes_requester else set()
+        voters = [v for v in roster.voters(_USAGE, key.reference) if v.name not in excluded]
         file, sheet_count = sheets.count_sheets(file, [("sheet", file)], roster.signers(_USAGE))
         files = [("token", signed_token)]
         tally = approval_count.count(
@@ -213,7 +224,7 @@ class ExecutorSigner:
         )
         why = why.put(counted=len(tally.votes), needed=tally.needed)
         cause = next((f.words for f in tally.findings if f.verdict is not Verdict.GOOD), None)
-        if len(voters) < len(roster.voters(_USAGE, key.reference)):
+        if any(entry.username.lower() in excluded for entry in signed_token.approvals):
             cause = say("The policy does not allow the coordinator {name} to approve.")
             cause = cause.put(name=self._coordinator)
         raise ExecutorRefusalError("E5", _JOINED.put(first=why, second=cause) if cause else why)
@@ -223,12 +234,12 @@ class ExecutorSigner:
     ) -> None:
         """Refuse a sheet for another token, key or cluster (E6)."""
         fingerprint = hashlib.sha256(public_der(issued.public_pem)).digest()
-        serials = {hsm.serial_number.strip() for hsm in self.state.hsms}
+        serials = unique_serials(self.state.hsms)
         if sheet.token != issued.token.digest or sheet.requester.lower() != self._username:
             raise ExecutorRefusalError("E6", say("The sheet is for another token."))
         if sheet.key != SheetKey(issued.key.short, key.label, fingerprint):
             raise ExecutorRefusalError("E6", say("The sheet names another key."))
-        if serials.isdisjoint(sheet.cluster.hsms):
+        if (serials or sheet.cluster.hsms) and serials.isdisjoint(sheet.cluster.hsms):
             raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
 
     def _refuse_earlier_rejections(
@@ -244,18 +255,17 @@ class ExecutorSigner:
         """
         content = content_digest(_without_local_names(file).sheet)
         approvers = tuple(entry.username for entry in approval.approvals)
-        self._record(
-            Act.FILES_ADDED, ceremony=issued.ceremony, content=content, approvers=approvers
-        )
+        self._folder.journal.require_intact()  # The record would omit a damaged entry.
+        self.record(Act.FILES_ADDED, content=content, approvers=approvers)
         standing = index_of(self._folder.journal).record(content).standing(issued.ceremony)
-        pinned = {user.username for user in roster.signers(_USAGE) if user.key}
+        pinned = {user.username for user in roster.members if user.key}
         if names := [entry.username for entry in standing if entry.username.lower() in pinned]:
-            del self._issued[issued.token.digest]
             raise self._rejected(issued, names)
 
     def _rejected(self, issued: IssuedToken, names: Sequence[str]) -> ExecutorRefusalError:
-        facts = {"ceremony": issued.ceremony, "token": issued.token.digest.hex()}
-        self._record(Act.TOKEN_VOID, reason=VoidReason.REJECTED.value, **facts)
+        """Discard a rejected token, and return the error to raise."""
+        del self._issued[issued.token.digest]
+        self.record(Act.TOKEN_VOID, reason=VoidReason.REJECTED.value)
         why = say("The operation was rejected by {names}.")
         return ExecutorRefusalError("E4", why.put(names=tuple(dict.fromkeys(names))))
 
@@ -269,10 +279,9 @@ class ExecutorSigner:
         operation: SignPayload,
     ) -> Signature:
         digest, payload = issued.token.digest, operation.payload
-        facts: dict[str, Fact] = {"ceremony": issued.ceremony, "token": digest.hex()}
-        facts |= {"file": payload.name, "sha256": payload.sha256.hex(), **issued.key.facts()}
+        facts: dict[str, Fact] = {"file": payload.name, "sha256": payload.sha256.hex()}
         approvers = tuple(entry.username for entry in approval.approvals)
-        self._record(Act.EXECUTION_BEGUN, approvers=approvers, **facts)
+        self.record(Act.EXECUTION_BEGUN, approvers=approvers, **facts)
         del self._issued[digest]
         try:
             answer = self._ask(operation.request(codec.dump(approval)))
@@ -281,7 +290,7 @@ class ExecutorSigner:
             raise
         except (HsmOutcomeUnknownError, UnexpectedAnswerError) as error:
             with suppress(JournalError):  # It would be reported as "nothing was signed".
-                self._record(Act.EXECUTION_UNKNOWN, **facts, **error_facts(error))
+                self.record(Act.EXECUTION_UNKNOWN, **facts, **error_facts(error))
             raise
         if not isinstance(answer, Signature):
             raise TypeError("a sign request returns a signature")
@@ -302,12 +311,14 @@ class ExecutorSigner:
             event = (
                 Act.EXECUTION_DONE if isinstance(stage, Executed) else Act.EXECUTION_UNPROVEN
             )
-            self._record(event, made_sha256=hashlib.sha256(signature).hexdigest(), **facts)
+            self.record(event, made_sha256=hashlib.sha256(signature).hexdigest(), **facts)
         except JournalError as error:
             self._warn(error)
         return answer
 
-    def _record(self, event: Act, **facts: Fact) -> Entry:
+    def record(self, event: Act, **facts: Fact) -> Entry:
+        """Add a journal entry about the current request."""
+        facts |= self.subject
         return self._folder.journal.record(event, coordinator=self._coordinator, **facts)
 
 
@@ -324,6 +335,13 @@ def key_fault(key: Key, locked: frozenset[str]) -> Sentence | None:
         why = say("These users of {key} are not locked, so they can request tokens: {names}.")
         return why.put(key=name, names=unlocked)
     return None
+
+
+def _names_of(username: str, roster: Roster) -> set[str]:
+    """Return a user's name, and the names of the same person's other users."""
+    voters = roster.voters(_USAGE, None)
+    person = next((voter.person for voter in voters if voter.name == username), None)
+    return {username, *(voter.name for voter in voters if person and voter.person == person)}
 
 
 def _without_local_names(file: SignedOperationRequest) -> SignedOperationRequest:
@@ -344,6 +362,8 @@ def _approved_operation(
     approved = sheet.payload
     if approved is None:
         raise ExecutorRefusalError("E6", say("The sheet does not describe a signature."))
+    if problem := impossible_signing(sheet):
+        raise ExecutorRefusalError("E6", problem)
     source = FileSource(approved.name, approved.size, approved.sha256)
     if untrusted is not None:
         source = of_bytes(approved.name, untrusted)
@@ -356,6 +376,8 @@ def _approved_operation(
         sheets.require_as_approved(operation, file)
     except (ApproverError, ValueError, IndexError) as error:
         why = say("The operation in the sheet is not possible with this payload and key.")
+        if isinstance(error, ApproverError):
+            why = _JOINED.put(first=why, second=error.detail)
         raise ExecutorRefusalError("E6", why) from error
     return operation
 
