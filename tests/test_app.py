@@ -60,6 +60,11 @@ def console(tmp_path):
     return Console(tmp_path / "home")
 
 
+def executor_modules(loaded):
+    names = (name for name in loaded if name.startswith("approver_gui."))
+    return [name for name in names if "executor" in name or name.endswith(".serve_command")]
+
+
 def python(source, *argv, home, **environ):
     return subprocess.run(
         [sys.executable, "-c", source, *map(str, argv)],
@@ -96,7 +101,8 @@ def test_command_imports_only_the_modules_it_needs(tmp_path, argv, absent):
     argv = [tmp_path / "c" if argument == "c" else argument for argument in argv]
     done = python(_LOADED, "", *argv, home=tmp_path)
     assert done.returncode == ExitCode.DONE
-    assert absent & {*json.loads(done.stderr.splitlines()[-1])} == set()
+    loaded = {*json.loads(done.stderr.splitlines()[-1])}
+    assert (absent & loaded, executor_modules(loaded)) == (set(), [])
 
 
 def test_qt_and_coordinator_modules_are_imported_lazily(tmp_path):
@@ -108,6 +114,7 @@ def test_qt_and_coordinator_modules_are_imported_lazily(tmp_path):
     unwanted = {"approver_gui.flows.ceremony.coordinator", "approver_gui.ui.coordinator"}
     unwanted |= {"socket", "ssl", *COORDINATOR_MODULES}
     assert unwanted & {*json.loads(window.stdout)} == set()
+    assert executor_modules(json.loads(window.stdout)) == []
 
 
 @pytest.mark.linux_only("the coordinator requires Linux")

@@ -36,6 +36,7 @@ from tooling.processes import ROOT
 _APPROVING, _CEREMONY = "flows/approving/test_", "flows/ceremony/test_"
 _RECEIPTS = ("flows/evidence/test_receipt*", f"{_APPROVING}*receipt*", "test_verify")
 _TRANSACTIONS = ("coins/test_*", f"{_APPROVING}transaction_checks")
+_EXECUTOR = ("flows/executor/test_s*", "flows/executor/test_rejections")
 TARGETS: Mapping[str, tuple[str, ...]] = {
     "signing/*": ("signing/test_*",),
     "tokens/approval_count": ("tokens/test_*", f"{_CEREMONY}sheets", *_RECEIPTS),
@@ -48,6 +49,11 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "flows/approving/record": (f"{_APPROVING}record*", f"{_APPROVING}*receipt*"),
     "flows/ceremony/record": (f"{_CEREMONY}record*",),
     "flows/approving/transaction_checks": (f"{_APPROVING}transaction_*",),
+    "flows/executor/signing": _EXECUTOR,
+    "flows/executor/serving": _EXECUTOR,
+    "flows/executor/folder": (*_EXECUTOR, "flows/executor/test_installation"),
+    "flows/ceremony/via_executor": (f"{_CEREMONY}via_executor",),
+    "hsm/executor_protocol": ("hsm/test_executor_protocol", "flows/executor/test_serving"),
     "coins/bitcoin": _TRANSACTIONS,
     "coins/bitcoin_signing": _TRANSACTIONS,
     "coins/ethereum": _TRANSACTIONS,

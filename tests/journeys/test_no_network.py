@@ -17,6 +17,7 @@ import pytest
 
 from tests.headless.console import ROOT, SAMPLE, bare_environment
 from tests.keys.stand_ins import PASSPHRASE
+from tests.test_app import executor_modules
 
 OPENED = re.compile(rb"socket(?:pair)?\(([A-Z0-9_]+)")
 LOCAL = {b"AF_UNIX", b"AF_LOCAL"}
@@ -147,3 +148,4 @@ def test_application_opens_no_internet_socket_and_imports_no_network_module(tmp_
     modules = [set(json.loads(line)) for line in loaded.read_text().splitlines()]
     assert len(modules) == len(journey.steps)
     assert journey.unwanted & set.union(*modules) == set()
+    assert executor_modules(set.union(*modules)) == []

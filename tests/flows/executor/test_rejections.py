@@ -1,0 +1,210 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the executor's check E4 and its record of rejections."""
+
+from contextlib import closing
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.hsm.executor_protocol import FailureKind
+from approver_gui.journal import Act
+from approver_gui.tokens.sheet import SheetCluster
+from tests.flows.executor.served import (
+    CLUSTER,
+    OTHER_PAYLOAD,
+    QUORUM,
+    ServedExecutor,
+)
+from tests.hsm.approvers import approved, approved_sheet
+
+pytestmark = pytest.mark.linux_only("the executor requires Linux")
+
+
+@pytest.fixture
+def host(tmp_path):
+    with closing(ServedExecutor(tmp_path)) as host:
+        yield host
+
+
+@pytest.fixture
+def session(host):
+    return host.connect()
+
+
+def reject(session, *names):
+    """Deliver rejections of a new token without approvals, and return its proposal."""
+    proposal = session.propose()
+    files = {"token": proposal.token, "sheet": approved_sheet(proposal.sheet)}
+    rejections = tuple(map(proposal.rejection, names))
+    session.refusal("E4", proposal.approved(rejections=rejections, **files))
+    return proposal
+
+
+def test_rejection_discards_approved_token_and_is_recorded(host, session):
+    proposal = session.propose()
+    request = proposal.approved(rejections=(proposal.rejection("user3"),) * 2)
+
+    assert session.refusal("E4", request) == "The operation was rejected by user3."
+
+    added, void, refusal = host.entries()[-3:]
+    assert (added.act, added.text("username")) == (Act.REJECTION_ADDED, "user3")
+    assert host.acts().count(Act.REJECTION_ADDED) == 1
+    assert (void.act, void.text("reason")) == (Act.TOKEN_VOID, "rejected")
+    assert {e.text("token") for e in (added, void, refusal)} == {
+        proposal.sheet.sheet.token.hex()
+    }
+    session.refusal("E3", proposal.approved())
+
+
+def test_rejection_applies_to_new_token_which_is_discarded(session):
+    reject(session, "user3")
+    proposal = session.propose()
+    assert "rejected by user3." in session.refusal("E4", proposal.approved())
+    session.refusal("E3", proposal.approved("user1", "user3"))
+
+
+def test_rejection_applies_to_new_connection(host, session):
+    reject(session, "user3")
+    session.close()
+    later = host.connect()
+    later.refusal("E4", later.propose().approved())
+
+
+def test_rejection_applies_to_open_session_of_coordinator_with_other_names(host, session):
+    other = host.connect("dave")
+    proposal = other.propose()
+    other.sign(other.propose().approved())
+    reject(session, "user3")
+    renamed = proposal.with_sheet(
+        cluster=SheetCluster("Prod", "another-id", CLUSTER.hsms[:1]),
+        payload=replace(proposal.sheet.sheet.payload, name="other.json"),
+        requester="OWNER",
+        requester_role="operator",
+        reason="Another reason",
+    )
+    other.refusal("E4", renamed.approved())
+
+
+def test_rejection_applies_after_key_is_renamed(host, session):
+    reject(session, "user3")
+    proposal = session.propose()
+    host.change_key(label="renamed")
+    key = replace(proposal.sheet.sheet.key, label="renamed")
+    session.refusal("E4", proposal.with_sheet(key=key).approved())
+
+
+def test_rejection_does_not_affect_other_payload_or_key(host):
+    host.generate("other-key")
+    session = host.connect()
+    reject(session, "user3")
+    session.sign(session.propose(OTHER_PAYLOAD).approved())
+    session.sign(session.propose(label="other-key").approved())
+
+
+def test_rejection_ends_when_its_user_approves_later_token_with_its_sheet(host, session):
+    reject(session, "user3")
+    session.sign(session.propose().approved("user1", "user3"))
+    later = host.connect()
+    later.sign(later.propose().approved())
+
+
+def test_each_rejection_must_end(session):
+    reject(session, "user3", "carol")
+    assert "by user3, carol." in session.refusal("E4", session.propose().approved())
+    assert "by carol." in session.refusal("E4", session.propose().approved("user1", "user3"))
+    session.sign(session.propose().approved("user1", "carol"))
+
+
+def test_rejection_does_not_end_with_approval_of_earlier_token(session):
+    earlier = session.propose().approved("user1", "user3")
+    reject(session, "user3")
+    session.refusal("E4", earlier)
+    session.refusal("E4", session.propose().approved())
+
+
+@pytest.mark.parametrize("covered", ["token", "sheet"])
+def test_rejection_does_not_end_with_approval_of_only_token_or_sheet(session, covered):
+    reject(session, "user3")
+    proposal = session.propose()
+    files = {
+        "token": approved(proposal.token, *QUORUM, "user3"),
+        "sheet": approved_sheet(proposal.sheet, *QUORUM, "user3"),
+    }
+    session.refusal("E4", proposal.approved(**{covered: files[covered]}))
+
+
+def test_rejection_does_not_end_with_approval_of_another_payload(session):
+    reject(session, "user3")
+    session.sign(session.propose(OTHER_PAYLOAD).approved("user1", "user3"))
+    session.refusal("E4", session.propose().approved())
+
+
+def test_rejection_does_not_end_with_approval_by_another_user_of_the_person(session):
+    reject(session, "carol")
+    session.refusal("E4", session.propose().approved("user1", "carol2"))
+
+
+def test_rejection_ends_when_its_user_leaves_the_pinned_roster(host, session):
+    reject(session, "user3")
+    others = tuple(user for user in host.roster.members if user.username != "user3")
+    host.write_roster(replace(host.roster, members=others))
+    session.sign(session.propose().approved())
+
+
+def test_rejection_applies_although_its_user_was_deleted_from_the_cluster(host, session):
+    host.delete_user("user3")
+    reject(session, "user3")
+    session.refusal("E4", session.propose().approved())
+
+
+def test_rejection_applies_however_its_user_name_is_capitalised(session):
+    proposal = session.propose()
+    rejections = (proposal.rejection("User3", signer="user3"),)
+    session.refusal("E4", proposal.approved(rejections=rejections))
+    session.refusal("E4", session.propose().approved())
+
+
+@pytest.mark.parametrize(("name", "signer"), [("user3", "user1"), ("outsider", "outsider")])
+def test_forged_rejection_has_no_effect(host, session, name, signer):
+    proposal = session.propose()
+    session.sign(proposal.approved(rejections=(proposal.rejection(name, signer),)))
+    session.sign(session.propose().approved())
+    assert Act.REJECTION_ADDED not in host.acts()
+
+
+def test_forged_rejections_do_not_hide_a_real_one(session):
+    proposal = session.propose()
+    rejections = (*[proposal.rejection("carol", "outsider")] * 15, proposal.rejection("user3"))
+    assert session.refusal("E4", proposal.approved(rejections=rejections)).endswith("by user3.")
+
+
+def test_unreadable_rejection_is_refused_and_token_stays_usable(session):
+    proposal = session.propose()
+    why = session.refusal("E1", proposal.approved(rejections=(b"{}",)))
+    assert why.startswith("A rejection cannot be read. Cannot read")
+    session.sign(proposal.approved())
+
+
+@pytest.mark.parametrize("has_sheet", [False, True])
+def test_rejection_without_its_tokens_sheet_discards_only_that_token(session, has_sheet):
+    other, proposal = session.propose(OTHER_PAYLOAD), session.propose()
+    sheet = other.approved().sheet if has_sheet else None
+    rejections = (proposal.rejection("user3"),)
+    session.refusal("E4", proposal.approved(sheet=sheet, rejections=rejections))
+    session.refusal("E3", proposal.approved())
+    session.sign(other.approved())
+
+
+def test_rejection_of_expired_token_is_recorded(host, session):
+    proposal = session.propose()
+    host.cluster.pass_time(3600)
+    session.refusal("E4", proposal.approved(rejections=(proposal.rejection("user3"),)))
+    session.refusal("E4", session.propose().approved())
+
+
+def test_rejection_that_cannot_be_recorded_ends_the_session(session):
+    proposal = session.propose()
+    session.journal.fails_at = (Act.REJECTION_ADDED,)
+    failure = session.ask(proposal.approved(rejections=(proposal.rejection("user3"),)))
+    assert failure.kind is FailureKind.LOST
+    assert session.has_ended()

@@ -1,0 +1,287 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for reading and writing the executor's messages."""
+
+import base64
+import json
+import sys
+from contextlib import suppress
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from approver_gui.hsm import answers
+from approver_gui.hsm.executor_protocol import (
+    ANSWERS,
+    NO_OVERRIDE,
+    ON_THE_HOST,
+    ExecutorFailure,
+    ExecutorRequest,
+    FailureKind,
+    Greeting,
+    encode,
+    encode_answer,
+    executor_refusal,
+    read_request,
+    read_response,
+)
+from approver_gui.hsm.refusals import Refusal
+from approver_gui.text import say
+from tests.flows.cluster_harness import a_key
+
+KIB, MIB = 1024, 1024 * 1024
+GREETING = {"format": "approver-gui/executor/1", "username": "owner", "is_embedded": False}
+FAILURE = {"kind": "refused", "code": "E5", "text": "Too few."}
+SAMPLE_ANSWERS = {
+    "hsms": (answers.HsmInfo("Marvell", "LS2", "HSM-1", "2"),),
+    "users": (answers.User("user1", "crypto-user", None, False, ("token-sign",), "full"),),
+    "quorum-values": (("user", 2),),
+    "timeouts": answers.Timeouts(600, 600),
+    "tokens": (answers.LiveToken("owner", "key-usage", None, 0, 5, "full", "0x220d", 2),),
+    "keys": answers.KeyPage((a_key("Schl\xfcssel", attributes=(("id", '"0x"'),)),), 1),
+    "public-key": b"-----BEGIN PUBLIC KEY-----\n",
+    "token": b"{}",
+    "sign": answers.Signature("0x220d", b"\0\xff"),
+}
+SAMPLE_REQUESTS = (
+    *({"ask": ask} for ask in ANSWERS),
+    *({"ask": ask, "key": "0x220d"} for ask in ("keys", "public-key", "token")),
+    {
+        "ask": "sign",
+        "token": "YQ==",
+        "sheet": "YmI=",
+        "payload": "Y2Nj",
+        "rejections": ["ZA=="],
+    },
+)
+
+
+def line(value) -> bytes:
+    return json.dumps(value).encode() + b"\n"
+
+
+def zeros(size: int) -> str:
+    return base64.b64encode(bytes(size)).decode()
+
+
+@pytest.mark.parametrize("message", SAMPLE_REQUESTS, ids=",".join)
+def test_request_is_written_as_it_was_read(message):
+    assert encode(read_request(line(message))) == line(message)
+
+
+def test_binary_fields_are_base64_and_are_not_shown():
+    request = read_request(line(SAMPLE_REQUESTS[-1]))
+    assert request == ExecutorRequest("sign", None, b"a", b"bb", b"ccc", (b"d",))
+    assert repr(request) == "ExecutorRequest(ask='sign', key=None)"
+
+
+def test_greeting_and_failure_have_the_documented_form():
+    greeting = Greeting("approver-gui/executor/1", "owner", is_embedded=False)
+    failure = ExecutorFailure(FailureKind.REFUSED, "E5", "Too few.")
+    assert (encode(greeting), encode(failure)) == (line(GREETING), line({"error": FAILURE}))
+    assert read_response(None, line(GREETING)) == greeting
+    assert read_response(None, encode(failure)) == read_response("sign", encode(failure))
+    assert list(FailureKind) == ["refused", "lost", "unknown"]
+
+
+@pytest.mark.parametrize("ask", ANSWERS)
+def test_answer_is_read_as_it_was_written(ask):
+    written = encode_answer(ask, SAMPLE_ANSWERS[ask])
+    assert (written.isascii(), written.count(b"\n")) == (True, 1)
+    assert read_response(ask, written) == SAMPLE_ANSWERS[ask]
+
+
+@pytest.mark.parametrize(
+    ("name", "limit"),
+    [("token", MIB), ("sheet", MIB), ("payload", 16 * MIB), ("rejections", 64 * KIB)],
+)
+def test_file_is_accepted_up_to_its_limit(name, limit):
+    def read(size):
+        value = [zeros(size)] if name == "rejections" else zeros(size)
+        return getattr(read_request(line({"ask": "sign", name: value})), name)
+
+    assert read(limit) in (bytes(limit), (bytes(limit),))
+    for excess in (1, 2):  # The padding differs.
+        with pytest.raises(ValueError, match=f"{name}.*at most {limit} bytes"):
+            read(limit + excess)
+
+
+def test_at_most_16_rejections_are_accepted():
+    message = SAMPLE_REQUESTS[-1]
+    assert read_request(line(message | {"rejections": [""] * 16})).rejections == (b"",) * 16
+    with pytest.raises(ValueError, match="at most 16 items"):
+        read_request(line(message | {"rejections": [""] * 17}))
+
+
+def test_line_is_accepted_up_to_32_mib():
+    longest = line({"ask": "hsms"}).rjust(32 * MIB)
+    assert read_request(longest) == ExecutorRequest("hsms")
+    for read in (read_request, lambda untrusted: read_response("token", untrusted)):
+        with pytest.raises(ValueError, match=r"^longer than 32 MiB$"):
+            read(b" " + longest)
+
+
+@pytest.mark.parametrize("key", ["0x0", "0x" + "aF" * 8])
+def test_key_reference_has_up_to_16_digits(key):
+    assert read_request(line({"ask": "token", "key": key})).key == key
+
+
+@pytest.mark.parametrize(
+    "key", ["0x", "0x" + "0" * 17, "220d", "0X1", "0x1\n", " 0x1", "0x1;ls", "0x\u0661", 1, []]
+)
+def test_invalid_key_reference_is_refused(key):
+    with pytest.raises(ValueError, match=r"^key: "):
+        read_request(line({"ask": "token", "key": key}))
+
+
+INVALID_REQUESTS = {
+    b"": "^the line is incomplete$",
+    b'{"ask": "hsms"}': "^the line is incomplete$",
+    b"\n": "Expecting value",
+    b'{"ask": "hsms"}{"ask": "hsms"}\n': "Extra data",
+    b'["hsms"]\n': "^expected a JSON object$",
+    b"{}\n": "^the field ask is missing$",
+    b'{"ask": null}\n': "^ask: ",
+    b'{"ask": "%s"}\n' % (b"a" * 33): "at most 32 characters",
+    b'{"ask": "hsms", "Ask": "hsms"}\n': "^the field Ask is unknown$",
+    b'{"ask": "sign", "digest": "YQ=="}\n': "^the field digest is unknown$",
+    b'{"ask": "hsms", "ask": "hsms"}\n': "^a field appears twice$",
+    b'{"ask": "sign", "token": "", "\\u0074oken": ""}\n': "^a field appears twice$",
+    b'{"ask": "sign", "key": "0x1"}\n': "^this request has no field key$",
+    b'{"ask": "users", "key": null}\n': "^this request has no field key$",
+    b'{"ask": "other", "key": "0x1"}\n': "^this request has no field key$",
+    b'{"ask": "token", "key": "0x1", "payload": ""}\n': "has no field payload$",
+    b'{"ask": "sign", "token": "YQ"}\n': "padding",
+    b'{"ask": "sign", "token": "Y Q=="}\n': "base64",
+    b'{"ask": "sign", "token": "\\u00e4AAA"}\n': "ASCII",
+    b'{"ask": "sign", "token": 1}\n': "^token: ",
+    b'{"ask": "sign", "rejections": "YQ=="}\n': "^rejections: ",
+    b'{"ask": "sign", "rejections": [null]}\n': r"^rejections\[0\]: ",
+    '{"ask": "hsms\xe4"}\n'.encode(): "ascii",
+    '{"ask": "hsms"}\n'.encode("utf-8-sig"): "ascii",
+    '{"ask": "hsms"}\n'.encode("utf-16-be"): "Expecting value",
+    b"[" * 64 + b"\n": "Expecting value",
+    b"[" * 65 + b"\n": "^too many values$",
+    b'{"a":' * 100_000 + b"\n": "^too many values$",
+    b"[" + b"1," * 100_000 + b"1]\n": "^too many values$",
+}
+
+
+@pytest.mark.parametrize("untrusted", INVALID_REQUESTS, ids=lambda data: ascii(data[:50]))
+def test_invalid_request_is_refused_with_its_cause(untrusted):
+    with pytest.raises(ValueError, match=INVALID_REQUESTS[untrusted]):
+        read_request(untrusted)
+
+
+@pytest.mark.parametrize(
+    ("ask", "response"),
+    [
+        (None, GREETING | {"format": "approver-gui/executor/2"}),
+        (None, GREETING | {"username": "a" * 256}),
+        (None, GREETING | {"is_embedded": 0}),
+        (None, GREETING | {"other": 1}),
+        (None, {"answer": "YQ=="}),
+        ("token", GREETING),
+        ("token", {}),
+        ("token", {"answer": None}),
+        ("token", {"answer": "YQ==", "error": FAILURE}),
+        ("token", {"error": FAILURE | {"kind": "other"}}),
+        ("token", {"error": FAILURE | {"code": "a" * 65}}),
+        ("quorum-values", {"answer": [["user", 2, 3]]}),
+        ("sign", {"answer": {"signature": "YQ=="}}),
+    ],
+)
+def test_invalid_response_is_refused(ask, response):
+    with pytest.raises(ValueError, match=r"^\w"):
+        read_response(ask, line(response))
+
+
+def test_nested_response_is_refused_at_every_depth_around_the_recursion_limit():
+    limit = sys.getrecursionlimit()
+    for depth in (*range(limit - 200, limit + 1), 1_000_000):
+        untrusted = b'{"error": {"code": "", "text": "", "kind": %s}}\n'
+        with pytest.raises(ValueError, match=r"^nested too deeply$|^kind: "):
+            read_response("sign", untrusted % (b"[" * depth + b"]" * depth))
+
+
+def test_refusal_by_a_check_has_its_id_and_its_own_hint():
+    errors = [executor_refusal(f"E{number}", say("Too few.")) for number in range(1, 7)]
+    for number, error in enumerate(errors, 1):
+        assert str(error.title) == "The executor refused the request"
+        assert (error.code, error.sentence) == (f"E{number}", f"Too few. (E{number})")
+        assert str(error.detail) == error.sentence
+    assert len({str(error.hint) for error in errors} - {str(ON_THE_HOST)}) == 6
+    assert errors[3].hint == NO_OVERRIDE
+    assert executor_refusal("E1", say("Too few."), ON_THE_HOST).hint == ON_THE_HOST
+
+
+@pytest.mark.parametrize(
+    ("code", "hint"), [(Refusal.BAD_COMMAND, Refusal.BAD_COMMAND.act), ("", ON_THE_HOST)]
+)
+def test_refusal_by_the_cluster_has_the_usual_hint(code, hint):
+    error = executor_refusal(str(code), say("No."))
+    assert str(error.title) == "The executor's cluster refused the request"
+    assert (error.code, error.sentence, str(error.detail)) == (code, "No.", "No.")
+    assert error.hint == hint
+
+
+# --- Properties ---
+
+_NAMES = st.sampled_from([*SAMPLE_REQUESTS[-1], *GREETING, *FAILURE, "key", "answer", "error"])
+_VALUES = st.recursive(
+    st.none()
+    | st.booleans()
+    | st.integers()
+    | st.floats()
+    | st.text(st.characters(), max_size=8)
+    | st.sampled_from([*ANSWERS, *FailureKind, "0x220d", "YQ==", "\ud800"]),
+    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(_NAMES, inner, max_size=3),
+    max_leaves=4,
+)
+
+
+def _with_one_change(draw, value):
+    """Return JSON data in which one value, at any depth, is replaced or added."""
+    if not (value and isinstance(value, dict | list)) or draw(st.integers(0, 7)) == 7:
+        return draw(_VALUES)
+    if isinstance(value, list):
+        at = draw(st.integers(0, len(value) - 1))
+        return [*value[:at], _with_one_change(draw, value[at]), *value[at + 1 :]]
+    name = draw(st.sampled_from(list(value)) | _NAMES)
+    return {**value, name: _with_one_change(draw, value.get(name))}
+
+
+@st.composite
+def damaged(draw, valid):
+    """Draw a valid message as a line, with one value or a range of bytes changed."""
+    if draw(st.booleans()):
+        return line(_with_one_change(draw, valid))
+    data = line(valid)
+    start = draw(st.integers(0, len(data)))
+    inserted = draw(st.binary(max_size=4) | st.sampled_from([b"[" * 2000, b"9" * 5000, b"\\u"]))
+    return data[:start] + inserted + data[start + draw(st.integers(0, 8)) :]
+
+
+@given(st.data())
+def test_request_reader_returns_request_that_round_trips_or_raises_value_error(data):
+    for valid in SAMPLE_REQUESTS[-5:]:
+        untrusted, request = data.draw(damaged(valid)), None
+        with suppress(ValueError):
+            request = read_request(untrusted)
+        if request:
+            assert untrusted.isascii()
+            assert read_request(encode(request)) == request
+            assert request.key is None or (request.ask != "sign" and int(request.key, 16) >= 0)
+
+
+@given(st.data())
+def test_response_reader_returns_answer_that_round_trips_or_raises_value_error(data):
+    valid = [(ask, json.loads(encode_answer(ask, it))) for ask, it in SAMPLE_ANSWERS.items()]
+    for ask, message in (*valid, (None, GREETING), ("sign", {"error": FAILURE})):
+        untrusted, response = data.draw(damaged(message)), None
+        with suppress(ValueError):
+            response = read_response(ask, untrusted)
+        if isinstance(response, Greeting | ExecutorFailure):
+            assert read_response(ask, encode(response)) == response
+        elif response is not None:
+            assert read_response(ask, encode_answer(ask, response)) == response
