@@ -12,6 +12,7 @@ from approver_gui.flows.cluster_connection import (
     Embedded,
     Local,
     OverSsh,
+    ViaExecutor,
     embedded,
     host,
     is_mfa_wanted,
@@ -27,6 +28,8 @@ from approver_gui.text import say
 
 CONNECTIONS: dict[str, Connection] = {
     "embedded:/var/lib/a b.cluster": Embedded(Path("/var/lib/a b.cluster")),
+    "executor:signer@vault": ViaExecutor("signer@vault"),
+    "executor:home=/srv/an executor": ViaExecutor(home=Path("/srv/an executor")),
     "local:": Local(),
     "local:cluster=cluster-abc234": Local(cluster_id="cluster-abc234"),
     "local:'tool=/opt/my tool'": Local(tool="/opt/my tool"),
@@ -48,13 +51,14 @@ def test_connection_survives_parse_and_to_text(text, connection):
     [
         *("", "embedded", "embedded:", "embedded: ", "embedded:a\0b", "telnet:host"),
         *("ssh:", "ssh:-v", "ssh:'host", "local:host", "local:tool=", "local:cluster=-x"),
-        "ssh:host cluster=a_b",
+        *("ssh:host cluster=a_b", "executor:", "executor:home=", "executor:-oProxyCommand=x"),
+        "executor:host true",
     ],
 )
 def test_invalid_connection_text_is_refused(text):
     with pytest.raises(
         ValueError,
-        match=r"must start with|no file|is required|is missing|expected a cluster ID|closing",
+        match=r"must start with|no f|required|is missing|a cluster ID|closing|a single ssh",
     ):
         parse(text)
 

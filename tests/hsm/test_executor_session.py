@@ -122,7 +122,10 @@ def test_login_shell_receives_nothing_and_error_names_authorized_keys(tmp_path):
     ("script", "expected"),
     [
         ("echo 'Permission denied (publickey).' >&2; exit 255", "The server refused the login"),
-        ("echo 'approver-gui: not found' >&2; exit 127", "No executor.*approver-gui: not found"),
+        (
+            "echo 'approver-gui: not found' >&2; exit 127",
+            "No executor.*approver-gui: not found",
+        ),
         (failure("lost", "E2", "Not installed."), "The executor cannot start: Not installed."),
         ("yes", "too much output"),
         (GREET.replace("executor/1", "executor/2"), "executor/2"),

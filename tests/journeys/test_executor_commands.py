@@ -1,0 +1,329 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The coordinator's commands through a real executor process, locally and through sshd."""
+
+import io
+import json
+import os
+import shlex
+import shutil
+import socket
+import subprocess
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+from cryptography import x509
+
+from approver_gui.app import main
+from approver_gui.coins.secp256k1 import public_key_of
+from approver_gui.dependencies import Ports
+from approver_gui.flows.people.roster import read_roster
+from approver_gui.headless.terminal import Terminal
+from approver_gui.hsm.executor_protocol import FORMAT
+from approver_gui.journal import Act
+from approver_gui.keys.algorithms import KeyKind
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.signing.checks import Verdict
+from approver_gui.tokens import rejection
+from approver_gui.tokens.operation_file import parse_operation
+from approver_gui.verify import verify_receipt
+from tests.coins import wallet
+from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now
+from tests.headless.codes import CLUSTER, DONE, REFUSED, USAGE
+from tests.headless.console import Ended, fail_on_prompt, piped
+from tests.headless.test_request_command import save_replies
+from tests.hsm.approvers import approved, approved_sheet, key_of
+from tests.hsm.ssh_server import SshServer, why_no_ssh
+from tests.keys.stand_ins import QUICK, no_box
+
+PAYMENT = b'{"pay": "10.00", "to": "supplier"}'
+
+
+class WatchedStream(io.StringIO):
+    """An error stream that runs an action when a command starts to wait for approvals."""
+
+    def __init__(self, action) -> None:
+        super().__init__()
+        self._action = action
+
+    def write(self, text):
+        if text.startswith("Waiting for") and "approvals" in text:
+            self._action()
+        return super().write(text)
+
+
+class Coordinator:
+    """A coordinator's computer, which knows no password. Any prompt fails the command."""
+
+    def __init__(self, host: ExecutorHost, name="coordinator", connect="") -> None:
+        self.host, self.folder, self.connect = host, host.base / name, connect or host.via
+        self.folder.mkdir()
+        self.payload = self.folder / "payment.json"
+        self.payload.write_bytes(PAYMENT)
+        self._runs = 0
+
+    def run(self, *argv, meanwhile=lambda: None) -> Ended:
+        out, err = io.StringIO(), WatchedStream(meanwhile)
+        ports = Ports(
+            Terminal(out, err, fail_on_prompt, fail_on_prompt), {}, now, no_box, QUICK
+        )
+        code = main(["--home", str(self.folder / "home"), *map(str, argv)], ports)
+        return Ended(code, out.getvalue(), err.getvalue())
+
+    @property
+    def login(self):
+        return "--connect", self.connect, "--as", OWNER
+
+    def execute(self, *argv, by=("user1", "user2"), rejected_by=(), is_batch=False) -> Ended:
+        """Run ``execute`` in a new folder, and answer all its tokens."""
+        self._runs += 1
+        self.drive, results = (self.folder / f"{n}{self._runs}" for n in ("drive", "results"))
+        self.drive.mkdir()
+        results.mkdir()
+        self.out = results if is_batch else results / "signed"
+        tokens = self.drive if is_batch else self.drive / "token.json"
+        files = ("--out-token", tokens, "--watch", self.drive, "--out", self.out)
+        return self.run(
+            *("execute", *self.login, *argv, *files, "--roster", self.host.roster),
+            *("--wait", 60),
+            meanwhile=lambda: self.answer(by, rejected_by),
+        )
+
+    def sign(self, *argv, **more) -> Ended:
+        return self.execute("--sign", self.payload, "--key", LABEL, *argv, **more)
+
+    def public_key(self) -> Path:
+        path = self.folder / "key.pem"
+        ended = self.run("hsm", "public-key", *self.login, "--key", LABEL, "--out", path)
+        assert ended.code == DONE, ended.err
+        return path
+
+    def answer(self, approvers, rejecters) -> None:
+        for number, path in enumerate(sorted(self.drive.rglob("*.sheet.json"))):
+            sheet = parse_operation(path.read_bytes())
+            token = path.with_name(path.name.replace(".sheet.json", ".json")).read_bytes()
+            for name in rejecters:
+                body = rejection.body_of(
+                    rejection.Rejection(sheet.sheet.token, name, "Why?", sheet.sheet.made_at)
+                )
+                signature = signature_over(key_of(name), rejection.signed_bytes(body))
+                rejected = self.drive / f"{number}.{name}.rejected.json"
+                rejected.write_bytes(rejection.dump(body, signature))
+            if approvers:
+                stem = f"{self.drive}/{number}.signed"
+                Path(f"{stem}.json").write_bytes(approved(token, *approvers))
+                Path(f"{stem}.sheet.json").write_bytes(approved_sheet(sheet, *approvers))
+
+
+def initialised(folder, kind=KeyKind.P256):
+    host = ExecutorHost(folder, kind)
+    assert host.init().code == DONE
+    return closing(host)
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    with initialised(tmp_path) as host:
+        yield Coordinator(host)
+
+
+def signatures(host):
+    return len(host.journal.find(Act.EXECUTION_DONE))
+
+
+def checks(host):
+    return [entry.text("check") for entry in host.journal.find(Act.EXECUTION_REFUSED)]
+
+
+def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_receipt(
+    coordinator,
+):
+    host, review = coordinator.host, coordinator.folder / "review"
+    created = coordinator.run(
+        *("request", "create", *coordinator.login, "--sign", coordinator.payload),
+        *("--key", LABEL, "--out", review, "--roster", host.roster),
+    )
+    assert created.code == DONE, created.err
+    (request,) = review.glob("*.request.json")
+    save_replies(request, "user1", "user2")
+    ended = coordinator.execute("--request", request)
+    assert ended.code == DONE, ended.err
+    receipts = [
+        *coordinator.out.parent.glob("*.receipt.json"),
+        *host.folder.path.glob("*.rec*"),
+    ]
+    verdicts = [
+        verify_receipt(path.read_bytes(), read_roster(host.roster), need=2, payload=PAYMENT)
+        for path in receipts
+    ]
+    assert [result.verdict for result in verdicts] == [Verdict.GOOD] * 2
+    (done,) = host.journal.find(Act.EXECUTION_DONE)
+    assert (done.text("coordinator"), done.text("file")) == ("local", "payment.json")
+    assert checks(host) == []
+    assert "embedded" in (coordinator.folder / "home/data/clusters.json").read_text()
+
+
+def test_batch_signs_every_file(coordinator):
+    files = coordinator.folder / "files"
+    files.mkdir()
+    for name, size in (("small", 10), ("sent as digest", 100_000), ("omitted", 17 * 2**20)):
+        (files / name).write_bytes(b"x" * size)
+    ended = coordinator.execute("--sign", files, "--key", LABEL, is_batch=True)
+    assert (ended.code, signatures(coordinator.host)) == (DONE, 3), ended.err
+
+
+def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
+    order, draft = coordinator.folder / "root.toml", coordinator.folder / "root.der"
+    order.write_text(
+        f'kind = "root"\npublic_key = "{coordinator.public_key().name}"\n'
+        'subject = "CN=Example Root CA,O=Example,C=GB"\ndays = 7300\n'
+    )
+    assert coordinator.run("prepare", order, "--out", draft).code == DONE
+    ended = coordinator.execute("--sign", draft, "--key", LABEL, "--form", "pem")
+    assert ended.code == DONE, ended.err
+    root = x509.load_pem_x509_certificate(coordinator.out.read_bytes())
+    root.verify_directly_issued_by(root)
+
+
+def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
+    with initialised(tmp_path, KeyKind.K256) as host:
+        coordinator = Coordinator(host)
+        point = public_key_of(coordinator.public_key().read_bytes())
+        coordinator.payload.write_bytes(wallet.bitcoin_payment(point, 3))
+        ended = coordinator.execute(
+            "--sign-transaction", coordinator.payload, "--network", "bitcoin", "--key", LABEL
+        )
+        assert (ended.code, signatures(host)) == (DONE, 3), ended.err
+        assert coordinator.out.stat().st_size > 0
+
+
+def test_rejection_binds_another_coordinator_until_its_author_approves(coordinator):
+    host = coordinator.host
+    rejected = coordinator.sign(by=(), rejected_by=["user3"])
+    assert (rejected.code, checks(host)) == (CLUSTER, ["E4"])
+    assert "rejected by user3. (E4)" in rejected.out
+    other = Coordinator(host, "other")
+    assert other.sign().code == CLUSTER
+    assert coordinator.sign("--override-reason", "urgent").code == CLUSTER
+    assert (checks(host), signatures(host)) == (["E4"] * 3, 0)
+    assert coordinator.sign(by=("user1", "user3")).code == DONE
+    assert other.sign().code == DONE
+
+
+def test_unsupported_operations_are_refused_before_a_token_is_requested(coordinator):
+    host, large = coordinator.host, coordinator.folder / "large"
+    large.write_bytes(bytes(17 * 2**20))
+    review = ("request", "create", *coordinator.login, "--out", coordinator.folder / "review")
+    results = [
+        coordinator.execute("--sign", large, "--key", LABEL, "--hash", "sha384"),
+        coordinator.run(*review, "--sign", large, "--key", LABEL, "--hash", "sha384"),
+        coordinator.run(*review, "--unshare", "user3", "--key", LABEL),
+        coordinator.sign("--as", "user1"),
+        coordinator.sign("--role", "admin"),
+    ]
+    assert [(ended.code, "(E1)" in ended.err) for ended in results[:4]] == [(CLUSTER, True)] * 4
+    assert results[4].code != DONE
+    assert host.journal.find(Act.TOKEN_ASKED) == ()
+
+
+def test_role_is_still_required_for_a_direct_connection(coordinator):
+    coordinator.connect = coordinator.host.connect
+    ended = coordinator.sign()
+    assert (ended.code, "required: --role" in ended.err) == (USAGE, True)
+
+
+def test_owners_password_is_in_no_other_file(coordinator):
+    assert coordinator.sign().code == DONE
+    host = coordinator.host
+    password = host.folder.password().reveal()
+    files = (path for path in host.base.rglob("*") if path.is_file())
+    assert [path for path in files if password in path.read_bytes()] == [
+        host.folder.path / "password"
+    ]
+
+
+def test_key_is_shared_on_the_host_and_is_refused_until_the_new_user_is_locked(coordinator):
+    host, direct = coordinator.host, Coordinator(coordinator.host, "direct")
+    host.add_user("user4")
+    direct.drive = direct.folder / "drive"
+    direct.drive.mkdir()
+    with piped(host.folder.password().reveal()) as descriptor:
+        shared = direct.run(
+            *("execute", "--connect", host.connect, "--as", OWNER, "--role", "crypto-user"),
+            *("--share", "user4", "--key", LABEL, "--password-fd", descriptor, "--wait", 60),
+            *("--out-token", direct.drive / "token.json", "--watch", direct.drive),
+            *("--roster", host.roster),
+            meanwhile=lambda: direct.answer(("user1", "user2"), ()),
+        )
+    assert shared.code == DONE, shared.err
+    refused = coordinator.sign()
+    assert (refused.code, "user4. (E2)" in refused.err) == (CLUSTER, True)
+    secrets = '[passwords]\nuser4 = "word of user4"\n'
+    assert host.run("update", "--lock", "user4", secrets=secrets).code == DONE
+    assert coordinator.sign().code == DONE
+
+
+# --- Through sshd ---
+
+
+@pytest.fixture
+def remote(tmp_path, monkeypatch):
+    """A coordinator whose ``ssh`` reaches an sshd with the line that ``init`` printed."""
+    if why := why_no_ssh():
+        pytest.skip(why)
+    (tmp_path / "ssh").mkdir()
+    server = SshServer(tmp_path / "ssh")
+    keys = server.folder / "user_key.pub"
+    with (server.folder / "sshd_config").open("a") as config:
+        config.write("Subsystem sftp internal-sftp\n")
+    with closing(ExecutorHost(tmp_path / 'it\'s a "host" $HOME')) as host:
+        ended = host.init("--ssh-key", keys)
+        assert ended.code == DONE, ended.err
+        keys.write_text(ended.out)
+        _ssh, *options, destination = server.prefix()
+        wrapper = server.folder / "ssh"
+        real = shlex.join((shutil.which("ssh"), *options))
+        wrapper.write_text(f'#!/bin/sh\nexec {real} "$@"\n')
+        wrapper.chmod(0o755)
+        monkeypatch.setenv("PATH", f"{server.folder}:{os.environ['PATH']}")
+        coordinator = Coordinator(host, connect=f"executor:{destination}")
+        coordinator.destination, coordinator.keys = destination, keys
+        yield coordinator
+
+
+def ssh(*argv, typed=""):
+    command = ["ssh", "-o", "BatchMode=yes", *argv]
+    return subprocess.run(
+        command, input=typed, capture_output=True, text=True, check=False, timeout=120
+    )
+
+
+def test_file_is_signed_through_sshd_under_the_coordinators_name(remote):
+    ended = remote.sign()
+    assert ended.code == DONE, ended.err
+    (done,) = remote.host.journal.find(Act.EXECUTION_DONE)
+    assert done.text("coordinator") == "carol"
+    remote.keys.write_text("")
+    removed = remote.sign()
+    assert (removed.code, "The server refused the login" in removed.err) == (CLUSTER, True)
+
+
+def test_sshd_gives_no_command_shell_terminal_sftp_or_forwarding(remote, tmp_path):
+    marker, host = tmp_path / "marker", remote.destination
+    command = ssh(host, f"touch {marker}")
+    sftp = ssh("-s", host, "sftp")
+    shell = ssh("-T", host, typed=f"touch {marker}\n")
+    for ended in (command, sftp, shell):
+        assert ended.returncode == REFUSED
+        assert json.loads(ended.stdout.splitlines()[-1])["error"]["code"] == "E1"
+    assert FORMAT not in command.stdout + sftp.stdout
+    assert checks(remote.host) == ["E1"] * 3
+    assert "PTY allocation request failed" in ssh("-tt", host, typed=f"touch {marker}\n").stderr
+    assert not marker.exists()
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        forwarded = ssh("-W", f"127.0.0.1:{listener.getsockname()[1]}", host)
+    assert forwarded.returncode == 255
+    assert "administratively prohibited" in forwarded.stderr
+    listen = f"{tmp_path}/listen:{tmp_path}/target"
+    remote_forward = ssh("-T", "-o", "ExitOnForwardFailure=yes", "-R", listen, host)
+    assert "remote port forwarding failed" in remote_forward.stderr
