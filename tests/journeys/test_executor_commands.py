@@ -28,7 +28,7 @@ from approver_gui.tokens import rejection
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.verify import verify_receipt
 from tests.coins import wallet
-from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now
+from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now, secrets_of
 from tests.headless.codes import CLUSTER, DONE, REFUSED, USAGE
 from tests.headless.console import Ended, fail_on_prompt, piped
 from tests.headless.test_request_command import save_replies
@@ -258,8 +258,7 @@ def test_key_is_shared_on_the_host_and_is_refused_until_the_new_user_is_locked(c
     assert shared.code == DONE, shared.err
     refused = coordinator.sign()
     assert (refused.code, "user4. (E2)" in refused.err) == (CLUSTER, True)
-    secrets = '[passwords]\nuser4 = "word of user4"\n'
-    assert host.run("update", "--lock", "user4", secrets=secrets).code == DONE
+    assert host.run("update", "--lock", "user4", secrets=secrets_of("user4")).code == DONE
     assert coordinator.sign().code == DONE
 
 
