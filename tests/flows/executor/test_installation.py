@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.files import lock_folder
+from approver_gui.flows.people.roster import read_roster
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import KeyFilter, Role, Service
@@ -126,6 +127,11 @@ def test_roster_that_cannot_reach_the_quorum_is_refused(host, users, policy):
     roster = host.write_roster("few.json", users, policy)
     ended = host.init("--roster", roster, "--confirm", "stranger")
     assert_refused(host, ended, "cannot reach the quorum of key release-key")
+
+
+def test_unnumbered_policy_is_refused_before_anyone_is_locked(host):
+    host.roster.write_bytes(dump(replace(read_roster(host.roster), steps=())))
+    assert_refused(host, host.init(), "policy has no number")
 
 
 def test_user_without_a_quorum_key_of_their_own_is_refused(host):
