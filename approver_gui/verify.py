@@ -11,6 +11,7 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows import receipt as receipts
+from approver_gui.flows import receipt_file
 from approver_gui.flows.files import read_file
 from approver_gui.flows.roster_keeper import keys_at
 from approver_gui.keys import roster as rosters
@@ -103,7 +104,7 @@ def verify_receipt(
     """
     if need is not None and need < 1:
         raise ValueError(f"need must be at least 1, not {need}")
-    receipt = receipts.parse(data)
+    receipt = receipt_file.parse(data)
     seen = None
     if isinstance(payload, bytes):
         seen = receipts.hash_payload([payload], receipt)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.flows import receipt as receipts
+from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.receipts import ENDING, recorded_quorum
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.files import read_file, write_file
@@ -46,7 +47,7 @@ class CertificateReceipt:
     """A certificate's receipt, verified against the roster and the certificate."""
 
     path: Path
-    receipt: receipts.ReceiptFile
+    receipt: receipt_file.ReceiptFile
     result: receipts.CheckedReceipt
     roster: Roster
     operation_id: str  # empty if the operation is not in this computer's journal
@@ -71,7 +72,7 @@ def find_receipt(
     own, error = path.with_name(path.name + ENDING), None
     for candidate in sorted(path.parent.glob(f"*{ENDING}"), key=lambda other: other != own):
         try:
-            receipt = receipts.parse(read_file(candidate, receipts.MAX_FILE_BYTES))
+            receipt = receipt_file.parse(read_file(candidate, receipt_file.MAX_FILE_BYTES))
         except (FileAccessError, TokenFileError) as problem:
             error = problem if candidate == own else error
             continue

@@ -4,7 +4,7 @@
 from argparse import Namespace
 
 from approver_gui.errors import UsageError
-from approver_gui.flows import receipt as receipts
+from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.artefacts import finish_receipt, read_certificate
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.transactions import finish_from_receipts
@@ -17,7 +17,7 @@ from approver_gui.text import safe_text, say
 
 def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
     require_free(arguments.out)
-    receipt = receipts.parse(read_file(arguments.receipt, receipts.MAX_FILE_BYTES))
+    receipt = receipt_file.parse(read_file(arguments.receipt, receipt_file.MAX_FILE_BYTES))
     if receipt.sheet.sheet.is_transaction:
         refuse_options(arguments, ("form", "certificate"), "a transaction")
         signed = finish_from_receipts(receipt, arguments.receipt, arguments.payload)

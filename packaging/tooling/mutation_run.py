@@ -45,6 +45,7 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "tokens/operation_file": ("tokens/test_*", f"{_APPROVING}sheet", *_RECEIPTS),
     "tokens/content": ("tokens/test_*", f"{_APPROVING}record", *_RECEIPTS),
     "flows/receipt": _RECEIPTS,
+    "flows/receipt_file": _RECEIPTS,
     "flows/approving/receipt_matching": (*_RECEIPTS, f"{_APPROVING}stored_payloads"),
     "flows/approving/record": (f"{_APPROVING}record*", f"{_APPROVING}*receipt*"),
     "flows/ceremony/record": (f"{_CEREMONY}record*",),

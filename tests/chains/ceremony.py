@@ -5,7 +5,7 @@ import json
 from dataclasses import dataclass
 from pathlib import Path
 
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt_file
 from approver_gui.keys.algorithms import KeyKind
 from tests.chains.bitcoin_wallet import ORDER
 from tests.headless.codes import DONE
@@ -67,7 +67,7 @@ class Custodian(GuideReader):
                 *("receipt", "verify", part["receipt"], "--roster", "roster.json"),
                 *("--payload", payload, "--need", 2, "--hsm-key", self._fingerprint),
             )
-            raw = receipt.parse(Path(part["receipt"]).read_bytes()).signature
+            raw = receipt_file.parse(Path(part["receipt"]).read_bytes()).signature
             signatures.append((int.from_bytes(raw[:32]), int.from_bytes(raw[32:])))
         return SignedFile(out.read_bytes(), signatures)
 

@@ -37,7 +37,7 @@ from hypothesis.stateful import (
 )
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt, receipt_file
 from approver_gui.flows.approving.flow import PendingSignature, UnseenConsent
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.ceremony import receipts, sheets
@@ -296,8 +296,8 @@ class Operations(RuleBasedStateMachine):
             assert not expected.must, f"rule 1 or 2: executed without reporting {expected.must}"
         ceremony = self.ceremony(token)
         assert isinstance(ceremony.stage, Executed), ceremony.stage
-        data = receipt.dump(receipts.receipt_of(ceremony))
-        checked = receipt.check_receipt(receipt.parse(data), flow.state.roster, need=2)
+        data = receipt_file.dump(receipts.receipt_of(ceremony))
+        checked = receipt.check_receipt(receipt_file.parse(data), flow.state.roster, need=2)
         reasons = {text for _user, text in checked.rejections}
         assert expected.must <= reasons <= expected.may, "rule 1: the receipt's rejections"
         if reason:

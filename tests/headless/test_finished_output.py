@@ -10,7 +10,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
-from approver_gui.flows import receipt as receipts
+from approver_gui.flows import receipt_file
 from approver_gui.headless import public_key_command
 from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.hsm.requests import GenerateToken
@@ -151,8 +151,8 @@ def test_certificate_option_is_usage_error_without_a_suitable_form_option(termin
 def test_finish_refuses_a_wrong_payload_a_forged_receipt_and_an_existing_output_file(terminal):
     draft, console = certificate_draft(terminal.public()), Console(terminal.folder / "home")
     receipt, out = receipt_of(sign(terminal, "root", draft)), terminal.folder / "root.pem"
-    parsed = receipts.parse(receipt.read_bytes())
-    forged = receipts.dump(replace(parsed, signature=parsed.signature[::-1]))
+    parsed = receipt_file.parse(receipt.read_bytes())
+    forged = receipt_file.dump(replace(parsed, signature=parsed.signature[::-1]))
 
     def finish(receipt, data):
         payload = saved(terminal, "payload", data)

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt_file
 from approver_gui.flows.evidence.report import REHEARSAL
 from approver_gui.journal import Act
 from approver_gui.ui.approver.approve_dialogs import RejectDialog
@@ -78,7 +78,7 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
     stage.choose(saved := stage.folder / "suppliers.receipt.json")
     coordinator.press(outcome.receipt)
     (kept,) = executor.folder.path.glob("*.receipt.json")
-    ours, theirs = (receipt.parse(path.read_bytes()) for path in (saved, kept))
+    ours, theirs = (receipt_file.parse(path.read_bytes()) for path in (saved, kept))
     assert ours.signature == theirs.signature
 
     coordinator.press(outcome.report)

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 
 from approver_gui.airgap import Airgap
 from approver_gui.flows.key_management import FirstSteps
-from approver_gui.flows.receipt import dump
+from approver_gui.flows.receipt_file import dump
 from approver_gui.settings import Settings
 from approver_gui.text import say
 from approver_gui.ui.approver.approve_dialogs import (

@@ -238,10 +238,10 @@ def _token_copy(path: Path, token: Token) -> _TokenCopy | None:
 
 
 def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
-    from approver_gui.flows import receipt  # noqa: PLC0415  # slow to import
+    from approver_gui.flows import receipt_file  # noqa: PLC0415  # slow to import
 
     try:
-        file = receipt.parse(untrusted)
+        file = receipt_file.parse(untrusted)
     except ApproverError as error:
         return error
     payload = file.sheet.sheet.payload
@@ -251,13 +251,15 @@ def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
 
 def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
     """Parse a receipt that is larger than a token may be, or return why it is not listed."""
-    from approver_gui.flows import receipt  # noqa: PLC0415  # slow to import
+    from approver_gui.flows import receipt_file  # noqa: PLC0415  # slow to import
 
     is_receipt = "receipt" in path.name.lower()
     if not (is_receipt or _is_expected(path, b"")):
         return None
     try:
-        untrusted = read_file(path, receipt.MAX_FILE_BYTES if is_receipt else MAX_FILE_BYTES)
+        untrusted = read_file(
+            path, receipt_file.MAX_FILE_BYTES if is_receipt else MAX_FILE_BYTES
+        )
     except ApproverError as error:
         return error
     return _receipt(path, untrusted, stamp)

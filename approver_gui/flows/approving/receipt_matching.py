@@ -16,14 +16,8 @@ from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.stored_payloads import ReviewedPayloads
 from approver_gui.flows.files import read_file
-from approver_gui.flows.receipt import (
-    MAX_FILE_BYTES,
-    ReceiptFile,
-    check_execution,
-    claims_of,
-    parse,
-    read_signed_file,
-)
+from approver_gui.flows.receipt import check_execution, claims_of, read_signed_file
+from approver_gui.flows.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop, worst_verdict

@@ -204,10 +204,12 @@ def list_chosen(
 
 def _is_awaited(path: Path, journal: Journal) -> bool:
     """Return whether a receipt is for a pending approval, or has an error to report."""
-    from approver_gui.flows import receipt  # noqa: PLC0415  # slow to import
+    from approver_gui.flows import receipt_file  # noqa: PLC0415  # slow to import
 
     with suppress(ApproverError):
-        digest = receipt.parse(read_file(path, receipt.MAX_FILE_BYTES)).token.digest.hex()
+        digest = receipt_file.parse(
+            read_file(path, receipt_file.MAX_FILE_BYTES)
+        ).token.digest.hex()
         return any(item.digest == digest for item in records_of(journal).pending())
     return True
 

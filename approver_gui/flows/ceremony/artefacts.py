@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows import receipt as receipts
+from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import (
     FileSource,
@@ -104,7 +105,7 @@ def finish(
 
 
 def finish_receipt(
-    receipt: receipts.ReceiptFile, file: Path, form: OutputForm, certificate: bytes
+    receipt: receipt_file.ReceiptFile, file: Path, form: OutputForm, certificate: bytes
 ) -> bytes:
     """Return the verified artefact for a receipt and the file that was signed.
 
@@ -120,7 +121,7 @@ def finish_receipt(
     return finish(payload.bound(pem), form, certificate, pem, receipt.signature)
 
 
-def read_approved_file(receipt: receipts.ReceiptFile, file: Path) -> FileSource:
+def read_approved_file(receipt: receipt_file.ReceiptFile, file: Path) -> FileSource:
     """Read the file that was signed. Raises RefusedError if it is not the receipt's payload."""
     payload, source = receipt.sheet.sheet.payload, read_source(file)
     if payload is None:

@@ -36,7 +36,7 @@ from approver_gui.flows.operation_names import (
     receipt_name,
     token_name,
 )
-from approver_gui.flows.receipt import dump, parse
+from approver_gui.flows.receipt_file import dump, parse
 from approver_gui.flows.watched_folder import MAX_NAMES
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import service_of

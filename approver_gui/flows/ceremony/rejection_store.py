@@ -19,7 +19,7 @@ from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.files import make_private_folder, write_atomically
 from approver_gui.flows.ceremony.record import RecordedRejection, index_of
 from approver_gui.flows.files import read_file, writing
-from approver_gui.flows.receipt import RejectedFile
+from approver_gui.flows.receipt_file import RejectedFile
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken

@@ -27,8 +27,8 @@ from approver_gui.flows.ceremony.operations import KeyName, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource, read_source
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.files import read_file, unreadable
-from approver_gui.flows.receipt import MAX_FILE_BYTES, ReceiptFile
-from approver_gui.flows.receipt import parse as parse_receipt
+from approver_gui.flows.receipt_file import MAX_FILE_BYTES, ReceiptFile
+from approver_gui.flows.receipt_file import parse as parse_receipt
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Fact
 from approver_gui.payloads.preview import PayloadPreview

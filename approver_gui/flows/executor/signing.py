@@ -25,7 +25,7 @@ from approver_gui.errors import (
     TokenFileError,
     UnexpectedAnswerError,
 )
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony import collecting, sheets
 from approver_gui.flows.ceremony.ceremony import Executed, VoidReason
 from approver_gui.flows.ceremony.operations import SignPayload
@@ -188,7 +188,7 @@ class ExecutorSigner:
         with suppress(TokenFileError):  # Without a sheet, the operation is unknown.
             sheet = parse_operation(request.sheet or b"")
             if sheet.sheet.token == issued.token.digest:
-                rejected = receipt.RejectedFile(_without_local_names(sheet), issued.token)
+                rejected = receipt_file.RejectedFile(_without_local_names(sheet), issued.token)
                 for file in verified:
                     RejectionStore(self._folder.journal).add(file, rejected)
         raise self._rejected(issued, [file.rejection.username for file in verified])
@@ -302,8 +302,8 @@ class ExecutorSigner:
         proof = (signature, issued.public_pem, payload.digest)
         name = f"{digest.hex()[:16]}{ENDING}"
         try:
-            kept = receipt.ReceiptFile(file, approval, now, result, *proof)
-            self._folder.write(name, receipt.dump(kept))
+            kept = receipt_file.ReceiptFile(file, approval, now, result, *proof)
+            self._folder.write(name, receipt_file.dump(kept))
             facts["receipt"] = name
         except ApproverError as error:
             self._warn(error)

@@ -6,7 +6,7 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.errors import OtherFileError, RefusedError
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt_file
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.folder_search import HashingProgress, find_related_files
 from approver_gui.flows.approving.judging import TokenOpened
@@ -50,7 +50,9 @@ class PracticeApproveFlow(ApproveFlow):
             if error.kind in ("private_key", "key_backup"):
                 raise _new_key_refusal() from error
             if error.kind == "receipt":
-                self._require_own(receipt.parse(read_file(path, receipt.MAX_FILE_BYTES)).token)
+                self._require_own(
+                    receipt_file.parse(read_file(path, receipt_file.MAX_FILE_BYTES)).token
+                )
             raise
         self._require_own(related.token)
         yield from super().opening(path, key_name)

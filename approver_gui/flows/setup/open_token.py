@@ -12,7 +12,7 @@ from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
-from approver_gui.flows.receipt import dump
+from approver_gui.flows.receipt_file import dump
 from approver_gui.flows.setup.cluster_info import ClusterInfo
 from approver_gui.flows.setup.registration import (
     FirstSignatureFlow,

@@ -53,7 +53,6 @@ from approver_gui.flows.evidence.report import report_html as page_of
 from approver_gui.flows.receipt import (
     UNKNOWN_QUORUM,
     CheckedReceipt,
-    ReceiptFile,
     SeenPayload,
     check_receipt,
     claims_of,
@@ -61,6 +60,7 @@ from approver_gui.flows.receipt import (
     read_signed_file,
     verify,
 )
+from approver_gui.flows.receipt_file import ReceiptFile
 from approver_gui.journal import Journal, LogTail
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Finding

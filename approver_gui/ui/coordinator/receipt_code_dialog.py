@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.code_exchange import pack_files
-from approver_gui.flows.receipt import ReceiptFile, dump
+from approver_gui.flows.receipt_file import ReceiptFile, dump
 from approver_gui.text import say
 from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
 from approver_gui.ui.controls.dialogs import TaskDialog

@@ -21,14 +21,12 @@ from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.receipts import save_receipt_next_to
 from approver_gui.flows.receipt import (
     CheckedReceipt,
-    ReceiptFile,
     check_receipt,
-    dump,
     hash_payload,
     key_fingerprint,
-    parse,
     read_signed_file,
 )
+from approver_gui.flows.receipt_file import ReceiptFile, dump, parse
 from approver_gui.headless.roster_command import read_roster
 from approver_gui.journal import Journal
 from approver_gui.tokens import operation_file

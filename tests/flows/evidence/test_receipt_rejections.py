@@ -9,10 +9,10 @@ import pytest
 
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.code_exchange import pack_files
-from approver_gui.flows.receipt import (
+from approver_gui.flows.receipt import check_receipt
+from approver_gui.flows.receipt_file import (
     MAX_FILE_BYTES,
     RejectedFile,
-    check_receipt,
     dump,
     parse,
     with_rejections,

@@ -14,13 +14,15 @@ from cryptography.hazmat.primitives.asymmetric import padding
 
 from approver_gui.flows import receipt as receipts
 from approver_gui.flows.receipt import (
-    ReceiptFile,
-    RejectedFile,
     check_execution,
     check_receipt,
-    dump,
     hash_payload,
     key_fingerprint,
+)
+from approver_gui.flows.receipt_file import (
+    ReceiptFile,
+    RejectedFile,
+    dump,
     parse,
     with_rejections,
 )

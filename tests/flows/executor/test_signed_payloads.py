@@ -14,7 +14,7 @@ from cryptography import x509
 from approver_gui import verify
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import finish_transaction
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import (
     MAX_KEPT_BYTES,
@@ -82,7 +82,7 @@ def sign_and_verify(host, session, operation, data) -> bytes:
     fingerprint = verify.key_fingerprint(host.public_pem(KEY))
     result = verify.verify_receipt(file, host.roster, need=2, payload=data, hsm_key=fingerprint)
     assert (result.verdict, result.approvers) == (Verdict.GOOD, QUORUM), result.summary
-    assert receipt.parse(file).signature == signature
+    assert receipt_file.parse(file).signature == signature
     return signature
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster_state import KeyName
 from approver_gui.flows.executor.folder import ExecutorConfig
@@ -76,7 +76,7 @@ def test_signature_is_recorded_with_its_token_approvers_payload_and_receipt(host
     assert done.text("made_sha256") == hashlib.sha256(signature).hexdigest()
     assert [path.name for path in host.receipts()] == [done.text("receipt")]
     assert done.text("receipt") == f"{digest[:16]}.receipt.json"
-    kept = receipt.parse(host.receipts()[0].read_bytes())
+    kept = receipt_file.parse(host.receipts()[0].read_bytes())
     assert (kept.done_at, kept.signature) == (host.clock(), signature)
     assert f"payment.json was signed with key {LABEL}" in kept.result
     token = index_of(host.journal).record_of(digest).token(asked.seal[:12])
@@ -495,7 +495,7 @@ def test_signature_that_does_not_verify_is_recorded_as_unproven(host, session):
     host.troubles[requests.Sign] = answering(lambda a: Signature(a.key_reference, b"\1" * 64))
     assert session.sign(request) == b"\1" * 64
     assert host.acts()[-1] == Act.EXECUTION_UNPROVEN
-    assert "does not verify" in receipt.parse(host.receipts()[0].read_bytes()).result
+    assert "does not verify" in receipt_file.parse(host.receipts()[0].read_bytes()).result
     session.refusal("E3", request)
 
 
@@ -523,7 +523,9 @@ def test_nothing_is_signed_if_journal_was_altered_during_the_session(host, sessi
 def test_signature_is_returned_and_stored_if_it_cannot_be_recorded(host, session):
     request = session.propose().approved()
     session.journal.fails_at = (Act.EXECUTION_DONE,)
-    assert session.sign(request) == receipt.parse(host.receipts()[0].read_bytes()).signature
+    assert (
+        session.sign(request) == receipt_file.parse(host.receipts()[0].read_bytes()).signature
+    )
     assert [type(warning) for warning in session.warnings] == [JournalError]
 
 

@@ -15,7 +15,7 @@ from approver_gui.errors import (
     WrongPassphraseError,
 )
 from approver_gui.flows.code_exchange import CodeContent, content_of
-from approver_gui.flows.receipt import parse
+from approver_gui.flows.receipt_file import parse
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import AuthorityConfig, HostConfig

@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows import receipt
+from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.evidence.history import ceremonies_in_journal, entries_about
@@ -84,7 +84,7 @@ def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordin
     assert not dialog.primary.isEnabled()
     override(window, dialog)
     ceremony = window.page.board.ceremony
-    saved = receipt.parse(receipt.dump(receipt_of(ceremony)))
+    saved = receipt_file.parse(receipt_file.dump(receipt_of(ceremony)))
     assert (saved.rejections, saved.override_reason) == ((data,), "Checked with the bank")
     entries = entries_about(coordinator_ui.context.journal, ceremony.id)
     context = ReportContext("", True, a_roster(), entries, "", NOW)
