@@ -200,11 +200,9 @@ class Installation:
         if not roster.policy.requires_sheet:
             self.failures.append(say("The roster's policy does not require signed sheets."))
         elif not roster.steps:
-            message = say(
-                "The roster's policy has no number, so the executor would refuse it (E2). Give"
-                " it one with roster policy change, and export the roster again."
+            self.warnings.append(
+                say("The policy has no number, so its cluster cannot be checked (P9).")
             )
-            self.failures.append(message)
         elif self.changes:
             self.cluster = replace(
                 self.cluster, name=roster.steps[-1].change.cluster.name or name

@@ -129,9 +129,11 @@ def test_roster_that_cannot_reach_the_quorum_is_refused(host, users, policy):
     assert_refused(host, ended, "cannot reach the quorum of key release-key")
 
 
-def test_unnumbered_policy_is_refused_before_anyone_is_locked(host):
+def test_unnumbered_policy_is_pinned_with_a_warning(host):
     host.roster.write_bytes(dump(replace(read_roster(host.roster), steps=())))
-    assert_refused(host, host.init(), "policy has no number")
+    ended = host.init()
+    assert (ended.code, "Warning: The policy has no number" in ended.err) == (0, True)
+    assert host.folder.keeper.load().policy == SHEETS
 
 
 def test_user_without_a_quorum_key_of_their_own_is_refused(host):
