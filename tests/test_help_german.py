@@ -16,7 +16,7 @@ FEATURES = {
     "warning boxes": r"\n\n(>) ",
     "pictures": r"!\[[^\]]*\]\(pictures/LANGUAGE/([^)]+)\)",
 }
-CHECK_ID = re.compile(r"(?<![\w-])[CKMPQRSTVX]\d\d?(?![\w-])")
+CHECK_ID = re.compile(r"(?<![\w-])[CEKMPQRSTVX]\d\d?(?![\w-])")
 LINK = re.compile(r"(?<!!)\[[^\]]*\]\(([^)]+)\)")
 
 

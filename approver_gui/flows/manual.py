@@ -19,7 +19,10 @@ from approver_gui.translations import resources
 
 GUIDE_GROUPS: Sequence[tuple[Sentence, Sequence[str]]] = (
     (say("Approvers"), ("approver", "install", "cards", "journal", "live")),
-    (say("Coordinators"), ("coordinator", "setup", "root-ca", "transactions", "cluster")),
+    (
+        say("Coordinators"),
+        ("coordinator", "setup", "root-ca", "transactions", "executor", "cluster"),
+    ),
     (
         say("Reference"),
         (

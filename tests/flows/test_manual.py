@@ -56,8 +56,8 @@ def test_contents_list_every_guide_once():
 
 def test_every_check_id_in_the_source_leads_to_its_own_text(manual):
     sources = (path.read_text() for path in Path(approver_gui.__file__).parent.rglob("*.py"))
-    check_ids = {c for text in sources for c in re.findall(r'"([TSXVKPMCQJ][1-9]\d?)"', text)}
-    assert {"T1", "S10", "M19", "C4", "Q4", "J1", "P1"} <= check_ids
+    check_ids = {c for text in sources for c in re.findall(r'"([TSXVKPMCQJE][1-9]\d?)"', text)}
+    assert {"T1", "S10", "M19", "C4", "Q4", "J1", "P1", "E1", "E6"} <= check_ids
     assert [check_id for check_id in sorted(check_ids) if not manual.locate(check_id)] == []
     for check_id in check_ids:
         location = manual.locate(check_id)

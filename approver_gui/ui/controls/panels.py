@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Framed panels for messages, results, errors and dropped files."""
 
+import re
 import traceback
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
@@ -17,7 +18,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from approver_gui.errors import exception_chain
+from approver_gui.errors import HsmRefusedError, exception_chain
 from approver_gui.signing.messages import ApproverError, safe_text
 from approver_gui.text import MAX_SHOWN_CHARACTERS, verbatim_values
 from approver_gui.ui.controls.help_links import CheckLinks, add_help_key
@@ -154,7 +155,10 @@ class MessageBar(Panel):
         self._offers = hbox()
         self._words = text_layout = vbox(None, *self._labels, spacing=4)
         self.full_text: QPlainTextEdit | None = None
-        vbox(self, marked(self._mark, text_layout), self._offers, margin=12)
+        self._check_links = CheckLinks(self)
+        line = marked(self._mark, text_layout, self._check_links)
+        line.setAlignment(self._check_links, Qt.AlignmentFlag.AlignTop)
+        vbox(self, line, self._offers, margin=12)
         self.hide()
 
     def offer(self, words: str, act: Callable[[], None]) -> None:
@@ -173,6 +177,8 @@ class MessageBar(Panel):
         if is_long:  # a label would truncate the text or fill the window
             sentences = [sentence.replace(to_copy, "") for sentence in sentences]
         self._draw("stop", title, *sentences)
+        if isinstance(error, HsmRefusedError) and re.fullmatch("E[0-9]", error.code):
+            self._check_links.show_checks([error.code])  # one of an executor's checks
         if is_long:
             self._show_in_full(to_copy)
 
@@ -200,6 +206,7 @@ class MessageBar(Panel):
 
     def _draw(self, kind: str, *sentences: str) -> None:
         clear(self._offers)
+        self._check_links.show_checks(())
         if self.full_text is not None:
             self.full_text.hide()
         self.set_kind(kind)

@@ -268,6 +268,10 @@ SPARE = (4, 3, 2)
 MAX_WARNINGS = 4
 
 
+class PinnedRosterNote(Label):
+    """The note that an executor has its own roster. While it is visible, F1 explains it."""
+
+
 class PeoplePage(Page):
     """The page with the user table and the selected user's details.
 
@@ -314,7 +318,7 @@ class PeoplePage(Page):
             "Changes here affect only this computer. The executor counts approvals with its own"
             " pinned roster, which is changed on its host with approver-gui executor update."
         )
-        self.executor_note = Label(text, role="muted", wrap=True)
+        self.executor_note = PinnedRosterNote(text, role="muted", wrap=True)
         top = vbox(None, above, self.executor_note, spacing=4)
         layout = vbox(self, top, self.trouble, self.warnings, spacing=16, margin=24)
         layout.addWidget(self._both, 1)

@@ -78,6 +78,7 @@ TOPICS: dict[str, str] = {
     "CeremonyPage": "coordinator#coordinators-checklist",
     "PolicyDialog": "sheets#approval-policy",
     "PolicyApprovalsDialog": "sheets#approval-policy",
+    "PinnedRosterNote": "executor#change-approvers",
     "PeoplePage": "coordinator-reference#managing-approvers",
     "ClusterPage": "coordinator-reference#managing-keys",
     "ReceiptDialog": "sheets#verify-a-receipt",

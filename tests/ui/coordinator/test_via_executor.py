@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QPushButton
 
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony.ceremony import SignedOut
@@ -144,6 +145,10 @@ def test_token_stays_usable_after_e5(window):
     window.approve("user1", "user2", with_sheets=False)
     window.press(page.view.act)
     assert "(E5)" in told(page.trouble)
+    links = page.trouble.findChildren(QPushButton)
+    assert [link.toolTip() for link in links if link.isVisible()] == ["Explain check E5"]
+    page.trouble.show_done("Saved")
+    assert not any(link.isVisible() for link in page.trouble.findChildren(QPushButton))
     window.approve("user1", "user2")
     window.press(page.view.act)
     assert (page.outcome.headline.text(), window.signed) == ("Signed and verified", ["a.txt"])
