@@ -46,6 +46,7 @@ class SlowPlane:
         self.zones: list[str] = []  # one for each HSM
         self.delay = 0  # the number of queries until the last HSM is active
         self.loses_answer_of = ""
+        self.is_degraded = False  # whether the last HSM is
 
     def clusters(self) -> tuple[Description, ...]:
         return (self.describe(CLUSTER),) if self.created else ()
@@ -58,6 +59,8 @@ class SlowPlane:
             hsms.pop()
         elif self.delay:
             hsms[-1] = replace(hsms[-1], state="CREATE_IN_PROGRESS")
+        elif self.is_degraded:
+            hsms[-1] = replace(hsms[-1], state="DEGRADED")
         return replace(
             described,
             cluster_id=cluster_id,

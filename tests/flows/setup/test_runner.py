@@ -228,6 +228,23 @@ def test_wait_for_aws_ends_through_polling_and_times_out(aws_run):
     assert isinstance(polled[-1], stops.UnknownRootStop)
 
 
+@pytest.mark.parametrize("hsms", [1, 2])
+def test_degraded_hsm_stops_the_run_until_it_is_active(aws_run, hsms):
+    stop = aws_run.runner.run().stop
+    while len(aws_run.plane.zones) < hsms:
+        aws_run.answer(stop)
+        stop = aws_run.runner.run().stop
+    aws_run.plane.delay, aws_run.plane.is_degraded = 0, True
+    changes, progress = aws_run.changes(), aws_run.runner.run()
+    assert isinstance(progress.stop, stops.FailureStop)
+    assert f"DEGRADED: {progress.facts.described.hsms[-1].hsm_id}." in str(progress.stop.error)
+    assert (aws_run.changes(), len(aws_run.plane.zones)) == (changes, hsms)
+    aws_run.plane.is_degraded = False
+    aws_run.runner.retry()
+    aws_run.until(stops.FinishedStop)
+    assert (aws_run.changes(), len(aws_run.plane.zones)) == (WITH_ADMINS, 2)
+
+
 # --- Certificates and the CA ---
 
 
