@@ -61,6 +61,7 @@ class DriveCopies:
         self._name_of = name_of
         self.sent: dict[str, Path] = {}  # folders by ceremony ID or request group ID
         self.receipts: dict[str, Path] = {}  # folders by ceremony ID
+        self.shown: set[str] = set()  # the ceremonies whose receipts were shown as QR codes
         self.tried: set[DueCopy] = set()  # Each is tried once whenever its folder appears.
 
     def _unsaved(self, group: FolderGroup) -> list[Ceremony]:
@@ -123,10 +124,12 @@ class DriveCopies:
         if not (executed := with_receipts(group)):
             return HandOverState()
         if unsaved := self._unsaved(group):
+            # An operation that has a folder still needs its receipt there.
+            is_shown = not last and all(ceremony.id in self.shown for ceremony in unsaved)
             message = _UNSAVED[bool(absent), len(unsaved) > 1].put(drive=absent)
             return HandOverState(
-                message=message,
-                is_due=True,
+                message=shown_message(len(unsaved)) if is_shown else message,
+                is_due=not is_shown,
                 needs_receipt=True,
                 has_several_receipts=len(unsaved) > 1,
             )
@@ -154,6 +157,12 @@ class DriveCopies:
             say("The tokens are saved in {folder}. Take {drive} to the approvers."),
         )[min(tokens, 2)]
         return message.put(folder=folder.name, drive=self._name_of(folder.parent))
+
+
+def shown_message(receipts: int) -> Sentence:
+    if receipts > 1:
+        return say("The receipts were shown as QR codes.")
+    return say("The receipt was shown as a QR code.")
 
 
 _UNSAVED = {  # by whether the operation's drive is absent, and whether there are several

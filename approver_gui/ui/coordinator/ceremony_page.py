@@ -250,7 +250,7 @@ class CeremonyPage(FileDropPage):
                 (view.like, self.ending.sign_more),
                 (view.away, self.ending.remove),
                 (view.report, self.ending.show_report),
-                (view.receipt_code, self.saver.show_receipt_code),
+                (view.receipt_code, self.hand_over.show_receipt_code),
             )
         for control, handler in actions:
             control.clicked.connect(handler)

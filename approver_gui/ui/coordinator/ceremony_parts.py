@@ -548,7 +548,7 @@ class ScrolledView(QWidget):
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
         """Show the operation's ID and where its files are. Call it before showing the steps."""
         self.operation_id.tell(tr("ID {id}").format(id=op_id) if op_id else "")
-        self.steps.needs_receipt = state.needs_receipt
+        self.steps.needs_receipt = state.needs_receipt and state.is_due
         mark = "clock" if state.is_due else "good"
         self.whereabouts.show_status(mark, translate(state.message))
         name = button_words(state.destination, DRIVE_CHARACTERS)
@@ -557,6 +557,7 @@ class ScrolledView(QWidget):
             text = tr("Save receipts to {drive}") if name else tr("Save receipts...")
         self.save_receipt.setText(text.format(drive=name))
         self.save_receipt.setVisible(state.needs_receipt)
+        set_property(self.save_receipt, "role", "primary" if state.is_due else "")
         self._hand_over.setVisible(state.message is not None)
 
     def show_title(self, title: str, summary: str, content: AttachedSheet | None) -> None:

@@ -7,7 +7,6 @@ from pathlib import Path
 
 from PySide6.QtCore import Signal
 
-from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import receipts
 from approver_gui.flows.ceremony.batch import (
     Batch,
@@ -30,7 +29,6 @@ from approver_gui.ui.coordinator.ceremony_model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony_outcome import OutcomeView
 from approver_gui.ui.coordinator.ceremony_words import deciding_part
 from approver_gui.ui.coordinator.drive_watch import DriveWatch
-from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.coordinator.request_actions import OpenRequests, ReviewStage
 
 
@@ -205,15 +203,6 @@ class ResultSaver(PagePart):
                 self._model.fail(error)
 
         context.worker.run(propose, ask, self._model.fail)
-
-    def show_receipt_code(self) -> None:
-        batch = self._state.batch  # Earlier attempts of a transaction are left out.
-        executions = batch.among(self._state.deeds).values() if batch else self._state.shown
-        if self._model.has_codes() and (files := receipts.named_receipts(executions)):
-            try:
-                ReceiptCodeDialog(files, self._page).open()
-            except ApproverError as error:
-                self._model.fail(error)
 
     def save_receipt(self) -> None:
         if (execution := self._state.deed) is None:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.batch import overview
 from approver_gui.flows.ceremony.ceremony import Executed
 from approver_gui.flows.ceremony.drive_copies import (
@@ -19,6 +20,7 @@ from approver_gui.flows.ceremony.drive_copies import (
     FolderGroup,
     HandOverState,
     selected_group,
+    shown_message,
     with_receipts,
 )
 from approver_gui.flows.ceremony.operation_folders import (
@@ -31,6 +33,7 @@ from approver_gui.flows.ceremony.operation_folders import (
     write_receipts,
 )
 from approver_gui.flows.ceremony.page_state import batch_status
+from approver_gui.flows.ceremony.receipts import named_receipts
 from approver_gui.flows.ceremony.request_groups import RequestGroup
 from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.text import Sentence, say
@@ -44,6 +47,7 @@ from approver_gui.ui.coordinator.ceremony_dialogs import (
 )
 from approver_gui.ui.coordinator.ceremony_model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.drive_watch import DriveWatch
+from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.coordinator.request_actions import OpenRequests
 from approver_gui.ui.coordinator.request_view import CopyRequestDialog
 from approver_gui.ui.coordinator.transaction_view import HandOutTransactionDialog
@@ -52,7 +56,7 @@ SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 
 
 class HandOver(PagePart):
-    """The Ceremony page's actions that write to a drive."""
+    """The Ceremony page's actions that write to a drive or show receipts as QR codes."""
 
     def __init__(self, model: CeremonyModel, watch: DriveWatch, requests: OpenRequests) -> None:
         super().__init__(model)
@@ -161,6 +165,19 @@ class HandOver(PagePart):
             root = ask_folder(self._page, tr("Drive or folder for the receipt"), None)
         if root and with_receipts(group):
             self._save_receipts(target_id, group, root)
+
+    def show_receipt_code(self) -> None:
+        state = self._state
+        batch = state.batch  # Earlier attempts of a transaction are left out.
+        executions = batch.among(state.deeds).values() if batch else state.shown
+        if self._model.has_codes() and (files := named_receipts(executions)):
+            try:
+                ReceiptCodeDialog(files, self._page).open()
+            except ApproverError as error:
+                self._model.fail(error)
+            else:
+                self._copies.shown |= {execution.id for execution in executions}
+                self._model.log_success(state.chosen, shown_message(len(files)))
 
     def open_dialog(self, dialog: SendDialog | None) -> None:
         """Open a dialog for sending tokens, and keep it for :meth:`end`."""

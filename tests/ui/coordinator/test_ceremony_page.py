@@ -371,8 +371,13 @@ def test_files_are_not_added_and_an_error_is_shown_if_the_journal_cannot_be_writ
     at.stage.journal.fails_at = ()
 
 
-def test_receipt_can_be_shown_as_qr_codes(signed):
-    signed.press(signed.page.outcome.receipt_code)
+def test_showing_the_receipt_as_qr_codes_completes_the_last_step(signed):
+    outcome = signed.page.outcome
+    assert outcome.steps.marks[-1] == "clock"
+    signed.press(outcome.receipt_code)
     dialog = signed.page.findChild(ReceiptCodeDialog)
     assert dialog.code.view.codes
     dialog.close()
+    assert outcome.steps.marks[-1] == "good"
+    assert "shown as a QR code" in told(outcome.whereabouts)
+    assert outcome.save_receipt.isVisible()

@@ -9,6 +9,7 @@ import pytest
 from approver_gui.flows.ceremony.operation_folders import is_available, waiting_receipts
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.coordinator.test_batch_page import BatchPageDriver
@@ -98,6 +99,8 @@ def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(wind
     moved, window.media = stick.rename(stick.with_name("stick1")), ()
     poll(window)
     window.press(page.view.act)
+    window.press(page.outcome.receipt_code)  # The drive needs the receipt anyway.
+    page.findChild(ReceiptCodeDialog).close()
     assert page.outcome.steps.marks[-1] == "clock"
     assert "Connect stick to save the receipt" in told(page.outcome.whereabouts)
     assert page.outcome.save_receipt.text() == "Save receipt..."

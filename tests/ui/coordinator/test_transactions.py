@@ -329,6 +329,7 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
     window.press(window.outcome.receipt_code)
     assert "these 3 receipts" in told(stage.dialog(ReceiptCodeDialog))
     window.press(stage.dialog(ReceiptCodeDialog).cancel)
+    assert window.outcome.steps.marks[-1] == "good"
     paper, every = stage.controller.evidence.done.report.paper, (*cancelled, *signed)
 
     def named(part):
@@ -349,6 +350,7 @@ def test_receipts_that_do_not_fit_in_qr_codes_are_refused_with_advice(window):
     window.press(window.outcome.receipt_code)
     assert "The 64 receipts do not fit in QR codes" in told(window.page.trouble)
     assert "USB drive" in told(window.page.trouble)
+    assert window.outcome.steps.marks[-1] == "clock"
 
 
 def test_progress_of_token_requests_is_redrawn_by_a_timer(window):
