@@ -43,7 +43,8 @@ FOLDERS_PER_SCAN = 25
 
 A folder whose time has changed is always read, but FAT drives do not always update that time.
 """
-_MAX_OTHER_FOLDERS = _MAX_OTHER_NAMES = 200  # limits on looking for renamed folders
+_MAX_OTHER_FOLDERS = _MAX_OTHER_NAMES = 200  # limits on looking for unlisted folders
+_MAX_SAMPLES = 3  # the number of nested operation folders examined in each of them
 _NAME_MARKS = ("token", "key-usage", "registration", ".request.", ".sheet.", ".receipt.")
 _CONTENT_MARKS = (b'"approval_data"', b'"payloadType"')
 _UNREADABLE = say("{file} is not listed. {title}. {detail}")
@@ -116,7 +117,7 @@ class InboxScanner:
         always, older, problems = [*places, *scans], dict[Path, int](), list[Sentence]()
         for place in places:
             folders = operation_folders(place)
-            problems += _renamed_folders(place, places)
+            problems += _unlisted_folders(place, places)
             always += (path for path, _time in folders[:FOLDERS_PER_SCAN])
             older.update(folders[FOLDERS_PER_SCAN:MAX_OPERATION_FOLDERS])
             if len(folders) > MAX_OPERATION_FOLDERS:
@@ -185,22 +186,47 @@ def _links_in(folder: Path) -> tuple[str, ...]:
     return tuple(sorted(names))
 
 
-def _renamed_folders(place: Path, places: Sequence[Path]) -> Iterator[Sentence]:
-    """Yield a message for each folder that has an operation's files but not such a name."""
-    others = []
-    for entry in _entries(place, MAX_NAMES):
+def _subfolders(entries: Sequence["os.DirEntry[str]"]) -> list[str]:
+    """Return the sorted names of the folders, without links and Windows's recycle bin."""
+    names = []
+    for entry in entries:
         with suppress(OSError):  # It was removed after it was listed.
-            if entry.is_dir(follow_symlinks=False) and not folder_id(entry.name):
-                others.append(Path(entry))
-    for folder in sorted(others)[:_MAX_OTHER_FOLDERS]:
-        files = () if folder in places else _entries(folder, _MAX_OTHER_NAMES)
-        names = (file.name for file in files if any(mark in file.name for mark in _NAME_MARKS))
-        if any(labelled_id(folder / name) for name in names):
+            if entry.is_dir(follow_symlinks=False) and not entry.name.startswith("$"):
+                names.append(entry.name)
+    return sorted(names)
+
+
+def _has_operation_file(entries: Sequence["os.DirEntry[str]"]) -> bool:
+    marked = (entry for entry in entries if any(mark in entry.name for mark in _NAME_MARKS))
+    return any(labelled_id(Path(entry)) for entry in marked)
+
+
+def _unlisted_folders(place: Path, places: Sequence[Path]) -> Iterator[Sentence]:
+    """Yield a message for each folder with operations that are renamed or nested too deeply.
+
+    The search is breadth-first, limited, and reads only names.
+    """
+    others = [name for name in _subfolders(_entries(place, MAX_NAMES)) if not folder_id(name)]
+    folders = [place / name for name in others[:_MAX_OTHER_FOLDERS]]
+    for folder in folders:  # grows up to the limit
+        entries = [] if folder in places else _entries(folder, _MAX_OTHER_NAMES)
+        inner = _subfolders(entries)
+        named = (folder / name for name in inner if folder_id(name))
+        samples = islice((path for path in named if path not in places), _MAX_SAMPLES)
+        if any(_has_operation_file(_entries(path, _MAX_OTHER_NAMES)) for path in samples):
+            message = say(
+                "The operations in the folder {name} are not listed. Move their folders to the"
+                " top level, or choose it as the folder."
+            )
+        elif _has_operation_file(entries):
             message = say(
                 "The folder {name} is not listed because it is not named like an operation's"
                 " folder. Restore its original name, or choose it as the folder."
             )
-            yield message.put(name=folder.name)
+        else:
+            folders += [folder / name for name in inner[: _MAX_OTHER_FOLDERS - len(folders)]]
+            continue
+        yield message.put(name=str(folder.relative_to(place)))
 
 
 def _parse(

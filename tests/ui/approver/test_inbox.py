@@ -246,6 +246,40 @@ def test_renamed_operation_folder_is_reported_and_an_unrelated_folder_is_not(inb
     assert (states(inbox), problems.isVisible()) == (["To review"], False)
 
 
+@pytest.mark.parametrize("parent", ["Copy of stick", "backup/2026/stick"])
+def test_nested_operation_folders_are_reported_once_until_they_are_moved(inbox, parent):
+    folders = [send_operation(inbox, name) for name in "ab"]
+    nested, problems = inbox.stick / parent, inbox.page.blank.problems
+    nested.mkdir(parents=True)
+    moved = [folder.rename(nested / folder.name) for folder in folders]
+    assert states(inbox) == []
+    (problem,) = inbox.page.finder.inbox.problems
+    assert f"operations in the folder {nested.relative_to(inbox.stick)} are" in str(problem)
+    assert problems.isVisible()
+    for folder in moved:
+        folder.rename(inbox.stick / folder.name)
+    assert (states(inbox), problems.isVisible()) == (["To review"] * 2, False)
+
+
+def test_deleted_operations_and_similarly_named_folders_are_not_reported(inbox):
+    folder, deleted = send_operation(inbox, "a"), inbox.stick / "$RECYCLE.BIN/S-1-5/$R1"
+    deleted.mkdir(parents=True)
+    folder.rename(deleted / folder.name)
+    (inbox.stick / "photos/user-party-20261201").mkdir(parents=True)
+    assert (states(inbox), inbox.page.blank.problems.isVisible()) == ([], False)
+
+
+def test_search_for_nested_operations_ends_after_200_folders(inbox):
+    folder, nested = send_operation(inbox, "a"), inbox.stick / "z/copy"
+    nested.mkdir(parents=True)
+    folder.rename(nested / folder.name)
+    for number in range(198):
+        (inbox.stick / str(number)).mkdir()
+    assert (states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 1)
+    (inbox.stick / "198").mkdir()
+    assert (states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 0)
+
+
 def test_matched_receipt_that_is_replaced_is_checked_again(inbox):
     receipt = approve_from_inbox(inbox)
     inbox.lay(dump(receipt), "r.json")
