@@ -605,8 +605,9 @@ class LiveView(ScrolledView):
         self.side, self._cards = Surface(), QBoxLayout(direction(beside=True))
         caption = Label(tr("Send to approvers"), role="strong")
         self._sending = widget_of(vbox(None, Rule(), caption))
-        copying = hbox(self.hand_out, self.copy_options, grows=0)
-        self._send_buttons = widget_of(vbox(None, self.show_code, copying))
+        self._copying = hbox(self.hand_out, self.copy_options, grows=0)
+        self._send_layout = vbox(None, self.show_code, self._copying)
+        self._send_buttons = widget_of(self._send_layout)
         sending = self._sending, self._send_buttons
         # The comparison words come first, as they do in the approver's window.
         parts = (self.phrase, self.clock, self.period, *sending, None)
@@ -644,20 +645,32 @@ class LiveView(ScrolledView):
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
         is_low, padding = self._is_low, 12 if self._is_low else 20
-        self._sending.setVisible(not is_low)
         self.side_layout.setSpacing(5 if is_low else 8)
         self.main_layout.setSpacing(6 if is_low else 12)
         self.main_layout.setContentsMargins(padding, padding, padding, padding)
         # In a tall window, the cards leave some of the height unused.
         self._body.setStretch(self._body.count() - 1, int(self.height() > scaled(_TALL)))
         side = min(scaled(SIDE_WIDTH), round(self.width() * SIDE_SHARE))
-        side = max(side, self.side.minimumSizeHint().width())
+        widths = self.show_code.sizeHint().width(), self._copying.sizeHint().width()
+        around = 2 * self.side_layout.contentsMargins().left()
+        side = max(side, self.side.minimumSizeHint().width(), max(widths) + around)
         main = max(scaled(MAIN_PX), self._main.minimumSizeHint().width())
         is_beside = side + main + GAP + 3 * MARGIN <= self.width()
         self._cards.setDirection(direction(beside=is_beside))
         self.side.setMinimumWidth(side if is_beside else 0)
         self.side.setMaximumWidth(side if is_beside else self.maximumWidth())
-        self._send_buttons.setMaximumWidth(side)  # the card is much wider when it is stacked
+        self._sending.setVisible(is_beside and not is_low)
+        is_row = not is_beside and sum(widths) + GAP + 3 * MARGIN <= self.width()
+        self._send_layout.setDirection(direction(beside=is_row))
+        self._place_send_buttons(is_beside=is_beside)
+
+    def _place_send_buttons(self, *, is_beside: bool) -> None:
+        """Move the buttons above stacked cards, where they are visible without scrolling."""
+        buttons, side = self._send_buttons, self.side_layout
+        if is_beside and side.indexOf(buttons) < 0:
+            side.insertWidget(side.indexOf(self._sending) + 1, buttons)
+        elif not is_beside and self._cards.indexOf(buttons) < 0:
+            self._cards.insertWidget(0, buttons)
 
     def show_around(self, state: CeremonyViewState) -> None:
         """Update the widgets that are shared by all screens for collecting replies."""

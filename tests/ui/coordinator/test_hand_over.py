@@ -93,6 +93,28 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     assert len(list(folder.glob("*.receipt.json"))) == 1
 
 
+def test_send_buttons_are_visible_without_scrolling_at_every_width(coordinator_ui):
+    stage = coordinator_ui
+    stage.open_window(size=(1280, 800))
+    stage.connect()
+    stage.log_in()
+    page, signing = stage.controller.ceremony, stage.a_signing()
+
+    def check(view) -> None:
+        for width in (1280, 900, 640, 1280):
+            stage.window.resize(width, 800)
+            stage.settle()
+            assert view.side.isAncestorOf(view.hand_out) or width < 1280
+            for control in (view.show_code, view.hand_out, view.copy_options):
+                assert control.visibleRegion().boundingRect() == control.rect()
+
+    stage.controller.show_ceremony(stage.request().id)
+    check(page.view)
+    create = stage.context.reviews.create
+    stage.do(lambda flow: create(flow, [signing]), page.review.select_created)
+    check(page.request_view)
+
+
 def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(window):
     (ceremony, folder), stick, page = copy_token(window), window.stage.stick, window.page
     approve(window, folder, ceremony)
