@@ -48,8 +48,8 @@ _SECP256K1 = bytes.fromhex("06052b8104000a")
 _PEM_START = b"-----BEGIN "
 _UNREADABLE = (ValueError, IndexError, *NOT_UNDERSTOOD)
 _GIVE_CERTIFICATE = say(
-    "Provide the signing key's own certificate (--certificate), followed by the certificates"
-    " of its issuers."
+    "Provide the signing key's own certificate, followed by the certificates of its issuers."
+    " Use the window's field Key's certificate, or --certificate."
 )
 _PREPARE_AGAIN = say("Choose the key that the draft was prepared for, or prepare it again.")
 
@@ -135,7 +135,10 @@ class Finisher:
         draft = read_draft(untrusted)
         if draft is None:
             message = say("{name} is not a draft of a certificate, CSR or CRL.")
-            hint = say("Create a draft with approver-gui prepare, or choose another format.")
+            hint = say(
+                "Create a draft from an order file, in the window or with approver-gui prepare,"
+                " or choose another format."
+            )
             raise cannot_finish(message.put(name=name), hint)
         for finding in check_draft(draft, self._algorithm, hashlib.sha256(self._spki).digest()):
             if finding.verdict is Verdict.STOP:

@@ -28,8 +28,9 @@ from approver_gui.tokens.operation_file import encoding
 from approver_gui.tokens.statements import as_title, headline
 
 NOT_VERIFIED = say(
-    "The other approvers' signatures and the quorum are not verified here. To verify them,"
-    " run receipt verify with a roster."
+    "The other approvers' signatures and the quorum are not verified here. To verify them"
+    " with a roster, use the Evidence tab of the coordinator's window or the command receipt"
+    " verify."
 )
 SIGNATURE_LIMIT = say(
     "The HSM's signature does not show which token was used. It is evidence only if the key"
