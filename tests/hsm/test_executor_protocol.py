@@ -3,8 +3,8 @@
 
 import base64
 import json
+import re
 import sys
-from contextlib import suppress
 
 import pytest
 from hypothesis import given
@@ -262,26 +262,57 @@ def damaged(draw, valid):
     return data[:start] + inserted + data[start + draw(st.integers(0, 8)) :]
 
 
+VALID_RESPONSES = (
+    *((ask, json.loads(encode_answer(ask, answer))) for ask, answer in SAMPLE_ANSWERS.items()),
+    (None, GREETING),
+    ("sign", {"error": FAILURE}),
+)
+
+
+def check_request(untrusted):
+    """Assert that a line raises ValueError, or gives a safe request that round-trips."""
+    try:
+        request = read_request(untrusted)
+    except ValueError:
+        return
+    assert untrusted.isascii()
+    assert read_request(encode(request)) == request
+    assert request.key is None or (request.ask != "sign" and request.key.isalnum())
+
+
+def check_response(ask, untrusted):
+    """Assert that a line raises ValueError, or gives a response that round-trips."""
+    try:
+        response = read_response(ask, untrusted)
+    except ValueError:
+        return
+    is_answer = not isinstance(response, Greeting | ExecutorFailure)
+    written = encode_answer(ask, response) if is_answer else encode(response)
+    assert read_response(ask, written) == response
+
+
 @given(st.data())
-def test_request_reader_returns_request_that_round_trips_or_raises_value_error(data):
+def test_damaged_request_round_trips_or_raises_value_error(data):
     for valid in SAMPLE_REQUESTS[-5:]:
-        untrusted, request = data.draw(damaged(valid)), None
-        with suppress(ValueError):
-            request = read_request(untrusted)
-        if request:
-            assert untrusted.isascii()
-            assert read_request(encode(request)) == request
-            assert request.key is None or (request.ask != "sign" and int(request.key, 16) >= 0)
+        check_request(data.draw(damaged(valid)))
 
 
 @given(st.data())
-def test_response_reader_returns_answer_that_round_trips_or_raises_value_error(data):
-    valid = [(ask, json.loads(encode_answer(ask, it))) for ask, it in SAMPLE_ANSWERS.items()]
-    for ask, message in (*valid, (None, GREETING), ("sign", {"error": FAILURE})):
-        untrusted, response = data.draw(damaged(message)), None
-        with suppress(ValueError):
-            response = read_response(ask, untrusted)
-        if isinstance(response, Greeting | ExecutorFailure):
-            assert read_response(ask, encode(response)) == response
-        elif response is not None:
-            assert read_response(ask, encode_answer(ask, response)) == response
+def test_damaged_response_round_trips_or_raises_value_error(data):
+    for ask, valid in VALID_RESPONSES:
+        check_response(ask, data.draw(damaged(valid)))
+
+
+def test_spliced_message_round_trips_or_raises_value_error(dice, cases):
+    """This tries far more lines per second than Hypothesis can generate."""
+    valid = [*VALID_RESPONSES, *((None, request) for request in SAMPLE_REQUESTS[-5:])]
+    pieces = re.compile(rb'"[^"]*"|\w+|.', re.DOTALL)
+    split = [(ask, pieces.findall(line(message))) for ask, message in valid]
+    others = [piece for _ask, parts in split for piece in parts if piece != b" "]
+    others += [b"[]", b"{}", b"NaN", b"1e999", b"-1", b'"\\ud800"', b"\0", b"\xff", b"[" * 70]
+    for _ in range(cases(50_000, 500)):
+        ask, parts = dice.choice(split)
+        at, inserted = dice.randrange(len(parts)), dice.choices(others, k=dice.choice([0, 1, 1, 3]))
+        untrusted = b"".join([*parts[:at], *inserted, *parts[at + dice.choice([0, 1, 1, 4]) :]])
+        check_request(untrusted)
+        check_response(ask, untrusted)

@@ -6,8 +6,10 @@ from dataclasses import replace
 
 import pytest
 
+from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.hsm.executor_protocol import FailureKind
 from approver_gui.journal import Act
+from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.sheet import SheetCluster
 from tests.flows.executor.served import (
     CLUSTER,
@@ -54,6 +56,9 @@ def test_rejection_discards_approved_token_and_is_recorded(host, session):
         proposal.sheet.sheet.token.hex()
     }
     session.refusal("E3", proposal.approved())
+    (stored,) = RejectionStore(host.journal).rejected_files([parse_rejection(request.rejections[0])])
+    assert (stored.statement.body, stored.is_intact) == (proposal.sheet.body, True)
+    assert stored.token.digest == proposal.sheet.sheet.token
 
 
 def test_rejection_applies_to_new_token_which_is_discarded(session):
