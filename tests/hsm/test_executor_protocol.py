@@ -312,7 +312,10 @@ def test_spliced_message_round_trips_or_raises_value_error(dice, cases):
     others += [b"[]", b"{}", b"NaN", b"1e999", b"-1", b'"\\ud800"', b"\0", b"\xff", b"[" * 70]
     for _ in range(cases(50_000, 500)):
         ask, parts = dice.choice(split)
-        at, inserted = dice.randrange(len(parts)), dice.choices(others, k=dice.choice([0, 1, 1, 3]))
+        at, inserted = (
+            dice.randrange(len(parts)),
+            dice.choices(others, k=dice.choice([0, 1, 1, 3])),
+        )
         untrusted = b"".join([*parts[:at], *inserted, *parts[at + dice.choice([0, 1, 1, 4]) :]])
         check_request(untrusted)
         check_response(ask, untrusted)

@@ -50,6 +50,7 @@ from approver_gui.flows.executor.folder import (
     ExecutorRefusalError,
     require_admin_quorum,
 )
+from approver_gui.flows.roster_keeper import PolicyMemory
 from approver_gui.hsm.answers import Key, Signature
 from approver_gui.hsm.executor_protocol import ExecutorRequest
 from approver_gui.hsm.requests import GenerateToken
@@ -154,14 +155,16 @@ class ExecutorSigner:
         return key
 
     def _pinned_roster(self) -> Roster:
-        """Load the pinned roster, unless an older copy has replaced it (E2)."""
+        """Load the pinned roster, unless it is missing or an older copy replaced it (E2)."""
         try:
             roster = self._folder.keeper.load()
+            if not roster.steps:  # Only a numbered policy names its cluster.
+                cluster = SheetCluster("", hsms=tuple(unique_serials(self.state.hsms)))
+                PolicyMemory(self._folder.journal).check(roster, cluster)
         except RefusedError as error:
             raise ExecutorRefusalError("E2", error.detail) from error
-        if not roster.steps:  # Only a numbered policy can be compared with the journal.
-            why = say("The executor's roster is missing, or its policy has no number.")
-            raise ExecutorRefusalError("E2", why)
+        if not roster.members:
+            raise ExecutorRefusalError("E2", say("The executor's roster is missing."))
         return roster
 
     def _own_token(self, untrusted: bytes | None) -> tuple[IssuedToken, ServiceToken]:
@@ -257,7 +260,7 @@ class ExecutorSigner:
         approvers = tuple(entry.username for entry in approval.approvals)
         self._folder.journal.require_intact()  # The record would omit a damaged entry.
         self.record(Act.FILES_ADDED, content=content, approvers=approvers)
-        standing = index_of(self._folder.journal).record(content).standing(issued.ceremony)
+        standing = index_of(self._folder.journal).record(content).standing()
         pinned = {user.username for user in roster.members if user.key}
         if names := [entry.username for entry in standing if entry.username.lower() in pinned]:
             raise self._rejected(issued, names)

@@ -9,11 +9,13 @@ import pytest
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.hsm.executor_protocol import FailureKind
 from approver_gui.journal import Act
+from approver_gui.tokens.content import json_digest
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.sheet import SheetCluster
 from tests.flows.executor.served import (
     CLUSTER,
     OTHER_PAYLOAD,
+    PAYLOAD,
     QUORUM,
     ServedExecutor,
 )
@@ -56,9 +58,21 @@ def test_rejection_discards_approved_token_and_is_recorded(host, session):
         proposal.sheet.sheet.token.hex()
     }
     session.refusal("E3", proposal.approved())
-    (stored,) = RejectionStore(host.journal).rejected_files([parse_rejection(request.rejections[0])])
+    (stored,) = RejectionStore(host.journal).rejected_files(
+        [parse_rejection(request.rejections[0])]
+    )
     assert (stored.statement.body, stored.is_intact) == (proposal.sheet.body, True)
     assert stored.token.digest == proposal.sheet.sheet.token
+
+
+def test_rejection_is_stored_under_a_digest_that_later_versions_must_reproduce(host, session):
+    key = reject(session, "user3").sheet.sheet.key
+    content = [
+        *(["", ""], [key.reference, "", key.fingerprint.hex()], ["sign", "key-usage"]),
+        ["mechanism=ecdsa", "hash=sha256", "sent_as=data", "salt_bytes="],
+        *(["", ""], [PAYLOAD.sha256.hex(), str(PAYLOAD.size)]),
+    ]
+    assert host.last(Act.REJECTION_ADDED).text("content") == json_digest(content)
 
 
 def test_rejection_applies_to_new_token_which_is_discarded(session):

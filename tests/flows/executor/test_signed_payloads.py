@@ -3,6 +3,7 @@
 
 import base64
 import hashlib
+import itertools
 import json
 from collections import Counter
 from contextlib import closing
@@ -39,7 +40,9 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.sheet import SignedOperationRequest
 from tests.coins import wallet
+from tests.flows.cluster_harness import answering
 from tests.flows.executor.served import (
+    CLUSTER,
     DOCUMENT,
     OTHER_PAYLOAD,
     PAYLOAD,
@@ -191,6 +194,24 @@ def test_every_part_of_a_transaction_is_signed(host, network, count):
     signatures = [sign_and_verify(host, session, part, data) for part in parts]
     assert len(signatures) == count
     assert finish_transaction(data, public_key_of(host.public_pem(KEY)), network, signatures)
+
+
+def test_transaction_signature_without_its_leading_zero_is_padded_in_the_receipt(host):
+    host.generate(KEY, KeyKind.K256)
+    host.troubles[requests.ExportPublicKey] = answering(lambda _pem: wallet.KEY.pem)
+    files = (of_bytes("payment", wallet.ethereum_payment(nonce=n)) for n in itertools.count())
+    parts = (
+        transaction_operations(host.key(KEY), f, "eip155:1", wallet.KEY.pem) for f in files
+    )
+    signed = ((part, wallet.KEY.sign(part.payload.content)) for (part,) in parts)
+    part, raw = next(pair for pair in signed if pair[1][0] == 0)
+    host.troubles[requests.Sign] = answering(lambda answer: replace(answer, signature=raw[1:]))
+    session = host.connect()
+
+    session.sign(session.propose_operation(part, wallet.KEY.pem, CLUSTER, START).approved())
+
+    assert host.acts()[-1] == Act.EXECUTION_DONE
+    assert receipt_file.parse(host.receipts()[0].read_bytes()).signature[:32] == raw[:32]
 
 
 @pytest.mark.parametrize(

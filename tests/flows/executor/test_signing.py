@@ -21,6 +21,7 @@ from approver_gui.hsm.types import Service
 from approver_gui.journal import Act
 from approver_gui.tokens import codec
 from approver_gui.tokens.sheet import SheetCluster, SheetPayload
+from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_key, after, answering, before, lost, refused, unknown
 from tests.flows.executor.served import (
     CLUSTER,
@@ -176,13 +177,27 @@ def test_e2_refuses_rolled_back_roster_until_it_is_restored(host, session):
     session.sign(proposal.approved())
 
 
-def test_e2_refuses_roster_that_is_missing_or_has_no_numbered_policy(host, session):
-    proposal, roster = session.propose(), host.roster
-    host.write_roster(replace(roster, steps=()))
-    assert "has no number" in session.refusal("E2", proposal.approved())
+def test_e2_refuses_unnumbered_policy_only_after_a_numbered_one(host, session):
+    numbered = host.roster
+    host.write_roster(replace(numbered, steps=()))
+    session.sign(session.propose().approved())
+    host.write_roster(numbered)
+    proposal = session.propose()
+    host.write_roster(replace(numbered, steps=()))
+    assert "(P7)" in session.refusal("E2", proposal.approved())
+
+
+def test_e2_refuses_missing_roster(host, session):
     host.folder.keeper.path.unlink()
-    session.refusal("E2", "token", host.key())
-    host.write_roster(roster)
+    assert session.refusal("E2", "token", host.key()) == "The executor's roster is missing."
+
+
+def test_e2_accepts_policy_from_before_all_hsms_were_replaced(host):
+    host.troubles[requests.DescribeHsms] = answering(
+        lambda hsms: (replace(hsms[0], serial_number="HSM-9"),)
+    )
+    session = host.connect()
+    proposal = session.propose().with_sheet(cluster=replace(CLUSTER, hsms=("HSM-9",)))
     session.sign(proposal.approved())
 
 
@@ -266,6 +281,13 @@ def test_e5_refuses_missing_or_unreadable_sheet(session, sheet):
     assert (
         session.refusal("E5", proposal.approved(sheet=sheet)) == "There is no readable sheet."
     )
+    session.sign(proposal.approved())
+
+
+def test_e5_requires_sheet_even_if_pinned_policy_does_not(host, session):
+    host.write_roster(replace(host.roster, policy=Policy(), steps=()))
+    proposal = session.propose()
+    session.refusal("E5", proposal.approved(sheet=approved_sheet(proposal.sheet)))
     session.sign(proposal.approved())
 
 
