@@ -191,8 +191,9 @@ _HINTS = {
     "E3": say("Request a new token. All approvals must be given again."),
     "E4": NO_OVERRIDE,
     "E5": say(
-        "The token is still valid. Add the missing approvals, each with its signed sheet. If"
-        " an approver or the policy has changed, update the executor's roster."
+        "Collect the missing approvals, each with its signed sheet. The token is valid until"
+        " its session ends. If an approver or the policy has changed, check that both this"
+        " computer and the executor have the current roster."
     ),
     "E6": say("Nothing was signed. Cancel this ceremony and investigate the cause."),
 }

@@ -147,7 +147,7 @@ class Installation:
         lost = (progress.registered & progress.remaining & existing) - registered
         if lost and (request.is_init or lock):
             self.failures.append(key_lost(lost))
-        if keyless := tuple(sorted(self.to_lock - registered - lost - {owner})):
+        if keyless := tuple(sorted((self.to_lock & existing) - registered - lost - {owner})):
             message = say("No quorum key is registered for {users}, and locking prevents it.")
             self.warnings.append(message.put(users=keyless))
         if active := {token.username for token in self._state.tokens} & self.to_lock:

@@ -12,6 +12,7 @@ from datetime import datetime
 
 from approver_gui.errors import (
     ApproverError,
+    FileAccessError,
     HsmOutcomeUnknownError,
     HsmRefusedError,
     JournalError,
@@ -107,11 +108,17 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
 def _log_in(ask: CanAsk, username: str, folder: ExecutorFolder) -> UserRef:
     try:
         return ask(requests.LogIn(username, Role.CRYPTO_USER, folder.password()))
+    except FileAccessError as error:
+        hint = say(
+            "If the password is lost, have the admins reset it, then run executor update --lock"
+            " on the executor's host."
+        )
+        raise FileAccessError(error.title, error.detail, hint) from error
     except HsmRefusedError as error:
         raise HsmRefusedError(
             say("The executor cannot log in"),
-            say("The cluster refused the stored password of {user}: {sentence}").put(
-                user=username, sentence=error.sentence
+            say("The cluster refused the stored password of {user}: {sentence}.").put(
+                user=username, sentence=error.sentence.rstrip(".")
             ),
             say(
                 "If the admins reset it, someone else may be able to use the keys. Find out"

@@ -203,6 +203,12 @@ def test_failed_checks_are_also_shown_if_the_cluster_is_missing(host):
     assert (ended.code, len(stops(ended))) == (FILE, 1)
 
 
+def test_unknown_user_is_refused_without_a_warning_about_their_key(executor):
+    ended = executor.run("update", "--lock", "missing", secrets=secrets_of(*USERS))
+    assert "no crypto user named missing" in ended.err
+    assert not warnings(ended)
+
+
 def test_coordinator_without_ssh_key_is_refused(host):
     ended = host.run(*host.init_arguments()[:-2], secrets=secrets_of(*USERS))
     assert_refused(host, ended, "must be specified together")

@@ -201,7 +201,8 @@ def test_unreadable_file_ends_the_session(host, name):
         path.write_bytes(path.read_bytes().replace(b"config/1", b"config/2"))
     else:
         path.unlink()
-    assert str(path) in failure_at_start(host, "")
+    assert str(path) in (why := failure_at_start(host, ""))
+    assert ("executor update --lock" in why) == (name == PASSWORD)
     assert isinstance(host.sessions[0].error, FileAccessError)
     assert host.acts()[-1] == Act.SESSION_LOST
 
