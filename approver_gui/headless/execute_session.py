@@ -93,6 +93,9 @@ class ApprovalSession:
         self._reason = objections.acknowledge(
             (), getattr(arguments, "override_reason", "")
         ).reason
+        if self._reason and office.is_executor:  # It must receive every rejection.
+            self._reason = ""
+            self._remark("--override-reason is ignored, because an executor has no override.")
 
     @property
     def _executions(self) -> tuple[batch.Deed, ...]:
@@ -217,7 +220,8 @@ class ApprovalSession:
             obstacle = obstacle or returned_files.unread_error(folder.watch)
         roster = self._flow.require_login().roster
         damaged = self._read_unwatched(roster)
-        if damaged and roster.policy.rejection_blocks and not self._reason:
+        blocks = roster.policy.rejection_blocks or self._context.is_executor
+        if damaged and blocks and not self._reason:
             obstacle = obstacle or returned_files.damaged_rejection_error(damaged)
         for path in damaged:
             if path not in self._damaged and path.parent not in self._watched:

@@ -42,13 +42,15 @@ PAYMENT = b'{"pay": "10.00", "to": "supplier"}'
 class WatchedStream(io.StringIO):
     """An error stream that runs an action when a command starts to wait for approvals."""
 
-    def __init__(self, action) -> None:
+    def __init__(self, action, when_blocked=lambda: None) -> None:
         super().__init__()
-        self._action = action
+        self._action, self._when_blocked = action, when_blocked
 
     def write(self, text):
         if text.startswith("Waiting for") and "approvals" in text:
             self._action()
+        if text.startswith("Not executing yet"):
+            self._when_blocked()
         return super().write(text)
 
 
@@ -62,8 +64,8 @@ class Coordinator:
         self.payload.write_bytes(PAYMENT)
         self._runs = 0
 
-    def run(self, *argv, meanwhile=lambda: None) -> Ended:
-        out, err = io.StringIO(), WatchedStream(meanwhile)
+    def run(self, *argv, meanwhile=lambda: None, when_blocked=lambda: None) -> Ended:
+        out, err = io.StringIO(), WatchedStream(meanwhile, when_blocked)
         ports = Ports(
             Terminal(out, err, fail_on_prompt, fail_on_prompt), {}, now, no_box, QUICK
         )
@@ -208,6 +210,35 @@ def test_rejection_binds_another_coordinator_until_its_author_approves(coordinat
     assert (checks(host), signatures(host)) == (["E4"] * 3, 0)
     assert coordinator.sign(by=("user1", "user3")).code == DONE
     assert other.sign().code == DONE
+
+
+def test_rejection_reaches_the_executor_despite_override_reason(coordinator):
+    ended = coordinator.sign("--override-reason", "urgent", by=(), rejected_by=["user3"])
+    assert (ended.code, checks(coordinator.host)) == (CLUSTER, ["E4"])
+    assert "--override-reason is ignored" in ended.err
+
+
+def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(coordinator):
+    drive = coordinator.drive = coordinator.folder / "drive"
+    drive.mkdir()
+    (damaged := drive / "token.user3.rejected.json").write_bytes(b"{")
+    ended = coordinator.run(
+        *("execute", *coordinator.login, "--sign", coordinator.payload, "--key", LABEL),
+        *("--out-token", drive / "token.json", "--watch", drive, "--wait", 60),
+        *("--out", coordinator.folder / "signed", "--roster", coordinator.host.roster),
+        meanwhile=lambda: coordinator.answer(("user1", "user2"), ()),
+        when_blocked=lambda: damaged.unlink(missing_ok=True),
+    )
+    assert (ended.code, damaged.exists()) == (DONE, False)
+
+
+def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinator):
+    assert coordinator.sign().code == DONE
+    (done,) = coordinator.host.journal.find(Act.EXECUTION_DONE)
+    ceremony = done.text("ceremony")
+    ended = coordinator.run("--home", coordinator.host.home, "report", ceremony)
+    assert ended.code == USAGE
+    assert f"journal show --filter {ceremony}" in ended.err
 
 
 def test_unsupported_operations_are_refused_before_a_token_is_requested(coordinator):

@@ -390,5 +390,6 @@ class FinalReader:
             errors.append(unread_error(self._watches[at], damaged))
         if error := next(filter(None, errors), None):
             raise error
-        if unreadable and roster.policy.rejection_blocks:
+        blocks = roster.policy.rejection_blocks or flow.require_login().who.is_executor
+        if unreadable and blocks:
             raise damaged_rejection_error(unreadable)
