@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for an executor's session: its start and end, check E1, and the driver's faults."""
 
+import json
 from contextlib import closing, contextmanager
 
 import pytest
@@ -8,12 +9,13 @@ import pytest
 from approver_gui import dependencies
 from approver_gui.errors import FileAccessError, HsmRefusedError, JournalError
 from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.cluster_state import KeyName
+from approver_gui.flows.cluster_state import ClusterState, KeyName
 from approver_gui.flows.executor.folder import (
     CONFIG,
     PASSWORD,
     ExecutorConfig,
     ExecutorRefusalError,
+    require_admin_quorum,
 )
 from approver_gui.hsm import executor_protocol as protocol
 from approver_gui.hsm import requests
@@ -192,6 +194,30 @@ def test_e2_refuses_password_file_with_wide_mode(host, mode):
 def test_password_file_may_end_with_a_line_break(host):
     host.folder.write(PASSWORD, password(OWNER).reveal() + b"\r\n")
     assert host.connect().greeting.username == OWNER
+
+
+def test_password_loses_no_character_other_than_line_breaks(host):
+    host.folder.write(PASSWORD, b" XX \n")
+    assert host.folder.password().reveal() == b" XX "
+    host.folder.write(PASSWORD, b"wordX\n")
+    assert host.folder.password().reveal() == b"wordX"
+
+
+def test_configuration_has_the_released_form(host):
+    assert json.loads((host.folder.path / CONFIG).read_bytes()) == {
+        "format": "approver-gui/executor-config/1",
+        "connect": "local:",
+        "username": OWNER,
+        "locked": sorted(USERS),
+    }
+
+
+@pytest.mark.parametrize("values", [(), (("user", 1),)])
+def test_admin_quorum_must_be_known_and_at_least_two(values):
+    with pytest.raises(ExecutorRefusalError) as caught:
+        require_admin_quorum(ClusterState(now(), quorum_values=values))
+    assert str(caught.value.title) == "The executor refused the request"
+    assert str(caught.value.hint).endswith("to at least 2.")
 
 
 @pytest.mark.parametrize("name", [CONFIG, PASSWORD])

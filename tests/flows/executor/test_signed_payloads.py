@@ -232,7 +232,8 @@ def test_e6_refuses_approved_transaction_sheet_that_contradicts_its_file(host, c
     arguments = tuple((dict(proposal.sheet.sheet.arguments) | changed).items())
     why = session.refusal("E6", proposal.with_sheet(arguments=arguments).approved())
     assert why.startswith("The operation in the sheet is not possible")
-    assert why.count(". ") >= (changed != {"part": "4"})  # The cause follows, if it is known.
+    assert why.endswith((".", ")"))
+    assert (". " in why) == (changed != {"part": "4"})  # The cause follows, if it is known.
     session.sign(proposal.approved())
 
 
