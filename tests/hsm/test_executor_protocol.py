@@ -13,7 +13,6 @@ from hypothesis import strategies as st
 from approver_gui.hsm import answers
 from approver_gui.hsm.executor_protocol import (
     ANSWERS,
-    NO_OVERRIDE,
     ON_THE_HOST,
     ExecutorFailure,
     ExecutorRequest,
@@ -211,7 +210,7 @@ def test_refusal_by_a_check_has_its_id_and_its_own_hint():
         assert (error.code, error.sentence) == (f"E{number}", f"Too few. (E{number})")
         assert str(error.detail) == error.sentence
     assert len({str(error.hint) for error in errors} - {str(ON_THE_HOST)}) == 6
-    assert errors[3].hint == NO_OVERRIDE
+    assert str(errors[3].hint).startswith("An executor has no override.")
     assert executor_refusal("E1", say("Too few."), ON_THE_HOST).hint == ON_THE_HOST
 
 

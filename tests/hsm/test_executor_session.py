@@ -149,7 +149,11 @@ def test_missing_ssh_is_explained(tmp_path):
 
 @pytest.mark.parametrize(
     ("code", "hint"),
-    [("E5", "valid until its session ends"), (Refusal.TOO_FEW, str(Refusal.TOO_FEW.act)), ("new", "journal")],
+    [
+        ("E5", "valid until its session ends"),
+        (Refusal.TOO_FEW, str(Refusal.TOO_FEW.act)),
+        ("new", "journal"),
+    ],
 )
 def test_refusal_keeps_the_session_open(code, hint):
     script = (GREET, READ, failure("refused", code, "No\x1b[2J {way}."), READ, prints(SIGNED))
