@@ -23,6 +23,7 @@ from approver_gui.hsm.executor_protocol import FORMAT
 from approver_gui.journal import Act
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.keys.roster import dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens import rejection
 from approver_gui.tokens.operation_file import parse_operation
@@ -239,6 +240,24 @@ def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinato
     ended = coordinator.run("--home", coordinator.host.home, "report", ceremony)
     assert ended.code == USAGE
     assert f"journal show --filter {ceremony}" in ended.err
+
+
+def test_rejection_ends_when_its_author_has_left_both_rosters(coordinator):
+    host = coordinator.host
+    assert coordinator.sign(by=(), rejected_by=["user3"]).code == CLUSTER
+    host.roster.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
+    assert (coordinator.sign().code, checks(host)) == (CLUSTER, ["E4", "E4"])
+    updated = host.run("update", "--roster", host.roster)
+    assert updated.code == DONE, updated.err
+    assert coordinator.sign().code == DONE
+
+
+def test_broken_journal_on_the_host_is_not_blamed_on_the_coordinator(coordinator):
+    path = coordinator.host.journal.path
+    path.write_bytes(path.read_bytes().replace(b"owner", b"other", 1))
+    ended = coordinator.sign()
+    assert (ended.code, "On the executor's host" in ended.err) == (CLUSTER, True)
+    assert "Journal tab" not in ended.err
 
 
 def test_unsupported_operations_are_refused_before_a_token_is_requested(coordinator):

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, HsmSessionLostError
-from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, VoidReason
+from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn, VoidReason
 from approver_gui.flows.ceremony.objections import blocked_words
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
@@ -17,6 +17,7 @@ from approver_gui.hsm.refusals import NEW_SESSION, SESSION_OVER
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.operation_file import dump
+from approver_gui.tokens.rejection import RejectionFile
 
 ENDS_TOKEN = ("E3", "E4")
 """The checks after which an executor no longer accepts the token."""
@@ -42,6 +43,19 @@ def require_offered(who: UserRef, operation: Operation) -> None:
         )
         hint = say("Choose SHA-256 with an RSA or ECDSA key, or sign a smaller file.")
         raise executor_refusal("E1", why.put(name=payload.name), hint)
+
+
+def binding_rejections(
+    rejections: tuple[RejectionFile, ...], state: LoggedIn
+) -> tuple[RejectionFile, ...]:
+    """Return the rejections that apply in a session.
+
+    An executor has no override, so a rejection ends if its user has no key in the roster.
+    """
+    if not state.who.is_executor:
+        return rejections
+    names = {user.username for user in state.roster.members if user.key}
+    return tuple(file for file in rejections if file.rejection.username.lower() in names)
 
 
 def request_for(

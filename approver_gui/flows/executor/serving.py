@@ -78,7 +78,11 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
     if config is None or config.username not in config.locked:
         why = say("The executor's installation is not complete.")
         raise ExecutorRefusalError("E2", why, say("Run executor init on its host."))
-    folder.journal.require_intact()
+    try:
+        folder.journal.require_intact()
+    except JournalError as error:  # Its hint would send the coordinator to their own journal.
+        hint = say("On the executor's host, follow the recovery steps in the executor's guide.")
+        raise JournalError(error.title, error.detail, hint) from error
     connection = cluster_connection.parse(config.connect)
     cluster_connection.require_there(connection)
     with closing(ports.open_hsm(connection)) as hsm:

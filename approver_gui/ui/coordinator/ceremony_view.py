@@ -71,7 +71,7 @@ def approver_lines(
     lines = []
     for seat in seats:
         name = seat.voter.username
-        if seat.voter.name == ceremony.who.username.lower():
+        if seat.voter.name == ceremony.who.username.lower() and not ceremony.who.is_executor:
             name = tr("{user} (you)").format(user=name)
         approved_at = event_log.approved_at.get(seat.voter.name)
         lines.append(ApproverLine(name, *_status(seat, ceremony, approved_at, reviewed)))
