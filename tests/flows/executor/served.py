@@ -217,7 +217,8 @@ class ServedSession:
         self.warnings: list[Exception] = []
         self.error: Exception | None = None  # raised by ``serve``
         self._input, self._output = SimpleQueue[bytes](), SimpleQueue[bytes]()
-        streams = (lambda max_bytes: self._input.get()[:max_bytes], self._output.put)
+        self.read_limits: set[int] = set()
+        streams = (self._read_line, self._output.put)
         given = ServingPorts(
             open_hsm, clock, *streams, self.warnings.append, environ or {}, **ports
         )
@@ -293,6 +294,10 @@ class ServedSession:
     def has_ended(self) -> bool:
         """Wait until ``serve`` ends by itself. Returns False if it sends another line."""
         return self._output.get(timeout=_PATIENCE_S) == b""
+
+    def _read_line(self, max_bytes: int) -> bytes:
+        self.read_limits.add(max_bytes)
+        return self._input.get()[:max_bytes]
 
     def _receive(self, ask: str | None) -> Any:
         line = self._output.get(timeout=_PATIENCE_S)

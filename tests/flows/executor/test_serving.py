@@ -156,6 +156,7 @@ def test_e1_ends_session_after_invalid_message(host, session, line, problem):
     assert failure.text.startswith(f"The message is invalid: {problem}")
     assert session.has_ended()
     assert isinstance(session.error, ExecutorRefusalError)
+    assert session.read_limits == {protocol.MAX_LINE_BYTES + 1}
     assert (len(host.asked), host.connections[0].is_closed) == (asked, True)
     assert host.last(Act.EXECUTION_REFUSED).text("check") == "E1"
 
