@@ -5,6 +5,7 @@ Source: AWS CloudHSM User Guide, CloudHSM CLI command reference.
 """
 
 from dataclasses import dataclass, field
+from typing import ClassVar
 
 FULL = "full"
 INCONSISTENT = "inconsistent"
@@ -17,10 +18,16 @@ MANAGE_QUORUM, USE_QUORUM = QUORUM_FIELDS = ("manage-key-quorum-value", "use-key
 class UserRef:
     """The user that a command applied to. The name is in lower case."""
 
+    is_executor: ClassVar[bool] = False
     username: str
     role: str
-    # whether an executor is logged in as this user on the coordinator's behalf
-    is_executor: bool = field(default=False, kw_only=True, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class ExecutorUser(UserRef):
+    """The user as whom an executor has logged in, on the coordinator's behalf."""
+
+    is_executor: ClassVar[bool] = True
 
 
 @dataclass(frozen=True, slots=True)

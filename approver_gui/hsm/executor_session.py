@@ -26,7 +26,7 @@ from approver_gui.errors import (
 )
 from approver_gui.hsm import executor_protocol as protocol
 from approver_gui.hsm import requests, ssh
-from approver_gui.hsm.answers import UserRef
+from approver_gui.hsm.answers import ExecutorUser
 from approver_gui.hsm.connection_errors import ABORTED, nothing_sent
 from approver_gui.hsm.executor_protocol import (
     ON_THE_HOST,
@@ -109,7 +109,7 @@ class ExecutorSession:
     def _answer(self, request: requests.AnyRequest) -> object:
         match request:
             case requests.LogIn(name, Role.CRYPTO_USER) if name.lower() in ("", self._username):
-                return UserRef(self._username, Role.CRYPTO_USER.value, is_executor=True)
+                return ExecutorUser(self._username, Role.CRYPTO_USER.value)
             case requests.LogIn() | requests.LogInWithMfa():
                 why = say("This executor signs only as the crypto user {user}.")
                 raise executor_refusal("E1", why.put(user=self._username))

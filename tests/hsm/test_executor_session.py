@@ -15,7 +15,7 @@ from approver_gui.errors import (
     HsmUnreachableError,
 )
 from approver_gui.hsm import requests
-from approver_gui.hsm.answers import Signature, UserRef
+from approver_gui.hsm.answers import ExecutorUser, Signature
 from approver_gui.hsm.executor_protocol import FORMAT, MAX_PAYLOAD_BYTES, read_request
 from approver_gui.hsm.executor_session import ExecutorSession, ssh_command
 from approver_gui.hsm.refusals import Refusal
@@ -57,7 +57,7 @@ def log_in(hsm, name="owner", role=Role.CRYPTO_USER):
 @pytest.mark.parametrize("name", ["owner", "OWNER", ""])
 def test_login_is_answered_without_sending_anything(tmp_path, name):
     with session(GREET, f"cat > {tmp_path}/sent") as hsm:
-        assert log_in(hsm, name) == UserRef("owner", "crypto-user", is_executor=True)
+        assert log_in(hsm, name) == ExecutorUser("owner", "crypto-user")
     assert (tmp_path / "sent").read_bytes() == b""
 
 

@@ -35,7 +35,7 @@ def data_of(request: requests.AnyRequest, answer: object, *, is_verbose: bool = 
     """
     match answer:
         case answers.UserRef():
-            return {"username": answer.username, "role": answer.role}
+            return _fields(answer)
         case answers.KeyPair():
             return {"public_key": _key(answer.public), "private_key": _key(answer.private)}
         case answers.KeyPage():
@@ -55,7 +55,7 @@ def path_data(path: str) -> object:
     return {"path": path}
 
 
-def _fields(answer: answers.HsmInfo) -> object:
+def _fields(answer: answers.UserRef | answers.HsmInfo) -> object:
     return {name.replace("_", "-"): value for name, value in asdict(answer).items()}
 
 

@@ -13,6 +13,7 @@ from approver_gui.flows.ceremony.operations import ShareKeyWith, SignPayload
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, of_data
 from approver_gui.flows.cluster_state import KeyName
 from approver_gui.hsm import requests
+from approver_gui.hsm.answers import ExecutorUser
 from approver_gui.hsm.executor_protocol import NO_OVERRIDE, ONLY_SIGNS, executor_refusal
 from approver_gui.hsm.refusals import NEW_SESSION, SESSION_OVER
 from approver_gui.hsm.types import Hash, Mechanism
@@ -22,7 +23,7 @@ from approver_gui.tokens.rejection import parse_rejection
 from tests.flows.cluster_harness import DOCUMENT, CoordinatorHarness, a_who, refused, unknown
 from tests.flows.executor.served import Proposal
 
-EXECUTOR, KEY = replace(a_who(), is_executor=True), KeyName("0x220d")
+EXECUTOR, KEY = ExecutorUser("user1", "crypto-user"), KeyName("0x220d")
 
 
 @pytest.fixture
