@@ -110,6 +110,7 @@ def test_output_of_login_scripts_before_the_greeting_is_skipped():
 
 
 def test_login_shell_receives_nothing_and_error_names_authorized_keys(tmp_path):
+    (tmp_path / "sent").touch()  # On a busy computer, the shell may be stopped before it runs.
     with (
         session(f"cat > {tmp_path}/sent", limits=QUICK) as hsm,
         pytest.raises(HsmUnreachableError, match=r"within the time limit.*authorized_keys"),

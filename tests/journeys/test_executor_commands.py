@@ -370,9 +370,9 @@ def test_sshd_gives_no_command_shell_terminal_sftp_or_forwarding(remote, tmp_pat
     assert "PTY allocation request failed" in ssh("-tt", host, typed=f"touch {marker}\n").stderr
     assert not marker.exists()
     with socket.create_server(("127.0.0.1", 0)) as listener:
-        forwarded = ssh("-W", f"127.0.0.1:{listener.getsockname()[1]}", host)
+        target = f"127.0.0.1:{listener.getsockname()[1]}"
+        forwarded = ssh("-W", target, host)
+        reverse = ssh("-T", "-o", "ExitOnForwardFailure=yes", "-R", f"0:{target}", host)
     assert forwarded.returncode == 255
     assert "administratively prohibited" in forwarded.stderr
-    listen = f"{tmp_path}/listen:{tmp_path}/target"
-    remote_forward = ssh("-T", "-o", "ExitOnForwardFailure=yes", "-R", listen, host)
-    assert "remote port forwarding failed" in remote_forward.stderr
+    assert "remote port forwarding failed" in reverse.stderr
