@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The content digest, which identifies an operation across its requests and tokens.
+"""What identifies an operation across its requests and tokens, and what a rejection covers.
 
-It covers the cluster, key, operation, arguments, requester and payload. The reason, the times,
-the file name and the number of approvals needed are not part of it. Journals store the digest,
-so the way it is computed must never change.
+The content digest covers the cluster, key, operation, arguments, requester and payload. The
+reason, the times, the file name and the number of approvals needed are not part of it. Journals
+store the digest, so the way it is computed must never change.
+
+A rejection has a wider scope, because it is about what the key would sign.
 """
 
 import hashlib
 import json
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 
 from approver_gui.tokens.sheet import OperationRequest
 
@@ -41,3 +45,48 @@ def content_facts(sheet: OperationRequest) -> dict[str, str]:
     if sheet.payload:
         facts["payload_digest"] = sheet.payload.sha256.hex()
     return facts
+
+
+@dataclass(frozen=True, slots=True)
+class RejectionScope:
+    """The operations to which a rejection applies.
+
+    These are the operation with the same content digest, and every operation in which the same
+    HSM key signs the same payload or digest. The cluster's name, the key's label, the
+    requester, the hash function and the form in which a transaction was saved do not matter.
+    """
+
+    content: str
+    key: str = ""  # the key's reference; empty if the operation has no payload
+    fingerprint: str = ""  # of the public key, in hex; empty if unknown
+    # the SHA-256 of the payload and the digests that the key signs, in hex
+    digests: frozenset[str] = frozenset()
+
+    def overlaps(self, other: "RejectionScope") -> bool:
+        """Return whether a rejection of either operation applies to the other."""
+        if self.content and self.content == other.content:
+            return True
+        is_same_key = self.key == other.key
+        if self.fingerprint and other.fingerprint:  # Two clusters can use the same reference.
+            is_same_key = self.fingerprint == other.fingerprint
+        return is_same_key and not self.digests.isdisjoint(other.digests)
+
+    def joined(self, other: "RejectionScope") -> "RejectionScope":
+        """Return the scope extended by that of another token or request for its content."""
+        key, fingerprint = self.key or other.key, self.fingerprint or other.fingerprint
+        digests = self.digests | other.digests
+        return replace(self, key=key, fingerprint=fingerprint, digests=digests)
+
+
+def rejection_scope(sheet: OperationRequest, digests: Iterable[bytes] = ()) -> RejectionScope:
+    """Return the scope of a rejection of the operation in a sheet or request.
+
+    ``digests`` are further digests that the key would sign, such as those of the other parts of
+    a transaction.
+    """
+    content, key, payload = content_digest(sheet), sheet.key, sheet.payload
+    if key is None or payload is None:
+        return RejectionScope(content)
+    signed = {payload.sha256.hex(), sheet.argument("digest"), *(it.hex() for it in digests)}
+    fingerprint = (key.fingerprint or b"").hex()
+    return RejectionScope(content, key.reference, fingerprint, frozenset(signed - {""}))
