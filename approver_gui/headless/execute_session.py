@@ -18,7 +18,12 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster_identity import ClusterRecognition
-from approver_gui.flows.watched_folder import FileKinds, Files, FolderState, WatchedFolder
+from approver_gui.flows.exchange.watched_folder import (
+    FileKinds,
+    Files,
+    FolderState,
+    WatchedFolder,
+)
 from approver_gui.headless import merge_command
 from approver_gui.headless.execute_result import objection_lines
 from approver_gui.headless.passphrases import ask_secret

@@ -19,6 +19,7 @@ from approver_gui.files import make_public_folder
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.ceremony.operations import require_new_password
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
+from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import writing
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import (
@@ -30,7 +31,6 @@ from approver_gui.flows.setup.registration import (
     Registration,
     verified_pair,
 )
-from approver_gui.flows.watched_folder import Files, WatchedFolder
 from approver_gui.headless import merge_command
 from approver_gui.headless.passphrases import ask_new_secret, ask_secret
 from approver_gui.headless.terminal import (

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tooling.sample_transaction import write_token
 
-from approver_gui.flows.operation_names import (
+from approver_gui.flows.exchange.operation_names import (
     folder_name,
     operation_id,
     request_name,

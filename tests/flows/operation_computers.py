@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.code_exchange import content_of, keep_received, pack_files
-from approver_gui.flows.watched_folder import FileKinds, WatchedFolder
+from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, Protection, UnlockedKey, no_keyring

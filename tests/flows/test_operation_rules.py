@@ -45,7 +45,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, Executed, ReadyToExec
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.flows.ceremony.review_requests import StoredRequest, file_name, unsigned_file
-from approver_gui.flows.watched_folder import MAX_FILES_A_LOOK
+from approver_gui.flows.exchange.watched_folder import MAX_FILES_A_LOOK
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.sheet import PayloadFacts

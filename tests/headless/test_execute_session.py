@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.flows.exchange.watched_folder import MAX_FILES_A_LOOK
 from approver_gui.flows.receipt_file import parse as parse_receipt
-from approver_gui.flows.watched_folder import MAX_FILES_A_LOOK
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.keys.roster import dump
 from approver_gui.tokens.codec import parse

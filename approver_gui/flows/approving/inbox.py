@@ -24,7 +24,7 @@ from approver_gui.flows.approving.record import (
 from approver_gui.flows.approving.request_list import ListedRequest, NextStep
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.flows.draft_titles import payload_title
-from approver_gui.flows.operation_names import folder_id, labelled_id, operation_id
+from approver_gui.flows.exchange.operation_names import folder_id, labelled_id, operation_id
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Verdict

@@ -22,9 +22,10 @@ from approver_gui.flows.approving.request_list import (
     with_sheet,
 )
 from approver_gui.flows.approving.token_queue import MAX_OPERATION_FOLDERS, operation_folders
+from approver_gui.flows.exchange.listing import MAX_NAMES
+from approver_gui.flows.exchange.operation_names import folder_id, labelled_id
+from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState, scan_folder
 from approver_gui.flows.files import portable_file_name, read_file
-from approver_gui.flows.operation_names import folder_id, labelled_id
-from approver_gui.flows.watched_folder import MAX_NAMES, FolderContent, FolderState, scan_folder
 from approver_gui.signing.token_file import (
     MAX_FILE_BYTES,
     LoginToken,

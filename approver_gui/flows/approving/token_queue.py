@@ -15,8 +15,8 @@ from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError, OtherFileError, RefusedError, TokenFileError
+from approver_gui.flows.exchange.operation_names import folder_id
 from approver_gui.flows.files import read_file, unreadable
-from approver_gui.flows.operation_names import folder_id
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import say
 from approver_gui.tokens.codec import comparison_digest, digests, parse

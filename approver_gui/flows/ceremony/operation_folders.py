@@ -28,16 +28,16 @@ from approver_gui.flows.ceremony.sheets import (
     write_token_files,
 )
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.files import ROOTS, write_and_record, writing
-from approver_gui.flows.operation_names import (
+from approver_gui.flows.exchange.listing import MAX_NAMES
+from approver_gui.flows.exchange.operation_names import (
     drive_folder,
     folder_id,
     folder_name,
     receipt_name,
     token_name,
 )
+from approver_gui.flows.files import ROOTS, write_and_record, writing
 from approver_gui.flows.receipt_file import dump, parse
-from approver_gui.flows.watched_folder import MAX_NAMES
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import service_of
 from approver_gui.tokens.sheet import OperationRequest

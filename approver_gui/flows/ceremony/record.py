@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import ClassVar
 
-from approver_gui.flows.operation_names import folder_id, operation_id
+from approver_gui.flows.exchange.operation_names import folder_id, operation_id
 from approver_gui.journal import Act, Entry, Journal
 
 ID_DIGITS = 12

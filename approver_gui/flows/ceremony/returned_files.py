@@ -36,8 +36,9 @@ from approver_gui.flows.ceremony.request_replies import (
 )
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import AddedReplies, NamedFile, ReviewRequests
+from approver_gui.flows.exchange.listing import MAX_NAMES
+from approver_gui.flows.exchange.watched_folder import FileKinds, FolderContent, scan_folder
 from approver_gui.flows.files import read_file
-from approver_gui.flows.watched_folder import MAX_NAMES, FileKinds, FolderContent, scan_folder
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say

@@ -64,8 +64,8 @@ from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.flows.ceremony.via_executor import require_offered
 from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
 from approver_gui.flows.code_exchange import CodeHandOut, OptionalPayload, pack_with_payloads
+from approver_gui.flows.exchange.operation_names import request_name
 from approver_gui.flows.files import names_in, portable_file_name, write_file
-from approver_gui.flows.operation_names import request_name
 from approver_gui.flows.receipt_file import RejectedFile
 from approver_gui.hsm.types import Hash, Mechanism, MtlsLevel, Role, Service
 from approver_gui.journal import Act, Fact, Journal

@@ -27,7 +27,6 @@
 import errno
 import json
 import os
-import stat
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -37,17 +36,16 @@ from pathlib import Path
 from typing import NamedTuple
 
 from approver_gui.errors import FileAccessError
-from approver_gui.files import NO_LINK, TEMPORARY_SUFFIX, open_regular
+from approver_gui.files import NO_LINK, open_regular
+from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
 from approver_gui.flows.files import unreadable
 from approver_gui.incoming.pem import is_pem
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
 
-MAX_NAMES = 20_000  # maximum number of folder entries examined
 MAX_FILES_A_LOOK = 64  # maximum number of files read in one scan; the rest wait for the next
 PATIENCE_LOOKS = 5  # number of scans to wait for an unchanged but incomplete file
 MAX_REMEMBERED = 20_000
-_TEMPORARY = (TEMPORARY_SUFFIX, ".tmp", ".temp", ".partial", ".crdownload", ".swp", "~")
 _REPLY_NAMES = (".json", ".pem", ".sig", ".b64", ".token")
 _FORBIDDEN = {errno.EACCES, errno.EPERM}
 _GONE = {errno.ENOENT, errno.ELOOP, errno.EINVAL, errno.EISDIR, errno.ENOTDIR}
@@ -171,18 +169,17 @@ def scan_folder(
     Scans should be at least a second apart, because some drives store times with a resolution
     of only two seconds. With ``read_all``, every remaining file is read, even if it is new.
     """
-    try:
-        stamps, is_crowded = _stamps(watch.folder, most_names)
-    except (OSError, ValueError) as error:
+    listing = list_folder(watch.folder, most_names)
+    if listing.error:
         gone = replace(
             FolderContent(watch.folder, told=watch.told, wanted=watch.wanted),
             folder_is_there=False,
             looks=watch.looks + 1,
-            is_forbidden=isinstance(error, OSError) and error.errno in _FORBIDDEN,
+            is_forbidden=listing.error.errno in _FORBIDDEN,
             unread=watch.unread,
         )
         return FolderScan(gone, (), folder_is_there=False)
-    number = watch.looks + 1
+    number, stamps = watch.looks + 1, _stamps(listing)
     seen = {
         name: before
         if (before := watch.seen.get(name)) and before.stamp == stamp
@@ -218,7 +215,7 @@ def scan_folder(
         seen=seen,
         told=_remembered(watch.told, reported),
         folder_is_there=True,
-        is_crowded=is_crowded,
+        is_crowded=listing.is_crowded,
         looks=number,
         behind=sum(not seen[name].waited for name in unread[limit:]),
         is_forbidden=False,
@@ -240,22 +237,15 @@ def _turn(name: str, file: SeenFile) -> tuple[bool, int, int, str]:
     return file.waited > PATIENCE_LOOKS, -file.since, -file.stamp[3], name
 
 
-def _stamps(folder: Path, most_names: int) -> tuple[Mapping[str, _Stamp], bool]:
-    """Return the candidate files' metadata, and whether the folder has too many files."""
+def _stamps(listing: FolderListing) -> Mapping[str, _Stamp]:
     stamps: dict[str, _Stamp] = {}
-    with os.scandir(folder) as entries:
-        for number, entry in enumerate(entries):
-            if number == most_names:
-                return stamps, True
-            if entry.name.startswith((".", "~")) or entry.name.lower().endswith(_TEMPORARY):
-                continue
-            with suppress(OSError):  # the entry was removed or is damaged
-                status = entry.stat(follow_symlinks=False)
-                if not status.st_ino:  # On Windows, only ``lstat`` agrees with ``fstat``.
-                    status = os.lstat(entry.path)
-                if stat.S_ISREG(status.st_mode):
-                    stamps[entry.name] = _stamp(status)
-    return stamps, False
+    for entry in listing.files:
+        with suppress(OSError):  # the entry was removed or is damaged
+            status = entry.stat(follow_symlinks=False)
+            if not status.st_ino:  # On Windows, only ``lstat`` agrees with ``fstat``.
+                status = os.lstat(entry.path)
+            stamps[entry.name] = _stamp(status)
+    return stamps
 
 
 def _stamp(status: os.stat_result) -> _Stamp:

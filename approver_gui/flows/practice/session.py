@@ -20,14 +20,14 @@ from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.folder_search import find_related_files
 from approver_gui.flows.approving.sheet import sheet_path_for
-from approver_gui.flows.files import read_file, write_file
-from approver_gui.flows.operation_names import (
+from approver_gui.flows.exchange.operation_names import (
     folder_name,
     labelled_id,
     operation_id,
     request_name,
     token_name,
 )
+from approver_gui.flows.files import read_file, write_file
 from approver_gui.flows.practice.drive import PracticeDrive
 from approver_gui.flows.practice.samples import (
     MONTH,

@@ -12,6 +12,7 @@ from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
+from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.receipt_file import dump
 from approver_gui.flows.setup.cluster_info import ClusterInfo
 from approver_gui.flows.setup.registration import (
@@ -23,7 +24,6 @@ from approver_gui.flows.setup.registration import (
     verified_pair,
 )
 from approver_gui.flows.setup.stops import OpenToken
-from approver_gui.flows.watched_folder import Files, WatchedFolder
 from approver_gui.incoming.pem import is_pem
 from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
 from approver_gui.signing.token_file import RegistrationToken

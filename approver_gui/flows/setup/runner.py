@@ -27,6 +27,7 @@ from approver_gui.flows.ceremony.operations import key_cautions, require_new_pas
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
 from approver_gui.flows.code_exchange import CodeContent
+from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup import steps
@@ -74,7 +75,6 @@ from approver_gui.flows.setup.stops import (
     WaitingStop,
 )
 from approver_gui.flows.setup.tool_setup import quorum_cautions, require_enough_proved
-from approver_gui.flows.watched_folder import Files
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import MAX_FILE_BYTES

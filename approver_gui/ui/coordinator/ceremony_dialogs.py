@@ -27,7 +27,7 @@ from approver_gui.flows.ceremony.signatures import propose_name
 from approver_gui.flows.ceremony.transactions import comparison_digest as whole_digest
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.code_exchange import left_out_words
-from approver_gui.flows.operation_names import drive_folder
+from approver_gui.flows.exchange.operation_names import drive_folder
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS

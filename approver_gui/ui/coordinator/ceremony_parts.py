@@ -33,7 +33,7 @@ from approver_gui.flows.ceremony.objections import (
     rejection_words,
     token_only_words,
 )
-from approver_gui.flows.watched_folder import FolderContent, FolderState
+from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.ui.controls.blocks import (

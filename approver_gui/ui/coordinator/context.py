@@ -17,8 +17,13 @@ from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn, Sign
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import ClusterRecognition
+from approver_gui.flows.exchange.watched_folder import (
+    FileKinds,
+    FolderContent,
+    FolderScan,
+    scan_folder,
+)
 from approver_gui.flows.files import media, write_private_file
-from approver_gui.flows.watched_folder import FileKinds, FolderContent, FolderScan, scan_folder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders, Settings
 from approver_gui.ui.controls.theme import tr

@@ -14,9 +14,9 @@ from approver_gui.flows.ceremony.operation_folders import (
     find_folders,
     is_available,
 )
+from approver_gui.flows.exchange.operation_names import drive_folder
+from approver_gui.flows.exchange.watched_folder import FolderContent, FolderScan, scan_folder
 from approver_gui.flows.files import drive_name
-from approver_gui.flows.operation_names import drive_folder
-from approver_gui.flows.watched_folder import FolderContent, FolderScan, scan_folder
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
+from approver_gui.flows.exchange.watched_folder import FileKinds, Files, FolderState
 from approver_gui.flows.files import read_file
 from approver_gui.flows.setup.registration import (
     Registration,
@@ -16,7 +17,6 @@ from approver_gui.flows.setup.registration import (
     pick_registration_files,
     verified_pair,
 )
-from approver_gui.flows.watched_folder import FileKinds, Files, FolderState
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.ui.controls.blocks import ComparisonPhrase

@@ -13,7 +13,7 @@ from approver_gui.flows.ceremony.receipts import receipt_of, recorded_quorum
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.returned_files import FinalReader, ReturnedFile, add_returned
 from approver_gui.flows.ceremony.review_requests import ReplyState, review_status
-from approver_gui.flows.watched_folder import FolderContent
+from approver_gui.flows.exchange.watched_folder import FolderContent
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
 from approver_gui.tokens.voters import Policy

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows import operation_names as names
+from approver_gui.flows.exchange import operation_names as names
 
 ID = "b055a37e"
 

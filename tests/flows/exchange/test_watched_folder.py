@@ -12,7 +12,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from approver_gui.flows.watched_folder import (
+from approver_gui.flows.exchange.watched_folder import (
     MAX_FILES_A_LOOK,
     MAX_REMEMBERED,
     PATIENCE_LOOKS,
@@ -189,7 +189,8 @@ def test_entry_that_fails_stat_does_not_hide_other_files(stick, monkeypatch):
     @contextmanager
     def entries(folder):
         with real(folder) as listing:
-            yield [SimpleNamespace(name="broken.json", stat=broken), *listing]
+            no_status = SimpleNamespace(name="a.json", is_file=lambda **_: True, stat=broken)
+            yield [no_status, SimpleNamespace(name="b.json", is_file=broken), *listing]
 
     monkeypatch.setattr(os, "scandir", entries)
     assert stick.looks(2) == [(NAME, SIGNED)]

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from approver_gui.flows.operation_names import folder_name, operation_id, request_name
+from approver_gui.flows.exchange.operation_names import folder_name, operation_id, request_name
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import request_file
 from approver_gui.tokens.sheet import OperationRequest, SheetPayload

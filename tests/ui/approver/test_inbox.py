@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.flows.approving.inbox import build_inbox, close_without_receipt
 from approver_gui.flows.approving.record import OperationRecords, records_of
-from approver_gui.flows.operation_names import folder_name
+from approver_gui.flows.exchange.operation_names import folder_name
+from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from approver_gui.flows.receipt_file import dump
-from approver_gui.flows.watched_folder import PATIENCE_LOOKS
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.approver.inbox_dialogs import OperationDialog
