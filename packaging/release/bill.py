@@ -16,6 +16,11 @@ from uuid import NAMESPACE_URL, uuid5
 
 OWN = "approver-gui"
 _LIBRARIES = {".so", ".dll", ".pyd", ".exe"}
+_FONTS = {
+    "Inter-*.otf": ("The Inter Project Authors", "OFL-1.1"),
+    "DejaVuSansMono.ttf": ("Bitstream, Inc. and the DejaVu authors", "Bitstream-Vera"),
+}
+"""The author and the SPDX licence of each bundled font."""
 
 
 def bill(tree: Path, copied: Mapping[str, str], version: str, made_at: int) -> str:
@@ -85,15 +90,16 @@ def _licence(metadata: Message) -> str:
 
 
 def _fonts(tree: Path) -> Iterator[dict[str, Any]]:
-    """Yield an SBOM component for each file of the bundled font, with its hash and licence."""
-    for path in sorted(tree.rglob("fonts/Inter-*.otf")):
+    """Yield an SBOM component for each file of the bundled fonts, with its hash and licence."""
+    files = ((path, *_FONTS[name]) for name in _FONTS for path in tree.rglob(f"fonts/{name}"))
+    for path, author, licence in sorted(files):
         place = path.relative_to(tree).as_posix()
         yield {
             "type": "file",
             "bom-ref": place,
             "name": place,
-            "author": "The Inter Project Authors",
-            "licenses": [{"license": {"id": "OFL-1.1"}}],
+            "author": author,
+            "licenses": [{"license": {"id": licence}}],
             "hashes": [
                 {"alg": "SHA-256", "content": hashlib.sha256(path.read_bytes()).hexdigest()}
             ],

@@ -129,7 +129,7 @@ def packages_of_missing_programs(
 
 
 def has_font(folders: Iterable[str] = _FONT_FOLDERS) -> bool:
-    """Return whether at least one font is installed. Qt does not include any."""
+    """Return whether at least one font is installed. Qt needs one for non-Latin scripts."""
     return any(
         Path(name).suffix.lower() in _FONT_ENDINGS
         for folder in folders

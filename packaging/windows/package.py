@@ -237,6 +237,9 @@ def stage(
     for name, how in STARTERS.items():
         compile_starter(root / name, how, work, about)
     shutil.copyfile(ROOT / "resources/fonts/OFL.txt", root / "licenses" / "Inter-OFL.txt")
+    shutil.copyfile(
+        ROOT / "resources/fonts/DejaVu-LICENSE.txt", root / "licenses" / "DejaVu.txt"
+    )
     sbom = bill(root, origins, about.version, about.made_at)
     (root / "sbom.cdx.json").write_text(sbom, "utf-8")
     for path in (root, *root.rglob("*")):

@@ -146,7 +146,7 @@ def child(*argv: object, data: bytes = b"", **more: Any) -> Ended:
 
 
 def bare_environment(home: Path) -> dict[str, str]:
-    names = ("PATH", "PYTHONPATH", "SYSTEMROOT")
+    names = ("PATH", "PYTHONPATH", "SYSTEMROOT", "FONTCONFIG_FILE")
     kept = {name: os.environ[name] for name in names if name in os.environ}
     return {**kept, "HOME": str(home), "USERPROFILE": str(home), "LANG": "C.UTF-8"}
 

@@ -191,11 +191,13 @@ def test_sbom_lists_every_package_and_library(tmp_path: Path):
     assert "purl" not in own
 
 
-def test_sbom_and_copyright_file_name_the_licence_of_the_bundled_font():
+def test_sbom_and_copyright_file_name_the_licence_of_each_bundled_font():
     fonts = json.loads(bill(ROOT / "resources", {}, "1.2.3", 0))["components"]
-    assert len(fonts) == len(list((ROOT / "resources/fonts").glob("*.otf"))) > 0
-    assert all(font["licenses"] == [{"license": {"id": "OFL-1.1"}}] for font in fonts)
-    assert "License: OFL-1.1" in (ROOT / "packaging/deb/copyright").read_text("utf-8")
+    assert len(fonts) == len(list((ROOT / "resources/fonts").glob("*.?tf"))) > 0
+    licences = [font["licenses"][0]["license"]["id"] for font in fonts]
+    assert licences == ["Bitstream-Vera", "OFL-1.1", "OFL-1.1"]
+    stated = (ROOT / "packaging/deb/copyright").read_text("utf-8")
+    assert all(f"License: {licence}" in stated for licence in licences)
 
 
 # --- Manual page and shell completion ---

@@ -2,13 +2,14 @@
 """Window sizing, font scaling, scroll areas and page stacks."""
 
 from PySide6.QtCore import QCoreApplication, QEvent, QObject, QPoint, QSize, Qt, QTimer
-from PySide6.QtGui import QFontInfo
+from PySide6.QtGui import QFontInfo, QResizeEvent
 from PySide6.QtWidgets import (
     QApplication,
     QFrame,
     QLayout,
     QScrollArea,
     QStackedWidget,
+    QTextBrowser,
     QWidget,
 )
 
@@ -133,3 +134,26 @@ def _show(area: QScrollArea, content: QWidget, widget: QWidget) -> None:
         area.ensureWidgetVisible(widget, AROUND, AROUND)
         if footers:
             bar.setValue(max(bar.value(), top + widget.height() + AROUND - visible_height))
+
+
+class WrappingBrowser(QTextBrowser):
+    """A view of rich text that follows no links and wraps a little before its right edge.
+
+    Qt's layout can exceed its width slightly, because it rounds a table's columns up and lets a
+    line's last letter overhang. At some widths, that would add a horizontal scroll bar.
+    """
+
+    _SPARE_PX = 4
+
+    def __init__(self) -> None:
+        super().__init__(openLinks=False)
+        self.setTabChangesFocus(True)
+        self.setLineWrapMode(QTextBrowser.LineWrapMode.FixedPixelWidth)
+        self._wrap()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        self._wrap()
+        super().resizeEvent(event)
+
+    def _wrap(self) -> None:
+        self.setLineWrapColumnOrWidth(max(1, self.viewport().width() - scaled(self._SPARE_PX)))

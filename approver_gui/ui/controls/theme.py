@@ -21,7 +21,6 @@ from PySide6.QtGui import (
     QColor,
     QFont,
     QFontDatabase,
-    QFontInfo,
     QGuiApplication,
     QIcon,
     QPainter,
@@ -48,6 +47,8 @@ Windows reports a smaller font than its own applications use.
 LEAST_CONTROL_PX = 20
 SCALED_PIXELS = (5, 6, 12, 14)
 """The pixel sizes in the style sheet that scale with the font."""
+_LETTER_VARIANTS = ("cv05", "cv08")
+"""The bundled font's features for an l that cannot be read as I or 1, and an I with serifs."""
 _FUSION, _IS_FUSION = "Fusion", "approver_fusion"
 _SCHEME, _APPEARANCE, _STYLE = "approver_scheme", "approver_appearance", "approver_style"
 _IS_STYLED = "approver_wears"
@@ -120,10 +121,10 @@ def apply_theme(app: QApplication, appearance: str) -> None:
     if not app.property(_IS_FUSION):
         app.setStyle(_FUSION)
     font = app.font()
-    if family := _text_family():
+    if family := _bundled_family("Inter-*.otf"):
         font.setFamilies([family, *font.families()])
-        font.setFeature(QFont.Tag("cv05"), 1)  # an l that cannot be read as I or 1
-        font.setFeature(QFont.Tag("cv08"), 1)  # an I with serifs
+        for variant in _LETTER_VARIANTS:
+            font.setFeature(QFont.Tag(variant), 1)
     for feature in ("liga", "calt"):
         # Ligatures would turn the x of 0x220d into a multiplication sign.
         font.setFeature(QFont.Tag(feature), 0)
@@ -136,12 +137,13 @@ def apply_theme(app: QApplication, appearance: str) -> None:
 
 
 @cache
-def _text_family() -> str:
-    """Load the bundled font and return its family, or "" if it cannot be loaded.
+def _bundled_family(pattern: str) -> str:
+    """Load a bundled font's files and return its family, or "" if it cannot be loaded.
 
-    Names and account numbers then look the same on every approver's computer.
+    Names, account numbers and digests then look the same, and take the same space, on every
+    computer. The system's fonts supply only the characters that the bundled fonts lack.
     """
-    paths = sorted((resources() / "fonts").glob("*.otf"))
+    paths = sorted((resources() / "fonts").glob(pattern))
     loaded = [QFontDatabase.addApplicationFont(str(path)) for path in paths]
     return next(iter(QFontDatabase.applicationFontFamilies(loaded[0])), "") if loaded else ""
 
@@ -216,8 +218,7 @@ def _style_sheet(scheme: Colours, body: float) -> str:
     values = {
         **asdict(scheme),
         **{f"{role}_pt": f"{body * size:.1f}pt" for role, size in SIZES.items()},
-        # Windows has no font called "monospace", so Qt would pick an arbitrary one.
-        "fixed_family": _fixed_family() if IS_WINDOWS else "monospace",
+        "fixed_family": _fixed_family(),
         **{f"pixels_{size}": f"{scaled(size)}px" for size in SCALED_PIXELS},
         # A minimum below the text's height would let layouts clip the text. -1 sets none.
         "least_height": f"{LEAST_CONTROL_PX}px" if scaled(17) < LEAST_CONTROL_PX else "-1px",
@@ -249,24 +250,22 @@ def _palette(palette: Colours) -> QPalette:
     return qt_palette
 
 
+def paper_font() -> QFont:
+    """Return the text font without its letter variants, which a PDF reader could not search."""
+    font = QApplication.font()
+    for variant in _LETTER_VARIANTS:
+        font.unsetFeature(QFont.Tag(variant))
+    return font
+
+
 def fixed_font() -> QFont:
     font = QFont(_fixed_family())
     font.setPointSizeF(QApplication.font().pointSizeF())
     return font
 
 
-@cache
 def _fixed_family() -> str:
-    """Return the system's monospaced font family, or another with a fixed pitch.
-
-    If fonts were installed manually, the system's choice may not really be monospaced.
-    """
-    system = QFontDatabase.systemFont(QFontDatabase.SystemFont.FixedFont)
-    if IS_WINDOWS:  # the default, Courier New, is too thin to read quickly
-        system = QFont("Consolas")
-    families = (QFontInfo(system).family(), *QFontDatabase.families())
-    fixed = (family for family in families if QFontInfo(QFont(family)).fixedPitch())
-    return next(fixed, families[0])
+    return _bundled_family("DejaVuSansMono.ttf") or "monospace"
 
 
 def icon_pixmap(name: str, colour: str, size: int, ratio: float) -> QPixmap:

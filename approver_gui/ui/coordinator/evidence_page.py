@@ -25,7 +25,6 @@ from PySide6.QtWidgets import (
     QHeaderView,
     QLineEdit,
     QSizePolicy,
-    QTextBrowser,
     QWidget,
 )
 
@@ -72,10 +71,10 @@ from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_new_file
 from approver_gui.ui.controls.fields import NumberField, RadioButton
 from approver_gui.ui.controls.layouts import FlowLayout, TurningSplitter, clear, vbox
-from approver_gui.ui.controls.page_stack import PageStack
+from approver_gui.ui.controls.page_stack import PageStack, WrappingBrowser
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, empty_panel
 from approver_gui.ui.controls.tables import Column, Table, TableToolBar, verdict_column
-from approver_gui.ui.controls.theme import language_of, tr, translate
+from approver_gui.ui.controls.theme import language_of, paper_font, tr, translate
 from approver_gui.ui.controls.widgets import Label, button, set_property
 from approver_gui.ui.controls.worker import BackgroundSearch, Worker, ignore, workers_of
 from approver_gui.ui.coordinator.context import CoordinatorContext
@@ -143,13 +142,12 @@ class ReportView(QWidget):
         dialog.show()
 
 
-class ReportBrowser(QTextBrowser):
+class ReportBrowser(WrappingBrowser):
     """An HTML viewer that never follows links or loads external resources."""
 
     def __init__(self) -> None:
-        super().__init__(openLinks=False)
+        super().__init__()
         set_property(self, "paper", value=True)
-        self.setTabChangesFocus(True)
         self.source_html = ""  # the original HTML, which is also what is saved
 
     def show_report(self, report: Report, language: str) -> bool:
@@ -186,6 +184,7 @@ def _lay_out(device: QPdfWriter | QPrinter) -> None:
 def _paint(html: str, title: str, device: QPdfWriter | QPrinter) -> None:
     """Paint all pages, each with the title and page number in its footer."""
     document = QTextDocument()
+    document.setDefaultFont(paper_font())
     document.setHtml(html)
     document.setDocumentMargin(0)
     document.documentLayout().setPaintDevice(device)

@@ -23,10 +23,16 @@ from PySide6.QtGui import (
     QTextTable,
     QTextTableCellFormat,
 )
-from PySide6.QtWidgets import QApplication
 
 from approver_gui.flows.manual import HelpSection, picture_path
-from approver_gui.ui.controls.theme import LIGHT, SIZES, Colours, fixed_font, icon_pixmap
+from approver_gui.ui.controls.theme import (
+    LIGHT,
+    SIZES,
+    Colours,
+    fixed_font,
+    icon_pixmap,
+    paper_font,
+)
 
 PAPER_POINTS, PAPER_PICTURE_PX = 10.5, 600
 """The font size and the picture width of a printed section."""
@@ -266,7 +272,7 @@ def local_paper() -> QPageSize:
 
 def print_section(section: HelpSection, device: QPagedPaintDevice) -> None:
     """Print a section in the light colours, whatever the theme and text size on the screen."""
-    font = QApplication.font()
+    font = paper_font()
     font.setPointSizeF(PAPER_POINTS)
     document = HelpDocument(section, LIGHT, font)
     document.fit_pictures(PAPER_PICTURE_PX)

@@ -34,7 +34,6 @@ from PySide6.QtWidgets import (
     QSizePolicy,
     QStyledItemDelegate,
     QStyleOptionViewItem,
-    QTextBrowser,
     QTextEdit,
     QWidget,
 )
@@ -55,7 +54,7 @@ from approver_gui.flows.manual import (
 from approver_gui.ui.controls.blocks import Rule, Surface, icon_button
 from approver_gui.ui.controls.dialogs import PlainDialog, ask_new_file
 from approver_gui.ui.controls.layouts import hbox, set_tab_order, vbox
-from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.page_stack import WrappingBrowser, scaled
 from approver_gui.ui.controls.panels import EdgeFrame, MessagePanel
 from approver_gui.ui.controls.theme import colours, language_of, tr, translate
 from approver_gui.ui.controls.widgets import (
@@ -157,13 +156,12 @@ class _LocationList(QListWidget):
             super().keyPressEvent(event)
 
 
-class HelpBrowser(QTextBrowser):
+class HelpBrowser(WrappingBrowser):
     """A view of one section. It reports clicks on links and opens nothing itself."""
 
     def __init__(self) -> None:
         self.page: HelpDocument | None = None
-        super().__init__(openLinks=False)
-        self.setTabChangesFocus(True)
+        super().__init__()
         self.setObjectName("help")
 
     def show_document(self, document: HelpDocument) -> None:

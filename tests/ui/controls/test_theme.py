@@ -3,7 +3,7 @@
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QColor, QFont, QFontDatabase, QFontInfo, QGuiApplication, QPalette
+from PySide6.QtGui import QColor, QFontInfo, QGuiApplication, QPalette
 from PySide6.QtWidgets import QDialog, QWidget
 
 from approver_gui.text import say
@@ -106,11 +106,8 @@ def test_scheme_is_applied_to_palette_and_style_sheet(qapp, show):
         theme.set_appearance(qapp, "light")
 
 
-def test_fixed_font_is_monospaced_if_one_is_installed():
-    fonts = [QFontInfo(QFont(family)) for family in QFontDatabase.families()]
-    assert QFontInfo(theme.fixed_font()).fixedPitch() == any(
-        font.fixedPitch() for font in fonts
-    )
+def test_fixed_font_is_monospaced():
+    assert QFontInfo(theme.fixed_font()).fixedPitch()
 
 
 def test_icon_is_tinted_and_rendered_at_device_pixel_ratio():
