@@ -1,11 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ``reject`` command, which signs a rejection using the same flow as the window."""
 
-from contextlib import suppress
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
-from approver_gui.flows.approving.flow import ApproveFlow, SignedRejection, save_rejection
+from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.signer import require_any_key
 from approver_gui.flows.files import require_writable
@@ -50,19 +49,22 @@ def run(
     passphrase = ask_key_secret(terminal, store, key_name, descriptor)
     try:
         signed = flow.record_rejection(
-            opened, reason, key_name, username=username, passphrase=passphrase
+            opened, reason, key_name, username=username, passphrase=passphrase, out=out
         )
     finally:
         passphrase.wipe()
-    if signed and out:
-        signed = _moved(signed, out)
+    if signed and signed.problem:
+        terminal.remark(str(signed.problem))
     if signed is None or signed.error:
         raise FileAccessError(
             say("Cannot save the signed rejection"),
             say("The rejection is recorded in your journal only. {why}").put(
                 why=signed.error.detail if signed and signed.error else ""
             ),
-            say("Inform the coordinator, and run the command again with another --out."),
+            say(
+                "Inform the coordinator, and run the command again with another --out. The"
+                " window also saves the rejection when its folder is available."
+            ),
         )
     if as_json:
         terminal.show_json(
@@ -79,17 +81,6 @@ def run(
         rows = {"As": username, "Key": key_name, "File": str(signed.path)}
         show_rows(terminal, [(label, safe_text(value)) for label, value in rows.items()])
     return ExitCode.DONE
-
-
-def _moved(signed: SignedRejection, out: Path) -> SignedRejection:
-    """Save a rejection as ``out`` instead of next to the token."""
-    if not signed.error and signed.path.resolve() == out.resolve():
-        return signed
-    moved = save_rejection(signed.data, out)
-    if not (signed.error or moved.error):
-        with suppress(OSError):
-            signed.path.unlink()
-    return moved
 
 
 def _require_signable(opened: TokenOpened, username: str) -> None:

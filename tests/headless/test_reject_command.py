@@ -6,10 +6,10 @@ import json
 
 import pytest
 
-from approver_gui.journal import Act, examine
+from approver_gui.journal import Act, Journal, examine
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.rejection import parse_rejection
-from tests.builders import a_file, a_registration_token
+from tests.builders import NOW, a_file, a_registration_token
 from tests.headless.codes import DONE, FILE, LOCKED, REFUSED, USAGE
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
 
@@ -73,3 +73,13 @@ def test_registration_token_has_no_signed_rejection(reject, laid):
     ended = reject()
     assert ended.code == REFUSED
     assert "no signed rejection" in ended.err
+
+
+def test_journal_pending_lists_a_rejection_without_a_signature(reject, keyed):
+    reject()
+    assert "need you" not in keyed.run("journal", "pending").out
+    journal = Journal(AppFolders.under(keyed.home).journal_file, lambda: NOW)
+    journal.record(Act.TOKEN_REJECTED, digests=("a" * 64,), has_reply=False)
+    assert "tell the coordinator yourself" in keyed.run("journal", "pending").out
+    (reminder,) = json.loads(keyed.run("journal", "pending", "--json").out)["reminders"]
+    assert (reminder["kind"], reminder["digest"]) == ("unsigned", "a" * 64)

@@ -182,7 +182,7 @@ def test_signature_is_kept_after_failed_save_and_can_be_saved_again(approver):
     assert "Cannot write the file" in told(approver.page.trouble)
     assert approver.window.focusWidget() is approver.page.trouble
     assert "Signed, but not saved yet" in told(approver.page.done)
-    assert not approver.page.done.next.isVisible()
+    assert approver.page.done.next.text() == "Save later"
     approver.choose()
     approver.click(approver.page.done.save)
     # cancelling the file dialog keeps the signature
@@ -197,7 +197,9 @@ def test_signature_is_kept_after_failed_save_and_can_be_saved_again(approver):
 
 
 @pytest.mark.parametrize("is_closing", [True, False], ids=["closing", "opening another"])
-def test_discarding_unsaved_signature_needs_confirmation(approver, is_closing):
+def test_discarding_a_signature_that_is_not_stored_needs_confirmation(approver, is_closing):
+    approver.places.journal_file.parent.mkdir(parents=True, exist_ok=True)
+    approver.places.journal_file.with_name("replies").write_text("not a folder")
     _signed_but_not_saved(approver)
 
     def leave(answer: Callable[[QMessageBox], None]) -> None:

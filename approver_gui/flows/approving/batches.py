@@ -18,17 +18,30 @@ from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.files import read_file
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import MAX_FILE_BYTES
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import service_digest
 
 
 @dataclass(frozen=True, slots=True)
 class BatchResult:
-    """The signatures of a batch, the files that were refused, and the last error."""
+    """The signatures of a batch, the files that were refused, and the reasons."""
 
     signed: tuple[TokenSigned, ...]
     refused: tuple[Path, ...]
     error: ApproverError | None
+
+
+def both_errors(first: ApproverError | None, second: ApproverError) -> ApproverError:
+    """Return one error that reports two failures of the same step."""
+    if first is None or str(second.detail) in str(first.detail):
+        return first or second
+    template = (
+        "{first} {second}" if first.title == second.title else "{first} {title}. {second}"
+    )
+    detail = Sentence(template).put(
+        first=first.detail, title=second.title, second=second.detail
+    )
+    return ApproverError(first.title, detail, first.hint)
 
 
 def open_confirmable(
@@ -65,9 +78,9 @@ def sign_all(
     try:
         for result in flow.approve_all(items, passphrase, keep_unlocked=keep_unlocked):
             results.append(result)
-            error = result if isinstance(result, ApproverError) else error
+            error = both_errors(error, result) if isinstance(result, ApproverError) else error
     except ApproverError as failure:
-        error = failure
+        error = both_errors(error, failure)
     signed = tuple(result for result in results if isinstance(result, TokenSigned))
     pairs = zip(items, results, strict=False)
     refused = tuple(
@@ -91,7 +104,7 @@ def save_all(
     path: Path | None = None,
     folder: Path | None = None,
 ) -> tuple[tuple[TokenSigned | TokenSaved, ...], ApproverError | None]:
-    """Save each unsaved file, and return the new states and the first error.
+    """Save each unsaved file, and return the new states and an error for all failures.
 
     A file is saved as ``path``, in ``folder``, or by default next to its token.
     """
@@ -106,5 +119,5 @@ def save_all(
                 )
                 files[-1] = flow.save(result, target)
             except ApproverError as failure:
-                error = error or failure
+                error = both_errors(error, failure)
     return tuple(files), error

@@ -10,7 +10,7 @@ limited. A large payload is read in chunks, with progress reported after each ch
 import codecs
 import hashlib
 import os
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
@@ -25,6 +25,8 @@ from approver_gui.flows.approving.sheet import (
     TransactionPart,
     preview_for,
 )
+from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name, read_file, read_in_pieces
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.incoming.mail import is_mail
@@ -37,8 +39,9 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.readers import build_large_preview
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens import operation_file, policy, request_file
+from approver_gui.tokens import operation_file, policy, rejection, request_file
 from approver_gui.tokens.codec import Token, parse
+from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest
 from approver_gui.tokens.sheet import (
     OperationRequest,
@@ -65,7 +68,8 @@ def related_files(
     """Return the files in the same folder as ``path``, most likely matches first.
 
     ``expected`` lists probable names of the wanted file. Files are then ranked by similarity to
-    the name ``like``, which defaults to the name of ``path``.
+    the name ``like``, which defaults to the name of ``path``. Hidden and temporary files are
+    included only if they are expected, or if ``path`` is one itself.
     """
     stem = (like or path.name).partition(".")[0].casefold()
 
@@ -74,11 +78,10 @@ def related_files(
         matches = (name.startswith(stem), stem in name, name.endswith(_STATEMENT_ENDINGS))
         return (entry.name not in expected, *(not it for it in matches)), len(name), entry.name
 
-    try:
-        with os.scandir(path.parent) as entries:
-            named = sorted(islice(entries, MOST_NAMES), key=rank)
-    except OSError:
-        return ()  # opening ``path`` itself reports any error
+    listing = list_folder(path.parent, MOST_NAMES)  # Opening ``path`` itself reports any error.
+    is_ignored = any(entry.name == path.name for entry in listing.ignored)
+    wanted = (entry for entry in listing.ignored if is_ignored or entry.name in expected)
+    named = sorted((*listing.files, *listing.links, *wanted), key=rank)
     files = []
     for entry in named[:MOST_FILES]:
         with suppress(OSError):
@@ -118,12 +121,14 @@ def sheets(files: Sequence[Path]) -> Iterator[tuple[Path, SignedOperationRequest
             return
 
 
-def _operations(files: Sequence[Path]) -> Iterator[tuple[Path, SignedOperationRequest]]:
+def _operations(
+    files: Iterable[tuple[Path, bytes]],
+) -> Iterator[tuple[Path, SignedOperationRequest]]:
     """Yield the path and parsed content of each file that is a sheet or a request.
 
     A request is yielded as a sheet whose ``token`` field is empty.
     """
-    for path, untrusted in objects(files):
+    for path, untrusted in files:
         if operation_file.is_sheet(untrusted):
             try:
                 yield path, operation_file.parse_operation(untrusted)
@@ -210,14 +215,14 @@ def find_related_files(path: Path) -> Reading:
     stem = token_path.stem
     sheet_names = tuple(f"{base}{SHEET_ENDING}" for base in (stem, stem.removesuffix(".token")))
     files = related_files(token_path, *sheet_names, most_bytes=MAX_FILE_BYTES)
-    all_sheets = tuple(_operations(files))
+    contents = tuple(objects(files))
+    all_sheets = tuple(_operations(contents))
     matching = [(where, file) for where, file in all_sheets if file.sheet.token == digest]
     own_payloads = [file.sheet.payload for _where, file in matching]
     others = [
         file.sheet
         for _where, file in all_sheets
-        if file.sheet.token != digest
-        and (file.sheet.token or file.sheet.payload not in own_payloads)
+        if file.sheet.token != digest and file.sheet.payload not in own_payloads
     ]
     strays = _strays(token_path, others)
     limits = tuple(_folder_limits(token_path, files, sheet_names))
@@ -226,7 +231,10 @@ def find_related_files(path: Path) -> Reading:
         candidates = (token_path.with_name(name) for name in sheet_names)
         misfit, why = next(filter(os.path.isfile, candidates), None), None
         if misfit is None:
-            return RelatedFiles(token_path, token, strays=strays, limits=limits)
+            claims = _rejections(token_path, {digest}, None, files, contents)
+            return RelatedFiles(
+                token_path, token, strays=strays, limits=limits, rejections=claims
+            )
         try:
             operation_file.parse_operation(read_file(misfit, MAX_FILE_BYTES))
         except (FileAccessError, TokenFileError) as error:
@@ -245,7 +253,42 @@ def find_related_files(path: Path) -> Reading:
         limits += tuple(_hashing_limit(token_path, sheet.payload))
     # This token's own payload is identified only by its digest, not by its size.
     strays = tuple(name for name in strays if payload is None or name != payload.name)
-    return RelatedFiles(token_path, token, attached, strays=strays, limits=limits)
+    own = {digest, *(part.file.sheet.token for part in attached.other_parts)}
+    claims = _rejections(token_path, own, sheet, files, contents)
+    return RelatedFiles(
+        token_path, token, attached, strays=strays, limits=limits, rejections=claims
+    )
+
+
+def _rejections(
+    path: Path,
+    own: set[bytes],
+    sheet: OperationRequest | None,
+    files: Sequence[Path],
+    contents: Sequence[tuple[Path, bytes]],
+) -> tuple[rejection.Rejection, ...]:
+    """Return the rejections of any of an operation's requests and tokens, once for each reason.
+
+    ``own`` has the digests being decided, and ``contents`` the ``files`` that are already read.
+    The rejection of a token that has been removed is recognised by the ID in its name.
+    """
+    named = [file for file in files[MOST_READ:] if "reject" in file.name.lower()]
+    claims = []
+    for where, untrusted in (*contents, *objects(named)):
+        if rejection.is_rejection(untrusted):
+            with suppress(TokenFileError):
+                claims.append((where, rejection.parse_rejection(untrusted).rejection))
+    is_same = dict.fromkeys(own, True)
+    for _where, file in _operations(contents) if claims and sheet else ():
+        overlaps = bool(sheet and rejection_scope(sheet).overlaps(rejection_scope(file.sheet)))
+        is_same.setdefault(file.sheet.token or hashlib.sha256(file.body).digest(), overlaps)
+    label = labelled_id(path)
+    unique = {
+        (claim.username, claim.reason): claim
+        for where, claim in claims
+        if is_same.get(claim.token, bool(label) and labelled_id(where) == label)
+    }
+    return tuple(unique.values())
 
 
 def _combined(
@@ -322,7 +365,20 @@ def _with_request_payload(
     payload, seen, preview = yield from _payload(path, request.sheet, hashed)
     limits = tuple(_hashing_limit(path, wanted)) if wanted and payload is None else ()
     attached = AttachedSheet(path, request.as_sheet, seen, payload, preview)
-    return RelatedFiles(path, request, attached, limits=limits)
+    namesake = path.with_name(portable_file_name(wanted.name)) if wanted else None
+    strays: tuple[str, ...] = ()
+    if wanted and namesake and namesake != payload and _size(namesake) is not None:
+        with suppress(FileAccessError):  # It may be a second copy of the payload.
+            is_copy = _size(namesake) == wanted.size and hashed is not None
+            is_copy = (
+                is_copy and (yield from _hash(namesake, wanted.size)).digest == wanted.sha256
+            )
+            strays = () if is_copy else (namesake.name,)
+    files = related_files(path, most_bytes=rejection.MAX_FILE_BYTES)
+    claims = _rejections(path, {request.digest}, request.sheet, files, tuple(objects(files)))
+    return RelatedFiles(
+        path, request, attached, strays=strays, limits=limits, rejections=claims
+    )
 
 
 def _folder_limits(
@@ -332,9 +388,8 @@ def _folder_limits(
     most: int = MOST_READ,
 ) -> Iterator[Sentence]:
     """Yield a message for each search limit that caused files to be skipped."""
-    names: list[str] = []
-    with suppress(OSError), os.scandir(token_path.parent) as entries:
-        names = [entry.name for entry in islice(entries, MOST_NAMES)]
+    listing = list_folder(token_path.parent, MOST_NAMES)
+    names = [entry.name for entry in (*listing.files, *listing.links)]
     if len(names) > MOST_FILES:
         message = say(
             "The folder has more than {count} entries, and the rest were not searched. Move"
@@ -466,7 +521,7 @@ def _token_of_payload(path: Path, size: int) -> Generator[HashingProgress, None,
     """Return the token, or else the request, that has this file as its payload, or None."""
     named = [
         (where, file)
-        for where, file in _operations(related_files(path, most_bytes=MAX_FILE_BYTES))
+        for where, file in _operations(objects(related_files(path, most_bytes=MAX_FILE_BYTES)))
         if file.sheet.payload and file.sheet.payload.size == size
     ]
     if not named:
@@ -568,7 +623,6 @@ def _strays(token_path: Path, others: Sequence[OperationRequest]) -> tuple[str, 
         for path in related_files(token_path)[:MOST_READ]
         if path != token_path
         and path.name not in named
-        and not path.name.startswith((".", "~"))
         and _size(path) not in sizes
         and not _is_known(path)
     )

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The approver's inbox: one row for each operation, from the listed files and the journal.
+"""The approver's inbox: the state of each operation, from the journal and the listed files.
+
+The state of a known operation comes from the journal alone, in the order of its entries. A file
+adds a row if it has no decision yet, and a receipt changes a state only by being recorded.
 
 Names, senders and IDs are unverified. They label and group the rows, and decide nothing: every
-file is checked when it is opened. Only :func:`check_receipt` and :func:`close_without_receipt`
-write to the journal.
+file is checked when it is opened.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -14,20 +16,23 @@ from enum import Enum
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from approver_gui.errors import ApproverError, JournalError
 from approver_gui.flows.approving.record import (
+    POLICY,
     AcceptedRequest,
     OperationRecords,
+    Reminder,
     records_of,
     values_of,
 )
-from approver_gui.flows.approving.request_list import ListedRequest, NextStep
+from approver_gui.flows.approving.replies import ReplyStore
+from approver_gui.flows.approving.request_list import ListedRequest, NextStep, registration_name
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.flows.draft_titles import payload_title
 from approver_gui.flows.exchange.operation_names import folder_id, labelled_id, operation_id
+from approver_gui.incoming.text import moment
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.store import KeyInfo
-from approver_gui.signing.checks import Verdict
+from approver_gui.signing.checks import TOKEN_LIFE, Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.statements import as_title
 
@@ -41,6 +46,9 @@ _DECISIONS = (
     *(Act.TOKEN_SIGNED, Act.TOKEN_REJECTED),
     *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN),
 )
+_RECEIPTS = Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED
+_EVENTS = (*_DECISIONS, *_RECEIPTS, Act.RECEIPT_MISMATCHED, Act.APPROVAL_CLOSED)
+_MAX_EVENTS = 3 * MAX_APPROVALS  # An approval usually has an acceptance and a receipt.
 
 
 class InboxState(Enum):
@@ -51,6 +59,7 @@ class InboxState(Enum):
     REPLY = say("Reply ready to return")
     RECEIPT = say("Waiting for receipt")
     DONE = say("Done")
+    TELL = say("Tell the coordinator")
 
 
 class InboxNote(Enum):
@@ -70,8 +79,11 @@ class InboxNote(Enum):
     NO_SHEET = say("you approved it {when} without a sheet, so no receipt can match")
     CHECKING = say("checking the receipt")
     UNCHECKED = say("the receipt could not be checked")
-    MISMATCH = say("the receipt does not match what you approved")
-    UNPROVEN = say("the receipt does not prove how your approval was used")
+    MISMATCH = Reminder.MISMATCH.value
+    UNPROVEN = Reminder.UNPROVEN.value
+    OVERRIDDEN = Reminder.OVERRIDDEN.value
+    UNSENT = Reminder.UNSENT.value
+    UNTOLD = Reminder.UNSIGNED.value
     MATCHED = say("the receipt matches the approval that you gave {when}")
     CLOSED = say("you closed it without a receipt {when}")
     OTHERS = say("its receipt has arrived, and you did not approve its token")
@@ -79,6 +91,20 @@ class InboxNote(Enum):
     REJECTED = say("you rejected it {when}")
     WITHDRAWN = say("you withdrew your acceptance {when}")
     EXPIRED = say("expired {when}")
+    DISMISSED = say("you closed the warning about its receipt")
+
+
+_FINAL_NOTES: Mapping[str, InboxNote] = {
+    Act.REQUEST_ACCEPTED: InboxNote.ACCEPTED,
+    Act.ACCEPTANCE_WITHDRAWN: InboxNote.WITHDRAWN,
+    Act.TOKEN_REJECTED: InboxNote.REJECTED,
+    Act.TOKEN_SIGNED: InboxNote.SIGNED,
+    Act.RECEIPT_MATCHED: InboxNote.MATCHED,
+    Act.RECEIPT_NOTED: InboxNote.OTHERS,
+    Act.RECEIPT_MISMATCHED: InboxNote.DISMISSED,
+    Act.APPROVAL_CLOSED: InboxNote.CLOSED,
+}
+"""The note of a finished operation, by its last event."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +125,9 @@ class InboxRow:
     pending: tuple[str, ...] = ()  # the digests of the approved tokens without a receipt
     reply: str = ""  # the digest of the request or token whose reply is on a drive
     drive: str = ""  # the name of that drive
+    total: str = ""  # of the payments, if the approver has reviewed them
+    reminder: Reminder | None = None  # set if the row remains until the approver acts
+    causes: tuple[Entry, ...] = ()  # the journal entries that the reminder is about
 
     @property
     def needs_approver(self) -> bool:
@@ -114,13 +143,30 @@ class Inbox:
     unchecked: tuple["ReceiptOnDrive", ...] = ()  # the receipts to check next
     ids: Mapping[str, str] = field(default_factory=dict)  # by request or token digest
     valid_until: datetime = _NEVER  # when the next request or token expires
+    # the decisions whose replies are due, each with its operation's listed files
+    unsent: tuple[tuple[Entry, tuple[ListedRequest, ...]], ...] = ()
 
 
 @dataclass(slots=True)
 class _ListedOperation:
     files: list[ListedRequest] = field(default_factory=list)
-    approvals: dict[str, Entry] = field(default_factory=dict)  # by token digest
-    acceptance: AcceptedRequest | None = None
+    events: list[Entry] = field(default_factory=list)  # oldest first
+    receipts: list["ReceiptOnDrive"] = field(default_factory=list)
+    reminders: dict[Reminder, list[Entry]] = field(default_factory=dict)
+    has_label: bool = True  # False if its ID is only that of a token
+
+    @property
+    def label(self) -> str:
+        """The ID in the names of its files, or "" if there is none."""
+        return labelled_id(self.files[-1].path) if self.files and self.files[-1].path else ""
+
+    def answered_at(self) -> datetime | None:
+        """Return when a token was last decided on or used, or None if none was."""
+        times = [it.at for it in self.events if it.act == Act.TOKEN_SIGNED]
+        for entry in self.events:
+            with suppress(ValueError, OverflowError):  # Only a token has this fact.
+                times.append(moment(entry.text("issued_at")))
+        return max(times, default=None)
 
 
 def id_for(path: Path, digest: str, review: AcceptedRequest | None) -> str:
@@ -147,20 +193,35 @@ def build_inbox(
         verdicts: The results of :func:`check_receipt`, or None if it failed.
         replies: The name of the drive with an unreturned reply, by request or token digest.
     """
-    builder = _InboxBuilder(records, now, files.receipts, verdicts, replies)
+    builder = _InboxBuilder(records, now, verdicts, replies)
+    problems = [*files.problems, *builder.add_journal((*files.rows, *queued))]
     rows = builder.add_files(files.rows, queued)
-    problems = (*files.problems, *builder.add_journal(), *builder.unrelated_receipts())
+    problems += builder.add_receipts(files.receipts)
     for key, operation in builder.operations.items():
         rows += builder.rows_of(key, operation)
     rows.sort(key=_position)
+    ids = {key: operation.label or key[1] for key, operation in builder.operations.items()}
+    unsent = tuple(
+        (entry, tuple(operation.files))
+        for operation in builder.operations.values()
+        for entry in operation.reminders.get(Reminder.UNSENT, ())
+    )
     times = [row.expires for row in (*files.rows, *queued)]
     times += (row.acceptance.until for row in rows if row.acceptance)
+    times += (entry.at + TOKEN_LIFE for entry, _files in unsent)
+    times += (AcceptedRequest.of(entry).until for entry, _files in unsent)
+    unchecked = [
+        it for op in builder.operations.values() for it in op.receipts if it not in verdicts
+    ]
+    # A recorded receipt is verified again last, because its file may have been replaced.
+    unchecked.sort(key=lambda receipt: bool(records.about_token(receipt.digest, *_RECEIPTS)))
     return Inbox(
         tuple(rows),
-        problems,
-        tuple(builder.unchecked or builder.to_recheck),
-        {digest: key[1] for digest, key in builder.keys.items()},
+        tuple(problems),
+        tuple(unchecked),
+        {digest: ids[key] for digest, key in builder.keys.items()},
         min((time for time in times if time and time > now), default=_NEVER),
+        unsent,
     )
 
 
@@ -182,38 +243,72 @@ def _position(row: InboxRow) -> tuple[object, ...]:
 
 
 class _InboxBuilder:
-    """Groups files and journal entries by content digest and ID, and derives their rows."""
+    """Groups journal entries, then files, by content digest and ID, and derives their rows."""
 
     def __init__(
         self,
         records: OperationRecords,
         now: datetime,
-        receipts: Sequence["ReceiptOnDrive"],
         verdicts: Mapping["ReceiptOnDrive", Verdict | None],
         replies: Mapping[str, str],
     ) -> None:
         self._records, self._now = records, now
         self._verdicts, self._replies = verdicts, replies
         self._pending = {item.digest for item in records.pending()}
-        self._receipts: dict[str, list[ReceiptOnDrive]] = {}
-        for receipt in receipts:
-            self._receipts.setdefault(receipt.digest, []).append(receipt)
         self.operations: dict[tuple[str, str], _ListedOperation] = {}
         self.keys: dict[str, tuple[str, str]] = {}  # by request or token digest
-        self.unchecked: list[ReceiptOnDrive] = []
-        self.to_recheck: list[ReceiptOnDrive] = []  # for approvals that already have a match
-        self._first_ids: dict[str, str] = {}  # by content digest, for files without a label
+        self._latest: dict[str, tuple[str, str]] = {}  # by content, for files without a label
+        self._ids: dict[tuple[str, str], tuple[str, str]] = {}  # by content and any of its IDs
 
     # --- Grouping ---
 
-    def _operation(self, digests: Sequence[str], content: str, label: str) -> _ListedOperation:
-        key = next(filter(None, map(self.keys.get, digests)), None)
+    def _operation(
+        self, digests: Sequence[str], content: str, label: str, act: str = ""
+    ) -> _ListedOperation:
+        """Return the operation of an event or file. ``act`` is the one it has or would get.
+
+        Without a known ID, a receipt belongs to the latest operation with its content. So does
+        a token if it has no ID, or if that operation is waiting for one.
+        """
+        key = next(filter(None, map(self.keys.get, digests)), self._ids.get((content, label)))
+        if key is None and (latest := self._latest.get(content)):
+            last = [entry.act for entry in self.operations[latest].events[-1:]]
+            is_awaited = act != Act.REQUEST_ACCEPTED and last == [Act.REQUEST_ACCEPTED]
+            key = latest if not label or is_awaited or act not in _DECISIONS else None
         if key is None:
-            own = label or operation_id(digests[0])
-            first = self._first_ids.setdefault(content, own) if content else own
-            key = content or digests[0], label or first
+            key = content or digests[0], label or operation_id(digests[0])
+            self.operations.setdefault(key, _ListedOperation(has_label=bool(label)))
+            self._latest.update({content: key} if content else {})
+        if content:
+            self._ids.update({(content, it): key for it in (label, key[1]) if it})
         self.keys.update(dict.fromkeys(digests, key))
-        return self.operations.setdefault(key, _ListedOperation())
+        return self.operations[key]
+
+    def add_journal(self, files: Sequence[ListedRequest]) -> list[Sentence]:
+        """Group the recent events, and return a message if approvals are left out.
+
+        Older events are included if they need the approver or concern a listed file.
+        """
+        records = self._records
+        reminders = records.reminders(self._now)
+        events = {entry.number: entry for entry in records.history()[-_MAX_EVENTS:]}
+        older = [file.digest for file in files]
+        older += (entry.texts("digests")[0] for _kind, entry in reminders)
+        older += (review.request for review in records.awaiting_token(self._now))
+        events |= {it.number: it for d in older for it in records.about_token(d, *_EVENTS)}
+        for _number, entry in sorted(events.items()):
+            if digests := entry.texts("digests"):
+                content, label = entry.text("content"), _recorded_id(entry)
+                self._operation(digests, content, label, entry.act).events.append(entry)
+        for kind, entry in reminders:
+            operation = self._operation(entry.texts("digests"), "", "")
+            operation.reminders.setdefault(kind, []).append(entry)
+        if count := len(self._pending - self.keys.keys()):
+            message = say(
+                "Older approvals without a receipt are listed only on the Journal tab: {count}"
+            )
+            return [message.put(count=count)]
+        return []
 
     def add_files(
         self, files: Sequence[ListedRequest], queued: Sequence[ListedRequest]
@@ -233,14 +328,16 @@ class _InboxBuilder:
                 unique.append(row if row.outcome is outcome else replace(row, outcome=outcome))
         for row in sorted(unique, key=lambda row: (not row.is_request, row.expires or _NEVER)):
             label = labelled_id(row.path) if row.path else ""
-            if not label and (row.is_request or not self._approvals_of(row.digest)):
-                review = None if row.is_request else self._review(row)
-                own = row.digest if row.is_request else ""
-                label = operation_id(review.request if review else own)
-            elif not label:
-                label = _recorded_id(self._approvals_of(row.digest)[-1])
+            review = None if row.is_request else self._review(row)
+            own = row.digest if row.is_request else ""
+            label = label or operation_id(review.request if review else own)
+            # A token that arrived on its own may have answered this request.
+            known = self.operations.get(self._latest.get(row.content, ("", "")))
+            if row.is_request and known and not known.has_label and _is_answered(row, known):
+                label = ""
             digests = (row.digest, *row.other_digests)
-            self._operation(digests, row.content, label).files.append(row)
+            act = Act.REQUEST_ACCEPTED if row.is_request else Act.TOKEN_SIGNED
+            self._operation(digests, row.content, label, act).files.append(row)
         notes = {
             FileOutcome.WAITING: InboxNote.NEW,
             FileOutcome.UNREADABLE: InboxNote.UNREADABLE,
@@ -251,84 +348,77 @@ class _InboxBuilder:
             if not row.digest and (note := notes.get(row.outcome))
         ]
 
-    def add_journal(self) -> list[Sentence]:
-        """Group the acceptances and approvals, and return a message if some are left out."""
-        for review in self._records.awaiting_token(self._now):
-            label = review.entry.text("operation_id") or operation_id(review.request)
-            self._operation((review.request,), review.content, label).acceptance = review
-        approvals = self._records.approvals()
-        for entry in approvals[-MAX_APPROVALS:]:
-            digests = entry.texts("digests")
-            if digests and (digests[0] in self.keys or self._has_receipt_step(digests[0])):
-                operation = self._operation(digests, entry.text("content"), _recorded_id(entry))
-                operation.approvals[digests[0]] = entry
-        if count := len(self._pending - self.keys.keys()):
-            message = say(
-                "Older approvals without a receipt are listed only on the Journal tab: {count}"
-            )
-            return [message.put(count=count)]
-        return []
-
-    def unrelated_receipts(self) -> Iterator[Sentence]:
-        """Yield a message for each receipt that belongs to no row and is not in the journal."""
+    def add_receipts(self, receipts: Sequence["ReceiptOnDrive"]) -> Iterator[Sentence]:
+        """Group the receipts of known operations, and yield a message for each other one."""
         message = say(
             "The receipt {file} is not listed because its token was not found and this journal"
             " has no approval of it. To check it, open it from the File menu."
         )
-        events = Act.TOKEN_SIGNED, Act.RECEIPT_NOTED
-        for digest, receipts in self._receipts.items():
-            if digest not in self.keys and not self._records.about_token(digest, *events):
-                yield message.put(file=str(receipts[0].path))
-
-    def _approvals_of(self, digest: str) -> list[Entry]:
-        return self._records.about_token(digest, Act.TOKEN_SIGNED)
+        for receipt in receipts:
+            digest, scope = receipt.digest, receipt.scope
+            if digest not in self.keys and self._records.about_token(digest, *_RECEIPTS):
+                continue  # Its operation is too old to be listed.
+            if (
+                digest in self.keys
+                or scope.content in self._latest
+                or self._records.about_token(digest, *_EVENTS)
+                or self._records.in_scope(scope, *_DECISIONS)
+            ):
+                operation = self._operation((digest,), scope.content, labelled_id(receipt.path))
+                operation.receipts.append(receipt)
+            else:
+                yield message.put(file=str(receipt.path))
 
     def _review(self, file: ListedRequest) -> AcceptedRequest | None:
         return self._records.of(file.content).review(self._now)
 
-    def _has_receipt_step(self, digest: str) -> bool:
-        """Return whether a token is of a kind that gets a receipt, unlike a registration."""
-        ends = Act.RECEIPT_MATCHED, Act.APPROVAL_CLOSED
-        return digest in self._pending or bool(self._records.about_token(digest, *ends))
-
-    def _decision(self, file: ListedRequest) -> Entry | None:
-        return next(reversed(self._records.about_token(file.digest, *_DECISIONS)), None)
-
     # --- States ---
 
-    def rows_of(self, key: tuple[str, str], operation: _ListedOperation) -> Iterator[InboxRow]:
-        """Yield an operation's row.
+    def rows_of(self, key: tuple[str, str], operation: _ListedOperation) -> list[InboxRow]:
+        """Return an operation's rows: those from the journal, then those that files add.
 
-        A mismatching receipt and a second valid token each get another row, so that nothing
-        that needs the approver is hidden.
+        A waiting token takes the place of its acceptance's row, which has the same state.
         """
-        for file in operation.files:
-            for digest in (file.digest, *file.other_digests):
-                operation.approvals.update((digest, it) for it in self._approvals_of(digest))
         base = _base_row(key, operation)
-        questioned = self._questioned_receipt(base, operation)
-        waiting = self._waiting_files(operation)
-        for index, file in enumerate(waiting):
-            row = self._open_row(base, file)
-            yield replace(row, key=(*key, file.digest)) if index else row
-        if questioned:
-            yield replace(questioned, key=(*key, "receipt")) if waiting else questioned
-        elif not waiting:
-            yield self._with_reply(self._decided_row(base, operation), operation)
+        rows = [
+            self._reminder_row(base, operation, kind)
+            for kind in Reminder
+            if kind in operation.reminders
+        ]
+        waiting = [self._open_row(base, file) for file in self._waiting_files(operation)]
+        is_listed = any(map(_is_listed_alone, operation.events)) or operation.files
+        if operation.events and is_listed and not rows:
+            row = self._recorded_row(base, operation)
+            if not (row.acceptance and any(it.state is row.state for it in waiting)):
+                rows.append(self._with_drive(row, operation))
+        rows += (*waiting, *self._unrecorded_rows(base, operation))
+        if not rows and operation.receipts:
+            rows.append(replace(base, state=InboxState.RECEIPT, note=InboxNote.CHECKING))
+        elif not rows and operation.files:
+            rows.append(replace(base, at=operation.files[-1].expires))
+        return [
+            replace(row, key=(*key, row.note.name, row.file.digest if row.file else ""))
+            if index
+            else row
+            for index, row in enumerate(rows)
+        ]
 
     def _waiting_files(self, operation: _ListedOperation) -> list[ListedRequest]:
         """Return the valid tokens without a decision or, if there are none, the request."""
+        # A token is not offered while its receipt is being checked.
+        checking = {it.digest for it in operation.receipts if it not in self._verdicts}
         waiting = [
             file
             for file in operation.files
             if self._now < (file.expires or _NEVER)
-            and self._decision(file) is None
-            and file.digest not in self._receipts
+            and not self._records.about_token(file.digest, *_DECISIONS, *_RECEIPTS)
+            and file.digest not in checking
         ]
-        tokens = [file for file in operation.files if not file.is_request]
         if valid := [file for file in waiting if not file.is_request]:
             # In an operation's folder, a reissued token replaces the earlier ones.
-            newest = {file.path.parent: file for file in tokens if file.path}
+            newest = {
+                it.path.parent: it for it in operation.files if it.path and not it.is_request
+            }
             return [
                 file
                 for file in reversed(valid)
@@ -336,13 +426,7 @@ class _InboxBuilder:
                 or newest[file.path.parent] is file
                 or newest[file.path.parent].expires == file.expires
             ]
-        # A request is answered by a later token, but not by an earlier run of the operation.
-        answered = {digest: entry.at for digest, entry in operation.approvals.items()}
-        for file in tokens:
-            if file.made_at and (self._decision(file) or file.digest in self._receipts):
-                answered[file.digest] = file.made_at
-        latest = max(answered.values(), default=None)
-        return [file for file in waiting if not latest or latest < (file.made_at or latest)]
+        return [file for file in waiting if not _is_answered(file, operation)]
 
     def _open_row(self, base: InboxRow, file: ListedRequest) -> InboxRow:
         row = replace(base, name=file.name, file=file, state=InboxState.REVIEW)
@@ -358,128 +442,145 @@ class _InboxBuilder:
         note = InboxNote.REGISTRATION if file.is_registration else InboxNote.NEW
         return replace(row, note=note, deadline=file.expires)
 
-    def _questioned_receipt(
-        self, base: InboxRow, operation: _ListedOperation
-    ) -> InboxRow | None:
-        """Return the row for a receipt that has a stop, or a warning that has not been seen."""
-        row = None
-        for digest in operation.approvals:
-            is_matched = self._records.about_token(digest, Act.RECEIPT_MATCHED)
-            is_seen = is_matched or self._records.about_token(
-                digest, Act.RECEIPT_NOTED, Act.APPROVAL_CLOSED
-            )
-            for receipt in self._receipts.get(digest, ()):
-                verdict = self._verdicts.get(receipt)
-                # A matched receipt is verified again, because its file may have been replaced.
-                if receipt not in self._verdicts:
-                    (self.to_recheck if is_matched else self.unchecked).append(receipt)
-                elif verdict is Verdict.STOP:
-                    row = replace(base, note=InboxNote.MISMATCH, receipt=receipt.path)
-                elif verdict is Verdict.DOUBT and not (is_seen or row):
-                    row = replace(base, note=InboxNote.UNPROVEN, receipt=receipt.path)
-                elif verdict is None and not (is_seen or row):
-                    row = replace(base, note=InboxNote.UNCHECKED, receipt=receipt.path)
-        return row and replace(row, state=InboxState.REVIEW)
+    def _pending_of(self, operation: _ListedOperation) -> tuple[str, ...]:
+        signed = (
+            it.texts("digests")[0] for it in operation.events if it.act == Act.TOKEN_SIGNED
+        )
+        return tuple(digest for digest in dict.fromkeys(signed) if digest in self._pending)
 
-    def _decided_row(self, base: InboxRow, operation: _ListedOperation) -> InboxRow:
-        files, review = operation.files, operation.acceptance
-        tokens = [file for file in files if not file.is_request]
-        receipts = [it for file in tokens for it in self._receipts.get(file.digest, ())]
-        if review and not receipts:
+    def _reminder_row(
+        self, base: InboxRow, operation: _ListedOperation, kind: Reminder
+    ) -> InboxRow:
+        causes = tuple(operation.reminders[kind])
+        row = replace(
+            base, note=InboxNote(kind.value), reminder=kind, causes=causes, at=causes[-1].at
+        )
+        if kind in (Reminder.UNSENT, Reminder.UNSIGNED):
+            return replace(
+                row, state=InboxState.REPLY if kind is Reminder.UNSENT else InboxState.TELL
+            )
+        digests = {entry.texts("digests")[0] for entry in causes}
+        receipts = (
+            receipt.path
+            for receipt in operation.receipts
+            if receipt.digest in digests
+            and (self._verdicts.get(receipt) is Verdict.STOP) == (kind is Reminder.MISMATCH)
+        )
+        pending = tuple(digest for digest in self._pending_of(operation) if digest in digests)
+        return replace(
+            row, state=InboxState.REVIEW, receipt=next(receipts, None), pending=pending
+        )
+
+    def _unrecorded_rows(self, base: InboxRow, operation: _ListedOperation) -> list[InboxRow]:
+        """Return a row for a receipt whose result could not be written to the journal."""
+        rows, about = {}, self._records.about_token
+        for receipt in operation.receipts:
+            verdict = self._verdicts.get(receipt, Verdict.GOOD)
+            if verdict is Verdict.STOP and not about(receipt.digest, Act.RECEIPT_MISMATCHED):
+                rows[InboxNote.MISMATCH] = receipt.path
+            elif verdict is None:
+                rows[InboxNote.UNCHECKED] = receipt.path
+        row = replace(base, state=InboxState.REVIEW)
+        return [replace(row, note=note, receipt=path) for note, path in rows.items()]
+
+    def _recorded_row(self, base: InboxRow, operation: _ListedOperation) -> InboxRow:
+        events, receipts = operation.events, operation.receipts
+        accepted = [entry for entry in events if entry.act == Act.REQUEST_ACCEPTED]
+        record = self._records.of(accepted[-1].text("content") if accepted else "")
+        review = next((it for it in record.acceptances if it.entry is accepted[-1]), None)
+        if review and replace(record, acceptances=(review,)).awaiting_token(self._now):
             row = replace(base, state=InboxState.CONFIRM, acceptance=review, file=None)
+            tokens = [file for file in operation.files if not file.is_request]
             expired = tokens[-1].expires if tokens else None
             if expired and review.at < expired <= self._now:
                 return replace(row, note=InboxNote.TOKEN_EXPIRED, at=expired)
             return replace(row, note=InboxNote.NO_TOKEN, at=review.at)
-        if operation.approvals:
-            return self._approved_row(base, operation.approvals)
-        return self._unapproved_row(base, files, receipts)
-
-    def _unapproved_row(
-        self,
-        base: InboxRow,
-        files: Sequence[ListedRequest],
-        receipts: Sequence["ReceiptOnDrive"],
-    ) -> InboxRow:
-        decision = next(filter(None, map(self._decision, reversed(files))), None)
-        if decision and decision.act == Act.TOKEN_REJECTED:
-            return replace(base, note=InboxNote.REJECTED, at=decision.at)
-        if receipts:
-            at = min(files[-1].expires or self._now, self._now)
-            return replace(base, note=InboxNote.OTHERS, receipt=receipts[-1].path, at=at)
-        if decision and decision.act == Act.ACCEPTANCE_WITHDRAWN:
-            return replace(base, note=InboxNote.WITHDRAWN, at=decision.at)
-        expires = max(file.expires or _NEVER for file in files)
-        if decision and self._now < expires:  # Its receipt was opened from somewhere else.
-            return replace(base, note=InboxNote.ACCEPTED, at=decision.at)
-        return replace(base, note=InboxNote.EXPIRED, at=files[-1].expires)
-
-    def _approved_row(self, base: InboxRow, approvals: Mapping[str, Entry]) -> InboxRow:
-        about = self._records.about_token
-        latest = max(approvals.values(), key=lambda entry: entry.number)
-        receipts = [it for digest in approvals for it in self._receipts.get(digest, ())]
-        row = replace(base, at=latest.at, receipt=receipts[-1].path if receipts else None)
-        matched = [it for digest in approvals for it in about(digest, Act.RECEIPT_MATCHED)]
-        if pending := tuple(digest for digest in approvals if digest in self._pending):
-            if stops := [
-                it for digest in pending for it in about(digest, Act.RECEIPT_MISMATCHED)
-            ]:
-                row = replace(row, state=InboxState.REVIEW, at=stops[-1].at, pending=pending)
-                return replace(row, note=InboxNote.MISMATCH)
-            note = InboxNote.NO_RECEIPT if latest.text("sheet") else InboxNote.NO_SHEET
-            if any(receipt in self.unchecked[-len(receipts) :] for receipt in receipts):
+        last, approvals = events[-1], [it for it in events if it.act == Act.TOKEN_SIGNED]
+        row = replace(base, at=last.at, receipt=receipts[-1].path if receipts else None)
+        if pending := self._pending_of(operation):
+            note = InboxNote.NO_RECEIPT if approvals[-1].text("sheet") else InboxNote.NO_SHEET
+            if any(it.digest in pending and it not in self._verdicts for it in receipts):
                 note = InboxNote.CHECKING
-            elif any(about(digest, Act.RECEIPT_NOTED) for digest in pending):
+            elif any(self._records.about_token(it, Act.RECEIPT_NOTED) for it in pending):
                 note = InboxNote.UNPROVEN
-            elif matched:
+            elif any(entry.act in _RECEIPTS for entry in events):
                 note = InboxNote.SOME_RECEIPTS
-            return replace(row, state=InboxState.RECEIPT, note=note, pending=pending)
-        if matched:
-            return replace(row, note=InboxNote.MATCHED)
-        if closed := [it for digest in approvals for it in about(digest, Act.APPROVAL_CLOSED)]:
-            return replace(row, note=InboxNote.CLOSED, at=closed[-1].at)
-        return replace(row, note=InboxNote.SIGNED)
+            return replace(
+                row, state=InboxState.RECEIPT, note=note, pending=pending, at=approvals[-1].at
+            )
+        note = _FINAL_NOTES[last.act]
+        if note is InboxNote.MATCHED and approvals:
+            row = replace(row, at=approvals[-1].at)
+        elif note is InboxNote.OTHERS and any(
+            it.texts("digests") == last.texts("digests") for it in approvals
+        ):
+            note = InboxNote.DISMISSED
+        elif review and review.entry is last and review.until <= self._now:
+            note, row = InboxNote.EXPIRED, replace(row, at=review.until)
+        return replace(row, note=note)
 
-    def _with_reply(self, row: InboxRow, operation: _ListedOperation) -> InboxRow:
-        """Return the row as ready to return if the coordinator may not have its reply yet."""
-        latest = operation.files[-1] if operation.files else None
+    def _with_drive(self, row: InboxRow, operation: _ListedOperation) -> InboxRow:
+        """Name the drive that has the latest reply, if the coordinator may still need it."""
+        latest, last = operation.files[-1] if operation.files else None, operation.events[-1]
         if latest is None or latest.digest not in self._replies:
             return row
-        is_over = self._now >= (latest.expires or _NEVER)
-        if is_over or latest.digest in self._receipts or row.note is InboxNote.WITHDRAWN:
+        is_reply = last.act in _DECISIONS and last.act != Act.ACCEPTANCE_WITHDRAWN
+        if self._now >= (latest.expires or _NEVER) or not is_reply:
             return row
-        if row.note in (InboxNote.MATCHED, InboxNote.CLOSED, InboxNote.MISMATCH):
-            return row
+        deadline = None if latest.is_request else latest.expires
         return replace(
-            row,
-            state=InboxState.REPLY,
-            note=InboxNote.RETURN,
-            deadline=None if latest.is_request else latest.expires,
-            acceptance=None,
-            reply=latest.digest,
-            drive=self._replies[latest.digest],
+            row, deadline=deadline, reply=latest.digest, drive=self._replies[latest.digest]
         )
 
 
-def _recorded_id(approval: Entry) -> str:
-    return approval.text("operation_id") or operation_id(approval.text("review_request"))
+def _is_answered(request: ListedRequest, operation: _ListedOperation) -> bool:
+    """Return whether a request has a later token. An earlier run of it does not count."""
+    latest = operation.answered_at()
+    return bool(latest and request.made_at and latest >= request.made_at)
+
+
+def _is_listed_alone(entry: Entry) -> bool:
+    """Return whether an event gets a row without its file, unlike the signing of a login."""
+    return any(name in entry.facts for name in ("service", "content", "kind"))
+
+
+def _recorded_id(entry: Entry) -> str:
+    if label := entry.text("operation_id") or operation_id(entry.text("review_request")):
+        return label
+    return labelled_id(Path(entry.text("file"))) if "file" in entry.facts else ""
 
 
 def _base_row(key: tuple[str, str], operation: _ListedOperation) -> InboxRow:
     """Return a finished row with an operation's labels, from its files or else the journal."""
-    row = InboxRow(key, key[1], "", "", InboxState.DONE, InboxNote.EXPIRED)
-    entries = [*operation.approvals.values()]
-    entries += [operation.acceptance.entry] if operation.acceptance else []
+    # A decision's labels take precedence over those of a receipt, which may be false.
+    entries = sorted(operation.events, key=lambda entry: entry.act in _DECISIONS)[::-1]
+
+    def fact(name: str) -> str:
+        return ", ".join(
+            values_of(next((it.facts[name] for it in entries if name in it.facts), ""))
+        )
+
+    row = InboxRow(
+        key, key[1], "", "", InboxState.DONE, InboxNote.EXPIRED, total=fact("payment_total")
+    )
     if operation.files:
         file = operation.files[-1]
-        row = replace(row, name=file.name, sender=file.sender, file=file)
-        if file.content or not entries or not entries[-1].text("operation"):
+        label = operation.label
+        row = replace(
+            row, name=file.name, sender=file.sender, file=file, operation_id=label or key[1]
+        )
+        if file.content or not fact("operation"):
             return row
-    entry = entries[-1]
-    name = entry.text("payload_name")
-    title = payload_title(name, None) if name else as_title(entry.text("operation"))
-    sender = ", ".join(values_of(entry.facts.get("requester")))
-    return replace(row, name=title or say("Token without a sheet"), sender=sender)
+    name: Sentence | str = as_title(fact("operation")) or Path(fact("file")).name
+    if payload := fact("payload_name"):
+        name = payload_title(payload, None)
+    elif fact("kind") and fact("username"):
+        name = registration_name(fact("username"))
+    elif fact("service") == POLICY:
+        name = say("approval policy change")
+    elif operation.receipts and not entries:
+        name = operation.receipts[-1].payload_name or operation.receipts[-1].path.name
+    return replace(row, name=name or say("Token without a sheet"), sender=fact("requester"))
 
 
 # --- Writing to the journal ---
@@ -488,30 +589,30 @@ def _base_row(key: tuple[str, str], operation: _ListedOperation) -> InboxRow:
 def check_receipt(
     receipt: "ReceiptOnDrive", journal: Journal, keys: Sequence[KeyInfo], received: Path
 ) -> Verdict:
-    """Compare a receipt with the journal, and record a match or the first stop.
+    """Compare a receipt with the journal, and record the result.
 
-    If the result is a warning, the payload in the same folder is tried, because some mechanisms
-    need it. Raises ApproverError if the receipt or the journal cannot be read or written.
+    Raises ApproverError if the receipt or the journal cannot be read or written. A stop is
+    returned even if it cannot be recorded.
     """
     from approver_gui.flows.approving import receipt_matching  # noqa: PLC0415  # slow to import
 
     match = receipt_matching.match_receipt(receipt.path, journal, keys)
-    if match.verdict is Verdict.DOUBT and receipt.payload_name:
-        with suppress(ApproverError):  # The payload is missing, or it is another file.
-            payload = receipt.path.with_name(receipt.payload_name)
-            match = receipt_matching.match_receipt(receipt.path, journal, keys, payload)
-    if match.verdict is Verdict.STOP:
-        # The stop must be displayed even if it cannot be recorded.
-        with suppress(JournalError), journal.deciding():
-            event, digest = Act.RECEIPT_MISMATCHED, receipt.digest
-            if not records_of(journal).about_token(digest, event):
-                journal.record(event, file=str(receipt.path), digests=(digest,))
-        return Verdict.STOP
-    if not match.is_match:
-        return Verdict.DOUBT
-    if error := receipt_matching.record_match(match, journal, received).journal_error:
-        raise error
-    return Verdict.GOOD
+    match = receipt_matching.record_match(match, journal, received)
+    if match.journal_error and match.verdict is not Verdict.STOP:
+        raise match.journal_error
+    return match.verdict
+
+
+def close_row(row: InboxRow, journal: Journal) -> None:
+    """Record that the approver has dealt with a row. Raises JournalError.
+
+    This ends its reminder, and no receipt is expected any more for its ``pending`` tokens.
+    """
+    if row.reminder:
+        digests = tuple(entry.texts("digests")[0] for entry in row.causes)
+        journal.record(Act.REMINDER_CLOSED, digests=digests, reminder=row.reminder.name.lower())
+        ReplyStore(journal).sweep(row.causes[-1].at)
+    close_without_receipt(row.pending, journal)
 
 
 def close_without_receipt(digests: Collection[str], journal: Journal) -> None:

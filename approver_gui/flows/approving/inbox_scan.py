@@ -2,11 +2,13 @@
 """Read the requests, tokens and receipts in an approver's drives and folders.
 
 The top level and the operations' folders are read, one level deep and without following links.
+The exception is ``NAME/NAME``, which Windows creates when it extracts ``NAME.zip``.
 A file is parsed again only when its size or time changes, and an incomplete file is left for a
 later scan. Everything that cannot be listed is reported. Nothing is written.
 """
 
 import os
+import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -15,14 +17,14 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, OtherFileError
 from approver_gui.flows.approving.request_list import (
-    MAX_SCANS,
     ListedRequest,
     joined_transactions,
+    latest_scans,
     listed,
     with_sheet,
 )
-from approver_gui.flows.approving.token_queue import MAX_OPERATION_FOLDERS, operation_folders
-from approver_gui.flows.exchange.listing import MAX_NAMES
+from approver_gui.flows.approving.token_queue import MAX_OPERATION_FOLDERS
+from approver_gui.flows.exchange.listing import FolderListing, list_folder
 from approver_gui.flows.exchange.operation_names import folder_id, labelled_id
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState, scan_folder
 from approver_gui.flows.files import portable_file_name, read_file
@@ -35,7 +37,7 @@ from approver_gui.signing.token_file import (
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, rejection, request_file
 from approver_gui.tokens.codec import Token, parse
-from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.content import RejectionScope, content_digest, rejection_scope
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest
 
@@ -48,6 +50,11 @@ _MAX_OTHER_FOLDERS = _MAX_OTHER_NAMES = 200  # limits on looking for unlisted fo
 _MAX_SAMPLES = 3  # the number of nested operation folders examined in each of them
 _NAME_MARKS = ("token", "key-usage", "registration", ".request.", ".sheet.", ".receipt.")
 _CONTENT_MARKS = (b'"approval_data"', b'"payloadType"')
+_ZIPPED = re.compile(r"(.+?)(?: ?\(\d+\))?\.zip", re.IGNORECASE)  # Browsers number downloads.
+_NESTED = say(
+    "The operations in the folder {name} are not listed. Move their folders to the top level,"
+    " or choose it as the folder."
+)
 _UNREADABLE = say("{file} is not listed. {title}. {detail}")
 
 
@@ -59,6 +66,7 @@ class ReceiptOnDrive:
     digest: str  # of its token, in hex
     stamp: tuple[int, ...]
     payload_name: str = ""
+    scope: RejectionScope = field(default=RejectionScope(""), compare=False)  # of its sheet
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +94,7 @@ class _ScannedFolder:
     changed_ns: int = -1
     parsed: dict[str, tuple[tuple[int, ...], _Parsed]] = field(default_factory=dict)
     links: tuple[str, ...] = ()
+    inner: tuple[str, ...] = ()  # the operations' folders in an operation's folder
     files: InboxFiles = InboxFiles()
 
 
@@ -112,13 +121,12 @@ class InboxScanner:
 
         Yields after each folder whether :attr:`files` has changed.
         """
-        scans: list[Path] = []
-        with suppress(OSError):
-            scans = sorted(filter(Path.is_dir, received.iterdir()), reverse=True)[:MAX_SCANS]
+        scans = latest_scans(received)
         always, older, problems = [*places, *scans], dict[Path, int](), list[Sentence]()
         for place in places:
-            folders = operation_folders(place)
-            problems += _unlisted_folders(place, places)
+            listing = list_folder(place)
+            folders = listing.operation_folders()
+            problems += (*_unlisted_folders(listing, places), *_zipped_folders(listing))
             always += (path for path, _time in folders[:FOLDERS_PER_SCAN])
             older.update(folders[FOLDERS_PER_SCAN:MAX_OPERATION_FOLDERS])
             if len(folders) > MAX_OPERATION_FOLDERS:
@@ -131,7 +139,13 @@ class InboxScanner:
                         folder=str(place), count=len(folders), most=MAX_OPERATION_FOLDERS
                     )
                 )
-        removed = self._folders.keys() - {*always, *older}
+        kept = {*always, *older}
+        nested = (
+            path / path.name
+            for path, it in self._folders.items()
+            if path.name in it.inner and path in kept
+        )
+        removed = self._folders.keys() - {*kept, *nested}
         for path in removed:
             del self._folders[path]
         is_changed, self._problems = tuple(problems) != self._problems, tuple(problems)
@@ -146,6 +160,11 @@ class InboxScanner:
                 yield from self._read(path, changed_ns, is_place=False)
 
     def _read(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
+        yield from self._read_folder(path, changed_ns, is_place=is_place)
+        if path.name in self._folders[path].inner:
+            yield from self._read_folder(path / path.name, -1, is_place=False)
+
+    def _read_folder(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
         folder = self._folders.setdefault(path, _ScannedFolder(FolderContent(path)))
         before = folder.watch
         # ``told`` is cleared so that a file is reported again if it is removed and restored.
@@ -161,8 +180,11 @@ class InboxScanner:
         for name, stamp in watch.oversized.items():
             if name not in parsed and name.lower().endswith(".json"):
                 parsed[name], is_changed = (stamp, _large_file(path / name, stamp)), True
-        links = _links_in(path)
-        is_changed, folder.links = is_changed or links != folder.links, links
+        listing = list_folder(path)
+        links = _link_names(listing)
+        inner = () if is_place else tuple(filter(folder_id, _subfolders(listing)))
+        is_changed |= (links, inner) != (folder.links, folder.inner)
+        folder.links, folder.inner = links, inner
         # Set last, so that the files are read again if the scan is abandoned at a ``yield``.
         folder.watch, folder.parsed, folder.changed_ns = watch, parsed, changed_ns
         if is_changed := is_changed or watch.state is not before.state:
@@ -170,55 +192,47 @@ class InboxScanner:
         yield is_changed
 
 
-def _entries(folder: Path, most: int) -> list["os.DirEntry[str]"]:
-    """Return a folder's visible entries, or an empty list if it cannot be read."""
-    with suppress(OSError, ValueError), os.scandir(folder) as entries:
-        return [it for it in islice(entries, most) if not it.name.startswith((".", "~"))]
-    return []
-
-
-def _links_in(folder: Path) -> tuple[str, ...]:
+def _link_names(listing: FolderListing) -> tuple[str, ...]:
     """Return the names of the links that are named like an operation's folder or file."""
-    names = []
-    for entry in _entries(folder, MAX_NAMES):
-        with suppress(OSError):  # It was removed after it was listed.
-            if entry.is_symlink() and (folder_id(entry.name) or _is_expected(Path(entry), b"")):
-                names.append(entry.name)
-    return tuple(sorted(names))
+    links = (it for it in listing.links if folder_id(it.name) or _is_expected(Path(it), b""))
+    return tuple(sorted(link.name for link in links))
 
 
-def _subfolders(entries: Sequence["os.DirEntry[str]"]) -> list[str]:
-    """Return the sorted names of the folders, without links and Windows's recycle bin."""
-    names = []
-    for entry in entries:
-        with suppress(OSError):  # It was removed after it was listed.
-            if entry.is_dir(follow_symlinks=False) and not entry.name.startswith("$"):
-                names.append(entry.name)
-    return sorted(names)
+def _subfolders(listing: FolderListing) -> list[str]:
+    """Return the sorted names of the folders, without Windows's recycle bin."""
+    return sorted(entry.name for entry in listing.folders if not entry.name.startswith("$"))
 
 
-def _has_operation_file(entries: Sequence["os.DirEntry[str]"]) -> bool:
-    marked = (entry for entry in entries if any(mark in entry.name for mark in _NAME_MARKS))
+def _has_operation_file(listing: FolderListing) -> bool:
+    marked = (it for it in listing.files if any(mark in it.name for mark in _NAME_MARKS))
     return any(labelled_id(Path(entry)) for entry in marked)
 
 
-def _unlisted_folders(place: Path, places: Sequence[Path]) -> Iterator[Sentence]:
+def _zipped_folders(listing: FolderListing) -> Iterator[Sentence]:
+    """Yield a message for each ZIP file of an operation's folder that is not extracted yet."""
+    message = say("{name} is not listed because it is still zipped. Extract it in this folder.")
+    matches = filter(None, (_ZIPPED.fullmatch(entry.name) for entry in listing.files))
+    for name, stem in sorted((match[0], match[1]) for match in matches):
+        if folder_id(stem) and stem not in _subfolders(listing):
+            yield message.put(name=name)
+
+
+def _unlisted_folders(top: FolderListing, places: Sequence[Path]) -> Iterator[Sentence]:
     """Yield a message for each folder with operations that are renamed or nested too deeply.
 
     The search is breadth-first, limited, and reads only names.
     """
-    others = [name for name in _subfolders(_entries(place, MAX_NAMES)) if not folder_id(name)]
+    place, others = top.folder, [name for name in _subfolders(top) if not folder_id(name)]
     folders = [place / name for name in others[:_MAX_OTHER_FOLDERS]]
     for folder in folders:  # grows up to the limit
-        entries = [] if folder in places else _entries(folder, _MAX_OTHER_NAMES)
+        entries = (
+            FolderListing(folder) if folder in places else list_folder(folder, _MAX_OTHER_NAMES)
+        )
         inner = _subfolders(entries)
         named = (folder / name for name in inner if folder_id(name))
         samples = islice((path for path in named if path not in places), _MAX_SAMPLES)
-        if any(_has_operation_file(_entries(path, _MAX_OTHER_NAMES)) for path in samples):
-            message = say(
-                "The operations in the folder {name} are not listed. Move their folders to the"
-                " top level, or choose it as the folder."
-            )
+        if any(_has_operation_file(list_folder(path, _MAX_OTHER_NAMES)) for path in samples):
+            message = _NESTED
         elif _has_operation_file(entries):
             message = say(
                 "The folder {name} is not listed because it is not named like an operation's"
@@ -273,7 +287,9 @@ def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
         return error
     payload = file.sheet.sheet.payload
     name = portable_file_name(payload.name) if payload else ""
-    return ReceiptOnDrive(path, file.token.digest.hex(), stamp, name)
+    return ReceiptOnDrive(
+        path, file.token.digest.hex(), stamp, name, rejection_scope(file.sheet.sheet)
+    )
 
 
 def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
@@ -334,6 +350,8 @@ def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
         message = say("{name} is not listed because it is a link. Copy the original instead.")
         file = name if is_place else f"{folder.watch.name}{os.sep}{name}"
         problems.append(message.put(name=file))
+    if set(folder.inner) - {folder.watch.name}:
+        problems.append(_NESTED.put(name=folder.watch.name))
     if folder.watch.state is not FolderState.WATCHED:
         problems.append(folder.watch.words())
     receipts = (item for item in items.values() if isinstance(item, ReceiptOnDrive))

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Match a receipt to the approver's journal.
 
-An approver has no roster, so only the journal and the approver's own keys are trusted.
+An approver has no roster, so only the journal and the approver's own keys are trusted. However
+a receipt arrives, :func:`match_receipt` checks it and :func:`record_match` records the result.
 """
 
 from collections.abc import Iterator, Sequence
@@ -11,18 +12,19 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
-from approver_gui.errors import JournalError, TokenFileError
+from approver_gui.errors import FileAccessError, JournalError, TokenFileError
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.stored_payloads import ReviewedPayloads
-from approver_gui.flows.files import read_file
-from approver_gui.flows.receipt import check_execution, claims_of, read_signed_file
+from approver_gui.flows.exchange.operation_names import labelled_id
+from approver_gui.flows.files import portable_file_name, read_file
+from approver_gui.flows.receipt import SeenPayload, check_execution, claims_of, read_signed_file
 from approver_gui.flows.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop, worst_verdict
-from approver_gui.text import Sentence, say
-from approver_gui.tokens.content import content_facts
+from approver_gui.text import Sentence, say, utc
+from approver_gui.tokens.content import content_facts, rejection_scope
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.operation_file import encoding
 from approver_gui.tokens.statements import as_title, headline
@@ -46,8 +48,9 @@ class ReceiptMatch:
     receipt: ReceiptFile
     findings: tuple[Finding, ...]
     approval: Entry | None  # the journal's entry for this token and this sheet
-    recorded_at: datetime | None = None  # when a receipt for this token was recorded
+    recorded_at: datetime | None = None  # when this result was recorded
     journal_error: JournalError | None = None  # why the receipt could not be recorded
+    sha256: str = ""  # of the file, in hex
 
     @property
     def verdict(self) -> Verdict:
@@ -55,7 +58,12 @@ class ReceiptMatch:
 
     @property
     def is_match(self) -> bool:
-        return self.verdict is Verdict.GOOD
+        """Whether the receipt matches an approval, even one that was regretted later."""
+        return all(it.verdict is Verdict.GOOD or it.check_id == "J5" for it in self.findings)
+
+    @property
+    def is_despite_rejection(self) -> bool:
+        return any(finding.check_id == "J5" for finding in self.findings)
 
     @property
     def is_signed(self) -> bool:
@@ -66,6 +74,8 @@ class ReceiptMatch:
     def headline(self) -> Sentence:
         if self.verdict is Verdict.STOP:
             return say("This receipt does not match what you approved")
+        if self.is_despite_rejection:
+            return say("This receipt is for an operation that you rejected")
         if not self.is_match:
             return say("This receipt does not prove how your approval was used")
         if (sheet := self.receipt.sheet.sheet).parts > 1:
@@ -115,14 +125,16 @@ def match_receipt(
         path: The receipt file.
         journal: The approver's journal.
         keys: The approver's own keys.
-        payload: The signed file, which some mechanisms need for verification.
+        payload: The signed file, which some mechanisms need for verification. By default, it
+            is looked for next to the receipt.
 
     Raises:
         FileAccessError: A file cannot be read.
         JournalError: The journal cannot be read.
         TokenFileError: The file is not a receipt, or ``payload`` is not the one on its sheet.
     """
-    receipt = parse(read_file(path, MAX_FILE_BYTES))
+    untrusted = read_file(path, MAX_FILE_BYTES)
+    receipt, file_digest = parse(untrusted), sha256(untrusted).hexdigest()
     seen = read_signed_file(payload, receipt) if payload else None
     expected = receipt.sheet.sheet.payload
     if payload and seen and (expected is None or seen.sha256 != expected.sha256):
@@ -145,50 +157,110 @@ def match_receipt(
     if approval:
         findings.append(_own_signature_finding(receipt, same_sheet, keys))
     is_verified = bool(journal and approval and _has_verified_digest(journal, approval))
+    results = check_execution(receipt, seen, is_digest_verified=is_verified)
+    is_unproven = any((it.check_id, it.verdict) == ("Q4", Verdict.DOUBT) for it in results)
+    if is_unproven and not seen and (seen := _payload_next_to(path, receipt)):
+        results = check_execution(receipt, seen, is_digest_verified=is_verified)
     # Without a matching approval, "the approved file" in a passed check would be misleading.
-    findings += (
-        finding
-        for finding in check_execution(receipt, seen, is_digest_verified=is_verified)
-        if approval or finding.verdict is Verdict.STOP
-    )
+    findings += (it for it in results if approval or it.verdict is Verdict.STOP)
     if approval:
         findings += _reuse_findings(receipt, records)
-    is_match = worst_verdict(findings) is Verdict.GOOD
-    events = (Act.RECEIPT_MATCHED,) if is_match else (Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED)
-    recorded_at = next((entry.at for entry in records.about_token(digest, *events)), None)
-    return ReceiptMatch(path, receipt, tuple(findings), approval, recorded_at)
+    recorded = records.about_token(digest, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED)
+    findings += _rejection_findings(receipt, records, recorded)
+    match = ReceiptMatch(path, receipt, tuple(findings), approval, sha256=file_digest)
+    if match.verdict is Verdict.STOP:  # Each different file is a new stop.
+        stops = records.about_token(digest, Act.RECEIPT_MISMATCHED)
+        recorded = [entry for entry in stops if entry.text("sha256") == file_digest]
+    elif match.is_match:
+        recorded = [entry for entry in recorded if entry.act == Act.RECEIPT_MATCHED]
+    return replace(match, recorded_at=recorded[0].at if recorded else None)
 
 
 def record_match(
     match: ReceiptMatch, journal: Journal, received: Path | None = None
 ) -> ReceiptMatch:
-    """Record a receipt in the journal, unless it is already recorded or has a stop.
+    """Record a receipt's result in the journal, unless it is already recorded.
 
     A receipt with a warning, such as one for a token that only others approved, is noted so
-    that a second request for its operation is questioned. The stored copies of the payload are
-    then deleted, including those in the folder of scans, ``received``.
+    that a second request for its operation is questioned. Unless there is a stop, the stored
+    copies of the payload are then deleted, including those in ``received``.
 
     If the journal cannot be written, the error is returned in the result's ``journal_error``.
     """
-    if match.verdict is Verdict.STOP or match.recorded_at:
+    if match.recorded_at:
         return match
-    sheet, event = match.receipt.sheet.sheet, Act.RECEIPT_NOTED
-    facts: dict[str, Fact] = {"operation": str(headline(sheet)), **content_facts(sheet)}
+    event = Act.RECEIPT_MATCHED if match.is_match else Act.RECEIPT_NOTED
+    if match.verdict is Verdict.STOP:
+        event = Act.RECEIPT_MISMATCHED
+    try:
+        entry = journal.record(event, **_receipt_facts(match, records_of(journal)))
+    except JournalError as error:
+        return replace(match, journal_error=error)
+    if match.verdict is not Verdict.STOP:
+        with suppress(OSError):  # Every comparison reports a history that cannot be written.
+            EarlierPayloads.beside(journal.path).confirm(entry.text("content"))
+        ReviewedPayloads.beside(journal.path, received).sweep(journal, entry.at)
+    return replace(match, recorded_at=entry.at)
+
+
+def _receipt_facts(match: ReceiptMatch, records: OperationRecords) -> dict[str, Fact]:
+    sheet, digest = match.receipt.sheet.sheet, match.receipt.token.digest.hex()
+    facts: dict[str, Fact] = {
+        "file": str(match.path),
+        "sha256": match.sha256,
+        "digests": (digest,),
+        "issued_at": utc(sheet.made_at),
+        "operation": str(headline(sheet)),
+        **content_facts(sheet),
+    }
+    optional = {
+        "operation_id": labelled_id(match.path),
+        "payload_name": sheet.payload.name if sheet.payload else "",
+        "hsm_key": sheet.key.reference if sheet.key else "",
+    }
+    facts |= {name: fact for name, fact in optional.items() if fact}
+    if sheet.is_transaction:
+        facts["signing_digests"] = (sheet.argument("digest"),)
     if match.is_match and match.approval:
-        names, event = ("operation", "work", "sheet", "key_fingerprint"), Act.RECEIPT_MATCHED
+        names = ("operation", "work", "sheet", "key_fingerprint")
         facts |= {name: fact for name, fact in match.approval.facts.items() if name in names}
         facts["result_proven"] = match.is_signed
         if match.is_signed:
             facts["result_id"] = _signature_id(match.receipt)
-    digests = (match.receipt.token.digest.hex(),)
-    try:
-        entry = journal.record(event, file=str(match.path), digests=digests, **facts)
-    except JournalError as error:
-        return replace(match, journal_error=error)
-    with suppress(OSError):  # Every comparison reports a history that cannot be written.
-        EarlierPayloads.beside(journal.path).confirm(entry.text("content"))
-    ReviewedPayloads.beside(journal.path, received).sweep(journal, entry.at)
-    return replace(match, recorded_at=entry.at)
+    # A receipt that is first noted and then matched raises the warning only once.
+    if match.is_despite_rejection and not records.about_token(digest, Act.RECEIPT_NOTED):
+        facts["despite_rejection"] = True
+    return facts
+
+
+def _payload_next_to(path: Path, receipt: ReceiptFile) -> SeenPayload | None:
+    if expected := receipt.sheet.sheet.payload:
+        with suppress(FileAccessError):
+            seen = read_signed_file(path.with_name(portable_file_name(expected.name)), receipt)
+            return seen if seen.sha256 == expected.sha256 else None
+    return None
+
+
+def _rejection_findings(
+    receipt: ReceiptFile, records: OperationRecords, recorded: Sequence[Entry]
+) -> Iterator[Finding]:
+    """Warn if the operation stood rejected when its receipt first arrived."""
+    scope = rejection_scope(receipt.sheet.sheet)
+    acts = Act.TOKEN_REJECTED, Act.REQUEST_ACCEPTED, Act.TOKEN_SIGNED
+    decisions = [
+        entry
+        for entry in records.in_scope(scope, *acts)
+        if entry.act == Act.TOKEN_REJECTED or entry.text("content") == scope.content
+    ]
+    decisions += records.about_token(receipt.token.digest.hex(), *acts)
+    earlier = (it for it in decisions if not recorded or it.number < recorded[0].number)
+    last = max(earlier, key=lambda entry: entry.number, default=None)
+    if last and last.act == Act.TOKEN_REJECTED:
+        message = say(
+            "The receipt says that the operation was executed, but you rejected it at {when}:"
+            " {reason}"
+        )
+        yield doubt("J5", message, when=last.at, reason=last.facts.get("reason"))
 
 
 def _has_verified_digest(journal: Journal, approval: Entry) -> bool:

@@ -11,13 +11,15 @@ from collections.abc import Collection, Hashable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from enum import Enum
 from functools import lru_cache
 from typing import ClassVar
 
 from approver_gui.incoming.text import moment
 from approver_gui.journal import Act, Entry, Journal
+from approver_gui.signing.checks import TOKEN_LIFE
 from approver_gui.text import say
-from approver_gui.tokens.content import content_fields, json_digest
+from approver_gui.tokens.content import RejectionScope, content_fields, json_digest
 from approver_gui.tokens.request_file import LONGEST_REVIEW
 from approver_gui.tokens.sheet import OperationRequest
 
@@ -29,6 +31,20 @@ PENDING_LIMIT = say(
     " receipt. Ask the coordinator for the receipt or the HSM's audit log."
 )
 NO_SHEET = say("You approved a token without a sheet, so no receipt can be matched to it")
+_RECEIPTS = Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED
+
+
+class Reminder(Enum):
+    """A reason why an operation needs the approver, most serious first.
+
+    The journal stores the names in lower case. Each value is the display text.
+    """
+
+    MISMATCH = say("the receipt does not match what you approved")
+    OVERRIDDEN = say("a receipt shows that it was executed although you rejected it")
+    UNPROVEN = say("the receipt does not prove how your approval was used")
+    UNSENT = say("your reply has not been saved for the coordinator or shown as a QR code")
+    UNSIGNED = say("you rejected it without a signature; tell the coordinator yourself")
 
 
 @lru_cache(maxsize=8)
@@ -144,8 +160,12 @@ class OperationRecord:
         """Return whether a token was used after a review. A late receipt does not count."""
         start = review.entry.number
         earlier = {it.texts("digests") for it in self.approvals if it.number < start}
+        requested = review.entry.text("requested_at")  # Such times sort like their text.
         return any(
-            it.number > start and it.texts("digests") not in earlier for it in self.receipts
+            it.number > start
+            and it.texts("digests") not in earlier
+            and (it.text("issued_at") or requested) >= requested
+            for it in self.receipts
         )
 
 
@@ -205,7 +225,7 @@ class OperationRecords:
     ACTS: ClassVar[Collection[str]] = (
         *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN, Act.TOKEN_REJECTED),
         *(Act.TOKEN_SIGNED, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED, Act.APPROVAL_CLOSED),
-        Act.RECEIPT_MISMATCHED,
+        *(Act.RECEIPT_MISMATCHED, Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED),
     )
 
     def __init__(self) -> None:
@@ -216,6 +236,7 @@ class OperationRecords:
         self._uses: dict[str, dict[KeyUse, KeyUse]] = {}  # the latest of each kind, by scope
         self._usernames: set[str] = set()
         self._pending: dict[str, PendingApproval] = {}
+        self._reminders: dict[tuple[Reminder, str], Entry] = {}  # by kind and first digest
 
     # --- Operations ---
 
@@ -251,6 +272,50 @@ class OperationRecords:
     def approvals(self) -> tuple[Entry, ...]:
         """Return the entries of all signed tokens, oldest first."""
         return tuple(self._filed("approval"))
+
+    def history(self) -> Sequence[Entry]:
+        """Return the entries of all decisions, receipts and closed approvals, oldest first."""
+        return self._filed("history")
+
+    def reminders(self, now: datetime) -> list[tuple[Reminder, Entry]]:
+        """Return everything that needs the approver, each with the entry that caused it."""
+        return [
+            (kind, entry)
+            for (kind, _digest), entry in self._reminders.copy().items()
+            if kind not in (Reminder.UNSENT, Reminder.UNSIGNED) or self._is_due(entry, now)
+        ]
+
+    def _is_due(self, decision: Entry, now: datetime) -> bool:
+        """Return whether the coordinator still needs to learn of a decision."""
+        record = self.of(decision.text("content"))
+        own = self._filed("token", decision.texts("digests")[0])
+        related = (*own, *record.rejections, *record.approvals)
+        related += tuple(review.entry for review in record.acceptances)
+        later = [entry for entry in related if entry.number > decision.number]
+        if decision.act == Act.REQUEST_ACCEPTED:
+            is_standing = any(
+                it.entry is decision and now < it.until for it in record.acceptances
+            )
+            return is_standing and record.awaiting_token(now) is not None
+        if decision.act == Act.TOKEN_SIGNED:
+            is_service_token = decision.texts("digests")[0] in self._pending
+            is_expired = is_service_token and now >= decision.at + TOKEN_LIFE
+            ends = (Act.TOKEN_REJECTED, Act.APPROVAL_CLOSED, *_RECEIPTS)
+            return not (is_expired or any(entry.act in ends for entry in later))
+        return not any(
+            entry.act in (Act.REQUEST_ACCEPTED, Act.TOKEN_SIGNED)
+            or (entry.facts.get("has_reply") and not decision.facts.get("has_reply"))
+            for entry in later
+        )
+
+    def in_scope(self, scope: RejectionScope, *acts: str) -> list[Entry]:
+        """Return the entries about a scope's content, payload or digests, oldest first.
+
+        The key is not compared, because an approver cannot verify a sheet's claims about it.
+        """
+        keys = (("content", scope.content), *(("payload", it) for it in scope.digests))
+        entries = {it.number: it for key in keys for it in self._filed(*key) if it.act in acts}
+        return [entries[number] for number in sorted(entries)]
 
     # --- Entries ---
 
@@ -290,22 +355,61 @@ class OperationRecords:
         """Add the next journal entry. Entries about other events are ignored."""
         if entry.act not in self.ACTS:
             return
+        self._update_reminders(entry)
+        if entry.act in (Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED):
+            return
         content, payload = entry.text("content"), entry.text("payload_digest")
         keys: list[Hashable] = [("token", digest) for digest in entry.texts("digests")]
-        links = ("payload", payload), ("result", entry.text("result_id"))
-        keys += [link for link in links if link[1]]
+        links = [("payload", it) for it in {payload, *entry.texts("signing_digests")}]
+        links.append(("result", entry.text("result_id")))
+        keys += [("history",), *(link for link in links if link[1])]
         if entry.act == Act.TOKEN_SIGNED:
             keys += (("approval",), *self._add_approval(entry))
         elif entry.act == Act.RECEIPT_MATCHED and not content:  # written by version 0.2.0
             digest = "".join(entry.texts("digests")[:1])
             approvals = self.about_token(digest, Act.TOKEN_SIGNED)
             content = next(filter(None, (it.text("content") for it in approvals[::-1])), "")
-        for key in keys:
+        for key in (*keys, ("content", content)) if content else keys:
             self._entries.setdefault(key, []).append(entry)
         if content:
             self._records[content] = self._with_entry(self.of(content), entry)
             if payload:
                 self._contents.setdefault(payload, set()).add(content)
+
+    def _update_reminders(self, entry: Entry) -> None:
+        """Apply an entry. Versions up to 0.3.0 wrote none of the facts that start a reminder.
+
+        The exception is a stop. In their entries, a receipt that matches later ends it.
+        """
+        facts, digests = entry.facts, entry.texts("digests")
+        started: list[Reminder] = [Reminder.OVERRIDDEN] if "despite_rejection" in facts else []
+        ended: list[Reminder] = []
+        if not digests:
+            return
+        match entry.act:
+            case Act.SIGNED_FILE_SAVED | Act.REPLY_SHOWN if "is_local" not in facts:
+                ended = [Reminder.UNSENT]
+            case Act.REMINDER_CLOSED:
+                ended = [it for it in Reminder if it.name.lower() == entry.text("reminder")]
+            case Act.APPROVAL_CLOSED:
+                ended = [Reminder.MISMATCH, Reminder.UNPROVEN]
+            case Act.RECEIPT_MISMATCHED:
+                started = [Reminder.MISMATCH]
+            case Act.RECEIPT_MATCHED:
+                stop = self._reminders.get((Reminder.MISMATCH, digests[0]))
+                is_old = stop is not None and "sha256" not in stop.facts
+                ended = [Reminder.UNPROVEN, *([Reminder.MISMATCH] if is_old else [])]
+            case Act.RECEIPT_NOTED if "sha256" in facts and digests[0] in self._pending:
+                started.append(Reminder.UNPROVEN)
+            case _ if "has_reply" in facts:
+                started = [Reminder.UNSENT if facts["has_reply"] else Reminder.UNSIGNED]
+            case _:
+                pass
+        for kind in ended if self._reminders else ():
+            for digest in digests:
+                self._reminders.pop((kind, digest), None)
+        for kind in started:
+            self._reminders[kind, digests[0]] = entry
 
     def _add_approval(self, entry: Entry) -> Iterator[Hashable]:
         """Note an approval's user, key and missing receipt, and yield its index keys."""
@@ -337,6 +441,8 @@ class OperationRecords:
                 return replace(record, acceptances=(), rejections=(*record.rejections, entry))
             case Act.TOKEN_SIGNED:
                 return replace(record, approvals=(*record.approvals, entry))
+            case Act.RECEIPT_MISMATCHED:
+                return record
             case _:
                 return replace(record, receipts=(*record.receipts, entry))
 

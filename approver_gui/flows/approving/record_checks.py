@@ -28,7 +28,10 @@ from approver_gui.flows.approving.sheet import (
     RelatedFiles,
     recorded_question,
 )
+from approver_gui.flows.exchange.operation_names import labelled_id
+from approver_gui.flows.files import portable_file_name
 from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.payloads.payments import format_sums, sums_by_currency
 from approver_gui.signing.checks import (
     SERVICE_CODES,
     Finding,
@@ -219,6 +222,7 @@ def operation_facts(enclosed: AttachedSheet | None) -> dict[str, Fact]:
     }
     if sheet.is_transaction:
         facts["transaction_network"] = sheet.argument("network")
+        facts["signing_digests"] = (sheet.argument("digest"),)
     if sheet.reason:
         facts["requester_reason"] = sheet.reason
     if sheet.key:
@@ -229,6 +233,38 @@ def operation_facts(enclosed: AttachedSheet | None) -> dict[str, Fact]:
         facts["payload_kind"] = str(enclosed.picture.kind)
         facts["payload_facts"] = tuple(map("=".join, enclosed.picture.traits.facts))
     return facts
+
+
+def inbox_facts(related: RelatedFiles) -> dict[str, Fact]:
+    """Return the labels that let the inbox list a decision without its files."""
+    attached, facts = related.enclosed, dict[str, Fact]()
+    if label := labelled_id(related.path):
+        facts["operation_id"] = label
+    if isinstance(related.token, RegistrationToken):
+        facts["kind"] = "registration"
+    if attached:
+        payload = attached.file.sheet.payload
+        facts["payload_name"] = payload.name if payload else ""
+        if attached.picture and not attached.picture.has_unread_payments:
+            total = format_sums(sums_by_currency(attached.picture.traits.payments))
+            facts |= {"payment_total": str(total)} if total else {}
+    return facts
+
+
+def check_other_rejections(journal: Journal | None, related: RelatedFiles) -> Iterator[Finding]:
+    """Yield a prominent note for each rejection in the folder that is not the approver's own.
+
+    An approver has no roster, so its signature cannot be verified.
+    """
+    message = say("Unverified: a file in the folder says that {user} rejected this: {reason}")
+    for claim in related.rejections:
+        own = (
+            records_of(journal).about_token(claim.token.hex(), Act.TOKEN_REJECTED)
+            if journal
+            else ()
+        )
+        if not any(entry.text("reason") == claim.reason for entry in own):
+            yield featured(note("V6", message, user=claim.username, reason=claim.reason))
 
 
 # --- Comparison with earlier approvals for the key ---
@@ -402,12 +438,17 @@ def check_missing(related: RelatedFiles, earlier: Sequence[KeyUse]) -> Iterator[
             )
             yield doubt("S14", message, other=other, name=name)
             return
-    if related.strays and (is_missing or len(related.strays) <= MANY_FILES):
-        shown, more = related.strays[:MOST_NAMED], len(related.strays) - MOST_NAMED
+    payload = attached.file.sheet.payload if attached else None
+    name = portable_file_name(payload.name) if payload else ""
+    has_namesake = name in related.strays
+    if related.strays and (is_missing or has_namesake or len(related.strays) <= MANY_FILES):
+        strays = sorted(related.strays, key=lambda stray: stray != name)
+        shown, more = tuple(strays[:MOST_NAMED]), len(related.strays) - MOST_NAMED
         message = say("Unrelated files in the same folder: {files}.")
         if more > 0:
             message = say("Unrelated files in the same folder: {files} and {count} more.")
-        yield note("S14", message, files=shown, count=more)
+        finding = note("S14", message, files=shown, count=more)
+        yield featured(finding) if has_namesake else finding
 
 
 def known_operations(

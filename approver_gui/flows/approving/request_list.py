@@ -5,6 +5,8 @@ The list affects only the order of the files. It runs no checks and writes nothi
 journal, and a file in the collapsed section for expired and used requests can still be opened.
 """
 
+import json
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -26,9 +28,10 @@ from approver_gui.flows.approving.token_queue import (
     with_folders,
 )
 from approver_gui.flows.draft_titles import payload_title
+from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
 from approver_gui.journal import Act, Journal
-from approver_gui.signing.checks import TOKEN_LIFE, Verdict
+from approver_gui.signing.checks import TOKEN_LIFE, Verdict, is_hsm_name, read_entries
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token, digests, parse
@@ -88,9 +91,32 @@ class ListedRequest:
         return self
 
 
+def latest_scans(received: Path) -> list[Path]:
+    """Return the folders of the most recent QR code scans, newest first."""
+    return sorted(map(Path, list_folder(received).folders), reverse=True)[:MAX_SCANS]
+
+
 def name_of(token: Token, sheet: OperationRequest | None) -> Sentence | str:
     """Return the name of the payload, or else a description of the operation."""
     return _sheet_name(sheet) if sheet else meaning(token).question
+
+
+def registration_name(username: str) -> Sentence:
+    return say("Register your key for quorum approvals as {user}?").put(user=username)
+
+
+def _registering_user(path: Path, token: Token) -> str:
+    """Return the user that a registration's file claims to be for, or "" if it is unclear."""
+    if not isinstance(token, RegistrationToken):
+        return ""
+    if any(entry.records or not entry.is_shown for entry in read_entries(token)):
+        return ""  # It may be a disguised request, which its usual name says.
+    match json.loads(token.frame):
+        case {"signatures": [{"username": str(name)}]} if is_hsm_name(name):
+            return name
+        case _:
+            named = re.fullmatch(r"registration-(\w+)(?:-\d+)?\.json", path.name)
+            return named[1] if named else ""
 
 
 def _sheet_name(sheet: OperationRequest) -> Sentence | str:
@@ -115,7 +141,9 @@ def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRe
         expires = token.sheet.valid_until
     return ListedRequest(
         path,
-        name_of(token, sheet),
+        registration_name(user)
+        if (user := _registering_user(path, token))
+        else name_of(token, sheet),
         expires=expires,
         is_request=isinstance(token, ReviewRequest),
         digest=next((digest.hex() for digest in digests(token)), ""),

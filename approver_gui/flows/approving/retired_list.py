@@ -8,17 +8,14 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.record import AcceptedRequest
-from approver_gui.flows.approving.request_list import MAX_SCANS, ListedRequest, NextStep
+from approver_gui.flows.approving.request_list import ListedRequest, NextStep, latest_scans
 from approver_gui.flows.approving.token_queue import with_batch_folders, with_folders
 
 
 def files_on(drives: Iterable[Path], received: Path) -> tuple[Path, ...]:
     """Return the tokens and requests on some drives and in the latest QR code scans."""
-    scans: list[Path] = []
-    with suppress(OSError):
-        scans = sorted(filter(Path.is_dir, received.iterdir()), reverse=True)[:MAX_SCANS]
     paths: list[Path] = []
-    for folder in (*with_batch_folders(tuple(drives)), *scans):
+    for folder in (*with_batch_folders(tuple(drives)), *latest_scans(received)):
         with suppress(ApproverError):  # the user did not choose this folder
             paths += with_folders((folder,), registrations=True) if folder.is_dir() else ()
     return tuple(paths)

@@ -12,14 +12,14 @@ from datetime import datetime
 from approver_gui.flows.approving.record import (
     CLUSTER_FIELD,
     AcceptedRequest,
-    OperationRecord,
     OperationRecords,
     field_digests,
     records_of,
 )
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
+from approver_gui.flows.approving.transaction_checks import transaction_review
 from approver_gui.flows.approving.warning_identity import KnownWarnings
-from approver_gui.journal import Act, Fact, Journal
+from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, full_text
 from approver_gui.signing.checks import (
     SERVICE_CODES,
@@ -34,10 +34,12 @@ from approver_gui.signing.checks import (
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import say, utc
 from approver_gui.tokens.content import (
+    RejectionScope,
     content_digest,
     content_facts,
     content_fields,
     json_digest,
+    rejection_scope,
 )
 from approver_gui.tokens.findings import featured
 from approver_gui.tokens.request_file import LONGEST_REVIEW, ReviewRequest
@@ -62,6 +64,7 @@ _FIELD_NAMES = (
 )
 _PAYLOAD_FIELD = 5
 _SHOWN_DIGITS = 16
+_LONGEST_DIGEST = 64  # in bytes
 
 
 def _field_texts(sheet: OperationRequest) -> tuple[str, ...]:
@@ -93,6 +96,7 @@ def acceptance_facts(
         "requester": sheet.requester,
         "payload_name": sheet.payload.name if sheet.payload else "",
         "needed": sheet.needed,
+        "requested_at": utc(sheet.made_at),
         "open_until": utc(sheet.valid_until),
         "compared": _field_texts(sheet),
         "compared_digests": field_digests(sheet),
@@ -101,6 +105,19 @@ def acceptance_facts(
         **({"warning_digests": digests} if (digests := before("warning_digests")) else {}),
         "note": own_note or (earlier.note if earlier else ""),
     }
+
+
+def scope_of(attached: AttachedSheet) -> RejectionScope:
+    """Return an operation's scope, with the signing digests that its payload determines."""
+    sheet, preview, review = attached.file.sheet, attached.picture, transaction_review(attached)
+    digests = review.digests if review else ()
+    if (
+        preview
+        and sheet.argument("sent_as") == "digest"
+        and 0 < preview.size <= _LONGEST_DIGEST
+    ):
+        digests = (*digests, preview.raw)  # It may be the digest of a rejected file.
+    return rejection_scope(sheet, digests)
 
 
 # --- Comparing with the operation's record ---
@@ -186,8 +203,9 @@ def check_reviews(
         ]
         differences = _check_differences(records, sheet, unexpired, now)
         result = ReviewResult(findings=differences or _check_expired(same, now))
-    repeats = tuple(_check_repeats(record, own, is_request=isinstance(token, ReviewRequest)))
-    rejections = _check_rejections(records, sheet, own, review)
+    scope, is_request = scope_of(attached), isinstance(token, ReviewRequest)
+    repeats = tuple(_check_repeats(records, scope, sheet.requester, own, is_request=is_request))
+    rejections = _check_rejections(records, scope, own, review)
     findings = tuple(map(featured, (*repeats, *rejections, *result.findings)))
     last_rejection = record.rejections[-1].number if record.rejections else 0
     approved = tuple(
@@ -313,19 +331,48 @@ def _check_same_checks_ran(
 
 
 def _check_repeats(
-    record: OperationRecord, own_digests: frozenset[str], *, is_request: bool
+    records: OperationRecords,
+    scope: RejectionScope,
+    requester: str,
+    own_digests: frozenset[str],
+    *,
+    is_request: bool,
 ) -> Iterator[Finding]:
-    """Yield a warning if the operation was already approved or executed."""
-    # T13 reports an approval of this very token.
-    approvals = [it for it in record.approvals if own_digests.isdisjoint(it.texts("digests"))]
-    is_own_approved = len(approvals) < len(record.approvals)
+    """Yield a warning if the operation was already approved or executed.
+
+    It also counts as the same operation if the same key reference signs the same data.
+    """
+
+    def earlier(*acts: str) -> list[Entry]:
+        return [
+            entry
+            for entry in records.in_scope(scope, *acts)
+            if entry.text("content") in ("", scope.content)
+            or entry.holds({"hsm_key": scope.key})
+        ]
+
+    # S8 reports an approval for another requester, and T13 an approval of this very token.
+    signed = [
+        entry
+        for entry in earlier(Act.TOKEN_SIGNED)
+        if entry.text("content") == scope.content
+        or (entry.text("content") and entry.holds({"requester": requester}))
+    ]
+    approvals = [it for it in signed if own_digests.isdisjoint(it.texts("digests"))]
+    is_own_approved = len(approvals) < len(signed)
     receipts = [
         entry
-        for entry in record.receipts
+        for entry in earlier(Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED)
         if not is_own_approved or own_digests.isdisjoint(entry.texts("digests"))
     ]
     # Each further approval or receipt is a new warning.
     subject = f"{len(approvals)} approvals, {len(receipts)} receipts"
+    if stops := earlier(Act.RECEIPT_MISMATCHED):
+        message = say(
+            "A receipt for this operation failed its checks at {when}. Find out what happened"
+            " before you allow the operation again."
+        )
+        yield replace(doubt("V5", message, when=stops[-1].at), subject=f"{len(stops)} stops")
     if receipts:
         message = say(
             "A receipt that you recorded at {when} shows that this operation was executed."
@@ -354,7 +401,7 @@ def _check_repeats(
 
 def _check_rejections(
     records: OperationRecords,
-    sheet: OperationRequest,
+    scope: RejectionScope,
     own_digests: frozenset[str],
     review: AcceptedRequest | None,
 ) -> Iterator[Finding]:
@@ -363,10 +410,9 @@ def _check_rejections(
     It is only a note if the approver saw that warning in a later ``review`` and accepted it.
     """
     message = say("You rejected this operation at {when}: {reason}")
-    entries = list(records.of(content_digest(sheet)).rejections)
-    if sheet.payload:
+    if scope.digests:
         message = say("You rejected this payload at {when}: {reason}")
-        entries = records.about_payload(sheet.payload.sha256.hex(), Act.TOKEN_REJECTED)
+    entries = records.in_scope(scope, Act.TOKEN_REJECTED)
     # T15 reports a rejection of this very file.
     if others := [it for it in entries if own_digests.isdisjoint(it.texts("digests"))]:
         last = others[-1]

@@ -8,14 +8,13 @@ among other tokens.
 
 import os
 from collections.abc import Collection, Iterable, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import Enum
 from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError, OtherFileError, RefusedError, TokenFileError
-from approver_gui.flows.exchange.operation_names import folder_id
+from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import say
@@ -26,7 +25,6 @@ from approver_gui.tokens.request_file import ReviewRequest
 MAX_FILES = 200
 MAX_BATCH_FOLDERS = 3  # the number of folders that version 0.2.0 reads
 MAX_OPERATION_FOLDERS = 2_000  # the most that the inbox lists for one drive or folder
-_WINDOWS_LINK = 0x20000000  # the "name surrogate" bit of a reparse tag, set for junctions
 
 
 class FileOutcome(Enum):
@@ -158,30 +156,29 @@ def operation_folders(place: Path) -> list[tuple[Path, int]]:
 
     Links are not followed. The list is empty if the folder cannot be read.
     """
-    folders = []
-    with suppress(OSError), os.scandir(place) as entries:
-        for entry in entries:
-            with suppress(OSError):  # It was removed after it was listed.
-                if folder_id(entry.name) and entry.is_dir(follow_symlinks=False):
-                    status = entry.stat(follow_symlinks=False)
-                    if not getattr(status, "st_reparse_tag", 0) & _WINDOWS_LINK:
-                        folders.append((status.st_mtime_ns, entry.name))
-    return [(place / name, changed_ns) for changed_ns, name in sorted(folders, reverse=True)]
+    return list_folder(place).operation_folders()
 
 
 def with_batch_folders(chosen: Sequence[Path]) -> tuple[Path, ...]:
-    """Return the paths, and after each folder its operations' folders, newest first."""
+    """Return the paths, and after each folder its operations' folders, newest first.
+
+    Windows extracts ``NAME.zip`` as ``NAME/NAME``, so such an inner folder is included too.
+    """
     paths: list[Path] = []
     for path in chosen:
-        paths += (path, *(folder for folder, _time in operation_folders(path)))
+        paths.append(path)
+        for folder, _time in operation_folders(path):
+            inner = folder / folder.name
+            is_nested = os.path.isdir(inner) and not os.path.islink(inner)  # noqa: PTH112, PTH114
+            paths += (folder, inner) if is_nested else (folder,)
     return tuple(paths)
 
 
 def _tokens_in(folder: Path, *, registrations: bool, has_receipts: bool) -> tuple[Path, ...]:
-    try:
-        files = sorted(path for path in folder.iterdir() if path.is_file())[:MAX_NAMES]
-    except OSError as error:
-        raise unreadable(folder, error) from error
+    listing = list_folder(folder)
+    if listing.error:
+        raise unreadable(folder, listing.error) from listing.error
+    files = listing.paths(with_links=True)[:MAX_NAMES]
     best: dict[bytes, tuple[int, Path]] = {}
     receipts = []
     for path in files:

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.batches import (
     BatchResult,
+    both_errors,
     save_all,
     sign_all,
 )
@@ -19,13 +20,13 @@ from approver_gui.flows.approving.flow import (
     ApproveState,
     NoToken,
     PendingSignature,
-    SignedRejection,
     TokenSaved,
     TokenSigned,
-    save_rejection,
 )
+from approver_gui.flows.approving.inbox import InboxRow
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.record import AcceptedRequest
+from approver_gui.flows.approving.replies import SignedRejection
 from approver_gui.flows.approving.signer import named_cluster, role_for
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import say
@@ -33,12 +34,13 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_notices import place_of
 from approver_gui.ui.approver.request_finder import RequestFinder
 from approver_gui.ui.controls.dialogs import (
+    TaskDialog,
     ask_folder,
     ask_new_file,
     ask_to_discard,
 )
 from approver_gui.ui.controls.panels import MessageBar
-from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.theme import tr, translate
 
 if TYPE_CHECKING:
     from approver_gui.ui.approver.approve_dialogs import (
@@ -104,7 +106,10 @@ class DecisionSteps:
         )
 
     def may_drop_signatures(self) -> bool:
-        if not isinstance(self._page.state, TokenSigned):
+        unstored = (
+            it for it in self.results if isinstance(it, TokenSigned) and not it.is_stored
+        )
+        if not (isinstance(self._page.state, TokenSigned) and any(unstored)):
             return True
         return ask_to_discard(
             self._parent,
@@ -112,7 +117,7 @@ class DecisionSteps:
             tr("The signed file has not been saved. Continue and discard the signature?"),
         )
 
-    # --- Approving and rejecting ---
+    # --- Approving ---
 
     def ask_to_approve(self) -> None:
         from approver_gui.ui.approver.approve_dialogs import ApproveDialog
@@ -293,7 +298,7 @@ class DecisionSteps:
                 )
             else:
                 self._page.render_queue()  # the user has already left the result
-            if problem := failure or error:
+            if problem := both_errors(failure, error) if error else failure:
                 self._page.fail(problem)
 
         self._run(lambda: save_all(self._flow, results, path, folder), saved, self._page.fail)
@@ -313,6 +318,69 @@ class DecisionSteps:
         name = str(self._flow.propose_path(signed.opened, signed.decision.username))
         if path := ask_new_file(self._parent, tr("Save the signed file"), name):
             self._save([signed], path)
+
+    # --- Stored replies ---
+
+    def report_saved(self, paths: Sequence[Path]) -> None:
+        """Report that stored replies were saved, and leave the view that asks to save them."""
+        page, state = self._page, self._page.state
+        unsaved = [it for it in self.results if isinstance(it, TokenSigned)]
+        due = partial(
+            self._flow.replies.due,
+            self._context.clock(),
+            {d for it in unsaved for d in it.opened.related.all_digests},
+        )
+
+        def report(still_due: Sequence[object]) -> None:
+            if (
+                page.state is state
+                and isinstance(state, TokenSigned)
+                and not still_due
+                and all(it.is_stored for it in unsaved)
+            ):
+                for opened in (it.opened for it in unsaved):
+                    done = FileOutcome.ACCEPTED if opened.is_request else FileOutcome.APPROVED
+                    page.set_outcome(done, opened.path)
+                page.show_list()
+            places = dict.fromkeys(place_of(path, self._context.drives()) for path in paths)
+            more = tr("Return your reply to the coordinator. It is saved {place}.")
+            page.show_done(
+                tr("Your stored reply was saved."), more.format(place=", ".join(places))
+            )
+
+        self._run(due, report, page.fail)
+
+    def save_stored(self, dialog: TaskDialog, row: InboxRow) -> None:
+        def saved(paths: Sequence[Path]) -> None:
+            dialog.succeed()
+            self._page.finder.search()
+            self.report_saved(paths)
+
+        if folder := ask_folder(dialog, tr("Choose a folder for the signed files")):
+            save = self._flow.replies.save
+            self._run(lambda: [save(entry, folder) for entry in row.causes], saved, dialog.fail)
+
+    def show_stored(self, dialog: TaskDialog, row: InboxRow) -> None:
+        from approver_gui.flows.code_exchange import pack_files
+        from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog
+
+        def show(content: bytes) -> None:
+            dialog.succeed()
+            ReplyCodeDialog(content, self._parent).open()
+            self.note_shown(row.causes[-1].texts("digests"))
+
+        files = partial(self._flow.replies.files, row.causes[-1])
+        self._run(lambda: pack_files(files()), show, dialog.fail)
+
+    def note_shown(self, digests: Sequence[str]) -> None:
+        note = partial(self._flow.replies.note_shown, digests, self._context.clock())
+        self._run(note, lambda _none: self._refresh_list(), self._page.show_error)
+
+    def _refresh_list(self) -> None:
+        if isinstance(self._page.state, NoToken):
+            self._page.finder.search()
+
+    # --- Rejecting and withdrawing ---
 
     def ask_to_reject(self, opened: ApproveState) -> None:
         from approver_gui.ui.approver.approve_dialogs import RejectDialog
@@ -344,7 +412,7 @@ class DecisionSteps:
             self.rejections += [(opened, code)] if code else []
             self.accepted.pop(opened.path, None)
             self._page.set_outcome(FileOutcome.REJECTED, opened.path)
-            self._notice = partial(self._report_rejection, opened.path.name, signed, code)
+            self._notice = partial(self._report_rejection, opened, signed, code)
             if signed and not signed.error:
                 digests = opened.related.all_digests
                 self._page.finder.note_reply(digests, signed.path, self._notice)
@@ -378,20 +446,29 @@ class DecisionSteps:
         if notice:
             notice()
 
-    def _report_rejection(self, name: str, signed: SignedRejection | None, code: bytes) -> None:
+    def _report_rejection(
+        self, opened: TokenOpened, signed: SignedRejection | None, code: bytes
+    ) -> None:
         from approver_gui.codes.pictures import is_installed
 
-        page = self._page
+        page, name = self._page, opened.path.name
         if signed and signed.error:
             error = ApproverError(
                 say("Rejection signed, but not saved"),
                 say("You rejected {file}. {title}. {detail}").put(
                     file=name, title=signed.error.title, detail=signed.error.detail
                 ),
-                say("Save it in another folder, or show the coordinator its QR code."),
+                say(
+                    "Connect the drive again, save the rejection in another folder, or show the"
+                    " coordinator its QR code."
+                ),
             )
+            if signed.problem:
+                error = both_errors(
+                    error, ApproverError(error.title, signed.problem, error.hint)
+                )
             page.show_error(error)
-            save = partial(self._ask_to_save_rejection, name, signed, code)
+            save = partial(self._ask_to_save_rejection, opened, signed, code)
             page.trouble.offer(tr("Save the signed file..."), save)
         else:
             what = tr("You rejected {file}. Nothing was signed.")
@@ -405,21 +482,27 @@ class DecisionSteps:
                 more = more.format(place=place_of(signed.path, self._context.drives()))
             # Omit the details if the next file is shown, to save space.
             is_list = isinstance(page.state, NoToken)
-            page.show_done(what.format(file=name), more if is_list else "")
+            problem = translate(signed.problem) if signed and signed.problem else ""
+            page.show_done(what.format(file=name), f"{more * is_list} {problem}".strip())
         if code and is_installed():
-            page.trouble.offer(tr("Show QR code..."), lambda: self._show_rejection(code))
+            page.trouble.offer(
+                tr("Show QR code..."), lambda: self._show_rejection(opened, code)
+            )
 
     def _ask_to_save_rejection(
-        self, name: str, signed: SignedRejection, code: bytes, _checked: bool = False
+        self, opened: TokenOpened, signed: SignedRejection, code: bytes, _checked: bool = False
     ) -> None:
         def report(result: SignedRejection) -> None:
-            self._report_rejection(name, result, code)
+            self._refresh_list()
+            self._report_rejection(opened, result, code)
             self._page.trouble.setFocus()
 
         if path := ask_new_file(self._parent, tr("Save the signed file"), signed.path.name):
-            self._run(lambda: save_rejection(signed.data, path), report, self._page.fail)
+            save = partial(self._flow.save_rejection, opened, signed.data, path)
+            self._run(save, report, self._page.fail)
 
-    def _show_rejection(self, code: bytes) -> None:
+    def _show_rejection(self, opened: TokenOpened, code: bytes) -> None:
         from approver_gui.ui.controls.codes import RejectionCodeDialog  # rarely needed
 
         RejectionCodeDialog(code, self._parent).open()
+        self.note_shown(opened.related.all_digests)

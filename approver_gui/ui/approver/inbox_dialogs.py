@@ -6,57 +6,117 @@ from datetime import datetime
 
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.flows.approving.inbox import InboxNote, InboxRow
-from approver_gui.flows.approving.record import PENDING_LIMIT
+from approver_gui.codes.pictures import is_installed
+from approver_gui.flows.approving.inbox import InboxRow
+from approver_gui.flows.approving.record import PENDING_LIMIT, Reminder
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.inbox_view import note_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
+from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_to_discard
-from approver_gui.ui.controls.layouts import hbox, vbox
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS, Label, button, text_view
 
 
-class OperationDialog(TaskDialog):
-    """What the journal says about an operation. One without a receipt can be closed here."""
-
-    def __init__(self, row: InboxRow, now: datetime, parent: QWidget | None) -> None:
-        self._is_pending = bool(row.pending)
-        action = tr("Close without receipt...") if row.pending else tr("Close")
-        super().__init__(shown_name(row.name), action, parent)
-        state = f"{translate(row.state.value)}: {note_of(row, now)}."
-        self.note(f"{shown_id(row.operation_id)} \u00b7 {state}")
-        self.show_file = button(tr("Show receipt") if row.receipt else tr("Show token"))
-        if row.sender:
-            self.note(tr("Requested by {sender} (unverified).").format(sender=row.sender))
-        if row.note is InboxNote.MISMATCH:
-            text = tr(
+def _advice(row: InboxRow) -> str:
+    match row.reminder:
+        case Reminder.MISMATCH if not row.receipt:
+            return tr(
                 "The mismatching receipt is no longer available, but the Journal tab shows when"
                 " it was found. Inform the other approvers and the person responsible for the"
                 " key."
             )
-            self.note(text)
-        elif row.pending:
-            self.note(translate(PENDING_LIMIT))
-        else:
-            self.note(tr("Its files are not available. The Journal tab has the full record."))
-        if row.receipt or row.file:
-            self.put_below(hbox(self.show_file, None))
+        case Reminder.MISMATCH | Reminder.OVERRIDDEN:
+            return tr("Inform the other approvers and the person responsible for the key.")
+        case Reminder.UNSENT:
+            return tr(
+                "Your signed reply is stored on this computer. It is saved automatically when"
+                " the operation's drive or folder is available."
+            )
+        case Reminder.UNSIGNED:
+            return tr(
+                "The coordinator has not been told, and the other approvers can still approve."
+                " Contact the coordinator, or open the file and reject it with a signature."
+            )
+        case _ if row.pending:
+            return translate(PENDING_LIMIT)
+        case _:
+            return tr("Its files are not available. The Journal tab has the full record.")
 
-    def act(self) -> None:
-        if not self._is_pending:
-            self.succeed()
-            return
-        question = tr(
+
+def _closing(row: InboxRow) -> tuple[str, str]:
+    """Return the action that closes a row and its confirmation, or two empty strings."""
+    if row.pending:
+        return tr("Close without receipt..."), tr(
             "Close it only if you know that the token was not used, or if you have checked its"
             " use in another way. Your decision is recorded in the journal. A receipt that"
             " arrives later is still checked."
         )
-        title = tr("Close without receipt")
-        if ask_to_discard(self, title, question, title):
+    if row.reminder is Reminder.UNSENT:
+        return tr("Discard reply..."), tr(
+            "The coordinator will not receive this reply. Your decision stays in the journal."
+        )
+    if row.reminder is Reminder.UNSIGNED:
+        return tr("I have told the coordinator..."), tr(
+            "The inbox will stop reminding you. This is recorded in the journal."
+        )
+    if row.reminder:
+        return tr("Close the warning..."), tr(
+            "Close it only if you know what happened. This is recorded in the journal."
+        )
+    return "", ""
+
+
+class OperationDialog(TaskDialog):
+    """What the journal says about an operation. A row that is not done can be closed here."""
+
+    def __init__(self, row: InboxRow, now: datetime, parent: QWidget | None) -> None:
+        self._action, self._confirmation = _closing(row)
+        is_unsent = row.reminder is Reminder.UNSENT
+        action = self._action or tr("Close")
+        super().__init__(
+            shown_name(row.name), action, parent, role="" if is_unsent else "primary"
+        )
+        state = f"{translate(row.state.value)}: {note_of(row, now)}."
+        self.note(f"{shown_id(row.operation_id)} \u00b7 {state}")
+        self.show_file = button(
+            tr("Show request") if row.file and row.file.is_request else tr("Show token")
+        )
+        if row.receipt:
+            self.show_file.setText(tr("Show receipt"))
+        self.save_reply = button(tr("Save in a folder..."), role="primary")
+        self.show_code = button(tr("Show QR code..."))
+        if row.sender:
+            self.note(tr("Requested by {sender} (unverified).").format(sender=row.sender))
+        self.note(_advice(row))
+        offers = [self.save_reply] * is_unsent + [self.show_code] * (
+            is_unsent and is_installed()
+        )
+        if offers := offers + [self.show_file] * bool(row.receipt or row.file):
+            self.put_below(FlowLayout(*offers))
+
+    def act(self) -> None:
+        title = self._action.removesuffix("...")
+        if not title:
+            self.succeed()
+        elif ask_to_discard(self, title, self._confirmation, title):
             super().act()
         else:
             self._set_working(working=False)
+
+
+class ReplyCodeDialog(TaskDialog):
+    """A dialog that shows a stored reply as QR codes."""
+
+    def __init__(self, content: bytes, parent: QWidget | None) -> None:
+        super().__init__(tr("Your signed reply"), "", parent)
+        self.note(tr("Let the coordinator scan this before you close the dialog."))
+        self.code = CodePanel("reply")
+        self.code.place_in(self)
+        self.cancel.setText(tr("Close"))
+        self.primary.hide()
+        self.code.show_content(content)
 
 
 class UnlistedFilesDialog(PlainDialog):

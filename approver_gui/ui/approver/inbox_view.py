@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
 from approver_gui.flows.approving.inbox import InboxNote, InboxRow, InboxState
 from approver_gui.flows.draft_titles import without_unverified_mark
-from approver_gui.text import safe_text, short_time
+from approver_gui.text import Figures, Sentence, safe_text, short_time
 from approver_gui.ui.approver.request_rows import shown_name
 from approver_gui.ui.controls.blocks import (
     GAP,
@@ -47,6 +47,7 @@ _LOOKS = {
     InboxState.REPLY: ("usb", "accent"),
     InboxState.RECEIPT: ("waiting", "muted"),
     InboxState.DONE: ("good", "good"),
+    InboxState.TELL: ("doubt", "doubt"),
 }
 
 
@@ -54,7 +55,12 @@ def _look(row: InboxRow) -> tuple[str, str]:
     """Return the icon and the colour of a row's state."""
     if row.note in (InboxNote.MISMATCH, InboxNote.UNREADABLE):
         return "stop", "stop"
-    if row.note in (InboxNote.UNPROVEN, InboxNote.UNCHECKED, InboxNote.UNSIGNED):
+    if row.note in (
+        InboxNote.UNPROVEN,
+        InboxNote.UNCHECKED,
+        InboxNote.UNSIGNED,
+        InboxNote.OVERRIDDEN,
+    ):
         return "doubt", "doubt"
     if row.acceptance:
         return "clock", "muted"
@@ -65,6 +71,8 @@ def _look(row: InboxRow) -> tuple[str, str]:
 
 def _action(row: InboxRow) -> str:
     match row.state:
+        case _ if row.reply:
+            return tr("Show reply")
         case InboxState.REVIEW | InboxState.DONE if row.receipt:
             return tr("Show receipt")
         case InboxState.REVIEW:
@@ -83,7 +91,9 @@ def note_of(row: InboxRow, now: datetime) -> str:
     when = tr("on {date}").format(date=shown[:10])
     if shown[:10] == short_time(now)[:10]:
         when = tr("at {time}").format(time=shown[11:16])
-    return translate(row.note.value.put(when=when, drive=row.drive, count=len(row.pending)))
+    notes = (row.note, InboxNote.RETURN) if row.drive else (row.note,)
+    values = {"when": when, "drive": row.drive, "count": len(row.pending)}
+    return " \u00b7 ".join(translate(note.value.put(**values)) for note in notes)
 
 
 class ListedRequestRow(QWidget):
@@ -130,7 +140,10 @@ class ListedRequestRow(QWidget):
         )
         sender = tr("from {sender}").format(sender=row.sender) if row.sender else ""
         is_open = row.state in (InboxState.REVIEW, InboxState.CONFIRM)
-        facts = row.operation_id, sender if is_open else "", note
+        total = (
+            translate(Sentence("{total}").put(total=Figures(row.total))) if row.total else ""
+        )
+        facts = row.operation_id, total, sender if is_open else "", note
         detail = " \u00b7 ".join(filter(None, facts))
         self.name.show_text(safe_text(name))
         self.detail.show_text(safe_text(detail, 2 * len(detail)))
@@ -140,13 +153,16 @@ class ListedRequestRow(QWidget):
         self.state.show_text(translate(row.state.value))
         self.countdown.setVisible(row.deadline is not None)
         self.countdown.setMinimumWidth(scaled(_CLOCK_WIDTH))
-        self.withdraw.setVisible(row.acceptance is not None)
+        # The same link closes a warning whose button shows the receipt.
+        self.withdraw.setText(tr("Withdraw...") if row.acceptance else tr("Close..."))
+        self.withdraw.setVisible(bool(row.acceptance or (row.reminder and row.receipt)))
         self.open.setText(_action(row))
         self.open.setMinimumWidth(max(scaled(_BUTTON_WIDTH), self.open.sizeHint().width()))
         self.open.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-        if row.acceptance and self.open.hasFocus():
+        is_enabled = row.acceptance is None or bool(row.reply)
+        if not is_enabled and self.open.hasFocus():
             self.withdraw.setFocus()
-        self.open.setEnabled(row.acceptance is None)
+        self.open.setEnabled(is_enabled)
         set_property(self.open, "role", "primary" if is_primary else "")
         description = f"{self.state.text()}. {safe_text(detail)}"
         for control in (self.open, self.withdraw):
@@ -162,6 +178,7 @@ class RequestList(QWidget):
 
     chosen = Signal(object)  # carries the InboxRow
     withdrawal_asked = Signal(object)  # carries the AcceptedRequest
+    closing_asked = Signal(object)  # carries the InboxRow
     arranged = Signal(bool)  # carries whether the row with the focus was removed
 
     def __init__(self) -> None:
@@ -279,10 +296,14 @@ class RequestList(QWidget):
     def _create(self, row: InboxRow) -> ListedRequestRow:
         widget = ListedRequestRow(row)
         widget.open.clicked.connect(lambda: self.chosen.emit(widget.row))
-        widget.withdraw.clicked.connect(
-            lambda: self.withdrawal_asked.emit(widget.row.acceptance)
-        )
+        widget.withdraw.clicked.connect(lambda: self._on_link_clicked(widget.row))
         return widget
+
+    def _on_link_clicked(self, row: InboxRow) -> None:
+        if row.acceptance:
+            self.withdrawal_asked.emit(row.acceptance)
+        else:
+            self.closing_asked.emit(row)
 
     def _show_links(self, parts: Sequence[Sequence[InboxRow]]) -> None:
         labels = tr("{count} more open"), tr("{count} more waiting"), tr("{count} more done")

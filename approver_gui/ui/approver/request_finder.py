@@ -4,25 +4,22 @@
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
-from approver_gui.errors import ApproverError, JournalError
-from approver_gui.flows.approving.inbox import Inbox, build_inbox, check_receipt
-from approver_gui.flows.approving.record import OperationRecords, records_of
+from approver_gui.flows.approving.inbox import Inbox
 from approver_gui.flows.approving.request_list import ListedRequest
 from approver_gui.flows.approving.stored_payloads import unrecorded_files
 from approver_gui.flows.files import KEYS_ON_STICK, drive_name
-from approver_gui.signing.checks import Verdict
-from approver_gui.text import Sentence, say
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.worker import BackgroundSearch, Timer, Worker
 
 if TYPE_CHECKING:
-    from approver_gui.flows.approving.inbox_scan import InboxScanner, ReceiptOnDrive
+    from approver_gui.flows.approving.inbox_reader import InboxReader
 
 DRIVES_MS, POLL_MS = 500, 1500
 PARTIAL_S = 0.5  # the time after which a long scan first shows what it has found so far
@@ -47,6 +44,7 @@ class RequestFinder(QObject):
     """
 
     changed = Signal()
+    replies_saved = Signal(list)  # carries the paths of stored replies that have been saved
 
     def __init__(
         self,
@@ -57,10 +55,9 @@ class RequestFinder(QObject):
         super().__init__(parent)
         self._context, self._worker, self._queued = context, Worker(self), queued
         self._worker.crashed.connect(context.worker.crashed)
-        self._scanner: InboxScanner | None = None  # used only by the worker
+        self._reader: InboxReader | None = None  # created by the worker
         self._search: BackgroundSearch[_Found | None] | None = None
-        self._verdicts: dict[ReceiptOnDrive, Verdict | None] = {}
-        self._is_checking = False
+        self._is_checking = self._is_saving = False
         self._journal_size = 0  # in bytes, when the inbox was last rebuilt
         self._connected: tuple[Path, ...] = ()
         self._folder = context.settings.inbox_folder
@@ -110,8 +107,8 @@ class RequestFinder(QObject):
         if (connected, replies) == (self._connected, self.replies):
             return
         self._connected, self.replies, self.drives = connected, replies, {}
-        # A check that failed because its drive was removed is repeated.
-        self._verdicts = {k: v for k, v in self._verdicts.items() if v is not None}
+        if self._reader:
+            self._reader.forget_failures()
         for drive in connected:
             with suppress(OSError):  # The drive is failing or belongs to another account.
                 if (drive / KEYS_ON_STICK).is_dir():
@@ -123,7 +120,9 @@ class RequestFinder(QObject):
         """Look for changed files, decisions and expired rows, unless a search is running."""
         is_stale = self._context.clock() >= self.inbox.valid_until
         is_stale |= self._journal_size != self._measure_journal()  # Another process may write.
-        if not self._worker.is_busy and (self.drives or self.folder or is_stale):
+        if not self._worker.is_busy and (
+            self.drives or self.folder or is_stale or self.inbox.unsent
+        ):
             self.search(is_requested=False, is_stale=is_stale)
 
     def _measure_journal(self) -> int:
@@ -137,35 +136,31 @@ class RequestFinder(QObject):
             self._search.stop()
         if is_stale:
             self._journal_size = self._measure_journal()
-        context, now, received = self._context, self._context.clock(), self._received
+        context, received = self._context, self._context.places.received_folder
         places = tuple(dict.fromkeys(filter(None, (self.folder, *self.drives))))
-        queued, verdicts = tuple(self._queued()), dict(self._verdicts)
+        queued = tuple(self._queued())
         replies = {digest: reply.name for digest, reply in self.replies.items()}
 
-        def build(scanner: "InboxScanner") -> _Found:
-            files, records = scanner.files, OperationRecords()
-            try:
-                records = records_of(context.journal)
-            except JournalError as error:
-                files = replace(files, problems=(_unread(error), *files.problems))
-            inbox = build_inbox(files, queued, records, now, verdicts=verdicts, replies=replies)
-            return inbox, unrecorded_files(received)
+        def build(reader: "InboxReader") -> _Found:
+            return reader.build(queued, replies), unrecorded_files(received)
 
         def steps() -> Iterator[_Found | None]:
-            from approver_gui.flows.approving.inbox_scan import InboxScanner  # noqa: PLC0415
+            from approver_gui.flows.approving.inbox_reader import InboxReader  # noqa: PLC0415
 
-            self._scanner = scanner = self._scanner or InboxScanner()
+            self._reader = reader = self._reader or InboxReader(
+                context.journal, context.clock, lambda: context.care.inventory().cards, received
+            )
             if is_stale:
-                yield build(scanner)
+                yield build(reader)
             has_news, start, due_s = False, time.monotonic(), PARTIAL_S
-            for is_changed in scanner.scan(places, received):
+            for is_changed in reader.scanner.scan(places, received):
                 has_news |= is_changed
                 yield None
                 if has_news and time.monotonic() - start > due_s:
-                    yield build(scanner)
+                    yield build(reader)
                     has_news, due_s = False, 4 * (time.monotonic() - start)
             if has_news:
-                yield build(scanner)
+                yield build(reader)
 
         def take(batch: Sequence[_Found | None]) -> None:
             if latest := next(filter(None, reversed(batch)), None):
@@ -176,48 +171,34 @@ class RequestFinder(QObject):
         self._search = BackgroundSearch(steps(), take, self._on_searched)
         self._worker.search(self._search, context.trouble.emit)
 
-    @property
-    def _received(self) -> Path:
-        return self._context.places.received_folder
-
     def _on_searched(self) -> None:
         if self.is_reading:
             self.is_reading = False
             self.changed.emit()
         self._check_receipts()
+        self._save_replies()
 
     def _check_receipts(self) -> None:
         """Check a few receipts in the context's worker, which is the only one that writes."""
-        unchecked = (it for it in self.inbox.unchecked if it not in self._verdicts)
-        receipts = tuple(unchecked)[:RECEIPTS_PER_JOB]
-        if self._is_checking or not receipts:
-            return
-        self._is_checking, context = True, self._context
+        reader = self._reader
+        receipts = reader.unchecked(self.inbox)[:RECEIPTS_PER_JOB] if reader else []
+        if reader and receipts and not self._is_checking:
+            self._is_checking, check = True, partial(reader.check_receipts, receipts)
+            self._context.worker.run(check, self._on_checked, self._context.trouble.emit)
 
-        def check() -> dict["ReceiptOnDrive", Verdict | None]:
-            keys = context.care.inventory().cards
-            verdicts: dict[ReceiptOnDrive, Verdict | None] = dict.fromkeys(receipts)
-            for receipt in receipts:
-                with suppress(ApproverError):  # Its row then asks to open it, which shows why.
-                    verdicts[receipt] = check_receipt(
-                        receipt, context.journal, keys, self._received
-                    )
-            return verdicts
-
-        def failed(error: ApproverError) -> None:
-            context.trouble.emit(error)
-            self._take_verdicts(dict.fromkeys(receipts))
-
-        context.worker.run(check, self._take_verdicts, failed)
-
-    def _take_verdicts(self, verdicts: dict["ReceiptOnDrive", Verdict | None]) -> None:
+    def _on_checked(self, _none: None) -> None:
         self._is_checking = False
-        self._verdicts |= verdicts
         self._check_receipts()
         if not self._is_checking:
             self.search(is_requested=False)
 
+    def _save_replies(self) -> None:
+        if self._reader and self.inbox.unsent and not self._is_saving:
+            self._is_saving, save = True, partial(self._reader.save_replies, self.inbox)
+            self._context.worker.run(save, self._on_saved, self._context.trouble.emit)
 
-def _unread(error: JournalError) -> Sentence:
-    message = say("Your earlier decisions are not shown. {title}. {detail}")
-    return message.put(title=error.title, detail=error.detail)
+    def _on_saved(self, paths: list[Path]) -> None:
+        self._is_saving = False
+        if paths:
+            self.search(is_requested=False)
+            self.replies_saved.emit(paths)

@@ -5,6 +5,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
@@ -30,7 +31,14 @@ from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, hbox, vbox,
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import EdgeFrame, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Heading, Icon, Label, button, is_enter
+from approver_gui.ui.controls.widgets import (
+    Heading,
+    Icon,
+    Label,
+    button,
+    is_enter,
+    set_property,
+)
 from approver_gui.ui.shell.welcome import centred
 
 Result = TokenSigned | TokenSaved
@@ -72,6 +80,8 @@ class SavedView(QWidget):
 
     The replies of a batch are shown one after another, each with its own QR code and words.
     """
+
+    code_shown = Signal(object)  # carries the digests of the reply whose QR code is displayed
 
     def __init__(
         self,
@@ -176,6 +186,11 @@ class SavedView(QWidget):
                 text = tr(
                     "Not all signed files were saved. Save them so that you can return them."
                 )
+            if all(reply.is_stored for reply in signed):
+                text = tr(
+                    "Your reply is stored on this computer. Connect the drive again, or save"
+                    " the reply in another folder."
+                )
             self.what.show_text(text)
             self.save.setText(
                 tr("Save the signed files...")
@@ -193,8 +208,9 @@ class SavedView(QWidget):
         self.problem.tell("\n".join(dict.fromkeys(errors)))
         self.where.show_text(_technical_details(signed[0], saved))
         label = tr("Review the next file ({count} waiting)").format(count=waiting)
-        self.next.setText(label if waiting else tr("Done"))
-        self.next.setVisible(is_saved)
+        self.next.setText(label if waiting else tr("Done") if is_saved else tr("Save later"))
+        self.next.setVisible(is_saved or all(reply.is_stored for reply in signed))
+        set_property(self.next, "role", "primary" if is_saved else "")
         self.save.setVisible(not is_saved)
 
     def _show_saved(self, saved: Sequence[TokenSaved], *, is_request: bool) -> None:
@@ -256,6 +272,8 @@ class SavedView(QWidget):
             part.setVisible(bool(reply.code))
         self.code.show_content(reply.code, ANSWER_VERSION)
         self._cards.fit()
+        if reply.code:
+            self.code_shown.emit(opened.related.all_digests)
 
 
 def _technical_details(signed: TokenSigned, saved: Sequence[TokenSaved]) -> str:

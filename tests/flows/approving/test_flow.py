@@ -236,7 +236,7 @@ def test_journal_records_the_decision_before_signing_and_the_signature_afterward
     checks = tuple(f"T{number} good" for number in range(1, 9))
     noted = {"verdict": "good", "acknowledgement": "", "overrule": "", "findings": checks}
     assert (decided.act, dict(decided.facts)) == ("approval_decided", {**facts, **noted})
-    assert (done.act, dict(done.facts)) == ("token_signed", facts)
+    assert (done.act, dict(done.facts)) == ("token_signed", {**facts, "has_reply": True})
 
 
 @pytest.mark.parametrize("act", ["approval_decided", "token_signed"])
@@ -374,6 +374,7 @@ def test_rejection_requires_reason_and_journals_it(approver):
             **ASKED,
             "verdict": "good",
             "reason": "nobody told me about this",
+            "has_reply": False,
         },
     )
     approver.flow.reject(opened, "never " * 1000)

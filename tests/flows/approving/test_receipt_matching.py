@@ -76,7 +76,8 @@ def with_other_sheet(receipt):
 def test_changed_receipt_does_not_clear_the_approval(approver, change, expected):
     match = receive(approver, change(approve(approver)))
     is_noted = "stop" not in expected.values()
-    assert (problems(match), bool(match.recorded_at)) == (expected, is_noted)
+    assert (problems(match), bool(match.recorded_at)) == (expected, True)
+    assert len(approver.journal.find("receipt_mismatched")) != is_noted
     assert len(approver.journal.find("receipt_noted")) == is_noted
     assert len(pending(approver)) == 1
 

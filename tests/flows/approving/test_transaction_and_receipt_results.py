@@ -123,6 +123,7 @@ def recorded_facts(approver, act):
             **entry.facts,
             "file": Path(entry.text("file")).name,
             "result_id": len(entry.text("result_id")),
+            "sha256": len(entry.text("sha256")),
         }
         for entry in approver.journal.find(act)
     ]

@@ -9,15 +9,17 @@ from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.flows.approving.inbox import build_inbox, close_without_receipt
 from approver_gui.flows.approving.record import OperationRecords, records_of
+from approver_gui.flows.code_exchange import content_of
 from approver_gui.flows.exchange.operation_names import folder_name
 from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from approver_gui.flows.receipt_file import dump
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.ui.approver.approve_page import ApprovePage
-from approver_gui.ui.approver.inbox_dialogs import OperationDialog
+from approver_gui.ui.approver.inbox_dialogs import OperationDialog, ReplyCodeDialog
 from approver_gui.ui.approver.inbox_view import MAX_ROWS
 from tests.builders import a_login_token, a_registration_token
 from tests.flows.approving.receipts import a_receipt, write_request
+from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import confirm, poll, send_operation, send_request, send_token
 from tests.ui.findings import told
 
@@ -60,7 +62,8 @@ def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
     assert f"on the USB drive {approver.stick.name}" in page.done.what.text()
     assert page.done.operation_id.text() == f"Operation {label}"
     approver.click(page.done.next)
-    assert states(approver) == ["Reply ready to return"]
+    assert states(approver) == ["To confirm"]
+    assert f"eject the drive {approver.stick.name}" in first(approver).detail.text()
     approver.click(first(approver).open)
     assert page.done.headline.text() == "Request accepted"
     approver.click(page.done.next)
@@ -77,9 +80,11 @@ def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
     assert (page.state.path, page.queue.operation_id.text()) == (token, f"Operation {label}")
     confirm(approver)
     approver.click(page.done.next)
-    assert states(approver) == ["Reply ready to return"]
+    assert states(approver) == ["Waiting for receipt"]
+    assert "eject the drive" in first(approver).detail.text()
     approver.drives.clear()
     assert states(approver) == ["Waiting for receipt"]
+    assert "eject the drive" not in first(approver).detail.text()
     assert (first(approver).name.text(), first(approver).row.operation_id) == (
         "march.txt",
         label,
@@ -117,8 +122,8 @@ def test_mismatching_receipt_returns_the_row_to_review_with_a_stop(inbox, has_ma
     assert inbox.page.receipt.headline.text() == "This receipt does not match what you approved"
 
 
-@pytest.mark.parametrize("is_closed", [False, True])
-def test_stop_remains_after_the_mismatching_receipt_is_removed(inbox, is_closed):
+@pytest.mark.parametrize("has_match", [False, True])
+def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_match):
     receipt = approve_from_inbox(inbox)
     forged = dump(a_receipt(receipt.token, receipt.sheet, b"900000"))
     paths = [inbox.lay(forged, name) for name in ("r.json", "copy.json")]
@@ -130,11 +135,14 @@ def test_stop_remains_after_the_mismatching_receipt_is_removed(inbox, is_closed)
     inbox.click(first(inbox).open)
     dialog = inbox.dialog(OperationDialog)
     assert "mismatching receipt is no longer available" in told(dialog)
-    dialog.reject()
-    if is_closed:
-        close_without_receipt(first(inbox).row.pending, inbox.book)
-    else:
+    if has_match:
+        dialog.reject()
         inbox.lay(dump(receipt), "r.json")
+        assert (states(inbox), "receipt_matched" in inbox.acts()) == (["To review"], True)
+        inbox.click(first(inbox).open)
+        dialog = inbox.dialog(OperationDialog)
+    inbox.answer(QMessageBox.StandardButton.Discard)
+    inbox.click(dialog.primary)
     assert states(inbox) == ["Done"]
 
 
@@ -143,7 +151,7 @@ def test_receipt_for_an_unknown_token_is_reported(inbox):
     inbox.lay(dump(receipt), "r.json")
     shutil.rmtree(inbox.stick / "key-usage-payment-0123abcd")
     assert (states(inbox), inbox.page.finder.inbox.problems) == (["Done"], ())
-    files = inbox.page.finder._scanner.files
+    files = inbox.page.finder._reader.scanner.files
     other = build_inbox(files, (), OperationRecords(), inbox.clock(), verdicts={}, replies={})
     (problem,) = other.problems
     assert "r.json is not listed because its token was not found" in str(problem)
@@ -287,7 +295,7 @@ def test_matched_receipt_that_is_replaced_is_checked_again(inbox):
     inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
     inbox.lay(dump(receipt), "r.json")
-    assert (states(inbox), inbox.acts().count("receipt_matched")) == (["Done"], 1)
+    assert (states(inbox), inbox.acts().count("receipt_matched")) == (["To review"], 1)
 
 
 def test_polling_keeps_the_focus_and_does_not_move_a_button_under_the_pointer(inbox):
@@ -335,3 +343,90 @@ def test_opening_a_folder_opens_an_awaited_receipt_next_to_its_token(approver):
     assert approver.page.match.is_match
     approver.take(approver.stick)
     assert approver.page.match is None
+
+
+def test_opened_receipt_with_a_stop_is_recorded_and_stays_in_the_inbox(inbox):
+    receipt = approve_from_inbox(inbox)
+    (path := inbox.folder / "mail.json").write_bytes(
+        dump(a_receipt(receipt.token, receipt.sheet, b"9"))
+    )
+    inbox.take(path)
+    inbox.click(inbox.page.receipt.next)
+    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    assert inbox.acts().count("receipt_mismatched") == 1
+
+
+def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(inbox):
+    inbox.take(write_request(inbox.stick / "key-usage-payment-0123abcd"))
+    opened = inbox.page.state
+    inbox.reject()
+    inbox.lay(dump(a_receipt(opened.token, opened.enclosed.file)), "r.json")
+    assert states(inbox) == ["To review", "Tell the coordinator"]
+    assert "executed although you rejected it" in first(inbox).detail.text()
+    inbox.click(first(inbox).open)
+    assert "an operation that you rejected" in inbox.page.receipt.headline.text()
+    inbox.click(inbox.page.receipt.next)
+    inbox.click(first(inbox).withdraw)
+    inbox.answer(QMessageBox.StandardButton.Discard)
+    inbox.click(inbox.dialog(OperationDialog).primary)
+    assert states(inbox) == ["Tell the coordinator"]
+
+
+def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(inbox):
+    inbox.take(send_request(inbox, "a"))
+    dialog = inbox.ask_to_reject()
+    assert not dialog.unsigned.isEnabled()
+    dialog.reason.setText("Nobody told me")
+    assert not dialog.primary.isEnabled()
+    assert "coordinator will then not be told" in told(dialog)
+    dialog.passphrase.setText(PASSPHRASE)
+    inbox.click(dialog.unsigned)
+    assert (states(inbox), list(inbox.stick.glob("*rejected*"))) == (
+        ["Tell the coordinator"],
+        [],
+    )
+    inbox.click(first(inbox).open)
+    inbox.answer(QMessageBox.StandardButton.Discard)
+    inbox.click(inbox.dialog(OperationDialog).primary)
+    assert states(inbox) == ["Done"]
+
+
+@pytest.mark.parametrize("way", ["drive", "other folder", "QR code"])
+def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
+    folder = send_operation(inbox, "a")
+    inbox.take(folder)
+    dialog = inbox.ask_to_reject()
+    dialog.reason.setText("Nobody told me")
+    dialog.passphrase.setText(PASSPHRASE)
+    away = folder.rename(inbox.folder / "away")
+    inbox.click(dialog.primary)
+    assert states(inbox) == ["Reply ready to return"]
+    if way == "drive":
+        away = away.rename(folder)
+    else:
+        inbox.click(first(inbox).open)
+        operation = inbox.dialog(OperationDialog)
+        if way == "other folder":
+            inbox.choose(away)
+            inbox.click(operation.save_reply)
+        else:
+            inbox.click(operation.show_code)
+            code = inbox.dialog(ReplyCodeDialog)
+            assert "rejected.json" in "".join(content_of(code.code._content).files)
+            code.reject()
+    assert states(inbox) == ["Done"]
+    assert len(list(away.glob("*.rejected.json"))) == (way != "QR code")
+
+
+def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(inbox):
+    folder = send_operation(inbox, "a")
+    inbox.take(folder)
+    dialog = inbox.ask_to_approve()
+    dialog.passphrase.setText(PASSPHRASE)
+    away = folder.rename(inbox.folder / "away")
+    inbox.click(dialog.primary)
+    assert "Connect the drive again" in inbox.page.done.what.text()
+    away.rename(folder)
+    assert states(inbox) == ["To confirm"]
+    assert "Your stored reply was saved" in told(inbox.page.trouble)
+    assert len(list(folder.glob("*.signed.request.json"))) == 1

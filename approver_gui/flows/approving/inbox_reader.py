@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Keep an approver's inbox up to date: scan, build the rows, and act on them."""
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import datetime
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from approver_gui.errors import ApproverError, JournalError
+from approver_gui.flows.approving.inbox import Inbox, build_inbox, check_receipt
+from approver_gui.flows.approving.inbox_scan import InboxScanner, ReceiptOnDrive
+from approver_gui.flows.approving.record import OperationRecords, records_of
+from approver_gui.flows.approving.replies import ReplyStore
+from approver_gui.flows.approving.request_list import ListedRequest
+from approver_gui.journal import Act, Journal
+from approver_gui.keys.store import KeyInfo
+from approver_gui.text import say
+
+if TYPE_CHECKING:
+    from approver_gui.signing.checks import Verdict
+
+
+class InboxReader:
+    """An approver's inbox during one session. ``received`` is the folder of QR code scans.
+
+    One thread may scan and build while another checks receipts and saves replies.
+    """
+
+    def __init__(
+        self,
+        journal: Journal,
+        clock: Callable[[], datetime],
+        keys: Callable[[], Sequence[KeyInfo]],
+        received: Path,
+    ) -> None:
+        self._journal, self._clock, self._keys, self._received = journal, clock, keys, received
+        self._replies = ReplyStore(journal, received)
+        self._verdicts: dict[ReceiptOnDrive, Verdict | None] = {}
+        self.scanner = InboxScanner()
+
+    def refresh(self, places: Sequence[Path]) -> Inbox:
+        """Run all steps once for the connected drives and folders, and return the result."""
+        self.forget_failures()
+        for _is_changed in self.scanner.scan(places, self._received):
+            pass
+        self.check_receipts(self.build().unchecked)
+        self.save_replies(self.build())
+        return self.build()
+
+    def build(
+        self, queued: Sequence[ListedRequest] = (), replies: Mapping[str, str] | None = None
+    ) -> Inbox:
+        """Return the inbox for the files scanned so far. See :func:`build_inbox`."""
+        # The verdicts are copied first, so that the records include each one's entry.
+        verdicts, files, records = self._verdicts.copy(), self.scanner.files, OperationRecords()
+        try:
+            records = records_of(self._journal)
+        except JournalError as error:
+            message = say("Your earlier decisions are not shown. {title}. {detail}")
+            message = message.put(title=error.title, detail=error.detail)
+            files = replace(files, problems=(message, *files.problems))
+        now = self._clock()
+        return build_inbox(
+            files, queued, records, now, verdicts=verdicts, replies=replies or {}
+        )
+
+    def unchecked(self, inbox: Inbox) -> list[ReceiptOnDrive]:
+        return [receipt for receipt in inbox.unchecked if receipt not in self._verdicts]
+
+    def check_receipts(self, receipts: Sequence[ReceiptOnDrive]) -> None:
+        """Check and record receipts. If that fails, a row asks to open one, which shows why."""
+        verdicts: dict[ReceiptOnDrive, Verdict | None] = dict.fromkeys(receipts)
+        with suppress(ApproverError):
+            keys = self._keys() if receipts else ()
+            for receipt in receipts:
+                with suppress(ApproverError):
+                    verdicts[receipt] = check_receipt(
+                        receipt, self._journal, keys, self._received
+                    )
+        self._verdicts |= verdicts
+
+    def forget_failures(self) -> None:
+        """Let the checks that failed be repeated, because their drive may have been removed."""
+        self._verdicts = {k: v for k, v in self._verdicts.copy().items() if v is not None}
+
+    def save_replies(self, inbox: Inbox) -> list[Path]:
+        """Save each stored reply whose folder is available, and return the paths."""
+        saved = []
+        with suppress(JournalError):  # ``build`` reports it.
+            due = self._replies.due(self._clock()) if inbox.unsent else []
+            for decision, files in inbox.unsent:
+                # Next to a newer token, the approval of a void one would count as a spare.
+                listed = [
+                    (file.path, file.digest)
+                    for file in reversed(files)
+                    if file.path
+                    and (
+                        decision.act != Act.TOKEN_SIGNED
+                        or decision.texts("digests")[0] in (file.digest, *file.other_digests)
+                    )
+                ]
+                if decision in due and (path := self._replies.deliver(decision, listed)):
+                    saved.append(path)
+        return saved

@@ -1,0 +1,225 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An approver's signed replies, which are stored until they are saved or shown as a QR code.
+
+The journal decides which replies are still due (``Reminder.UNSENT``). ``replies/`` has their
+files, in one record for each reply that is named after the seal of its journal entry.
+"""
+
+import hashlib
+import os
+from collections.abc import Collection, Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.errors import ApproverError, FileAccessError, JournalError
+from approver_gui.files import make_private_folder, read_limited, write_atomically
+from approver_gui.flows.approving.record import Reminder, records_of
+from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.files import names_in, read_file, write_file
+from approver_gui.incoming import records
+from approver_gui.journal import Act, Entry, Journal
+from approver_gui.keys.store import UnlockedKey
+from approver_gui.signing.checks import is_hsm_name
+from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
+from approver_gui.text import Sentence, say
+from approver_gui.tokens import rejection
+from approver_gui.tokens.codec import Token, digests, parse
+from approver_gui.tokens.policy_token import PolicyToken
+from approver_gui.tokens.request_file import ReviewRequest
+
+REPLY_FORMAT = "approver-gui/reply/1"
+_MAX_BYTES = 64 * 1024 * 1024
+
+
+@dataclass(frozen=True, slots=True)
+class SignedRejection:
+    """A signed rejection file, and the error if it could not be saved as ``path``."""
+
+    data: bytes
+    path: Path
+    error: FileAccessError | None = None
+    problem: Sentence | None = None  # anything else that failed
+
+
+def signed_rejection(
+    key: UnlockedKey | None, token: Token, username: str, reason: str, at: datetime
+) -> bytes | None:
+    """Return a signed rejection file.
+
+    Returns None if no key is unlocked, the user name is invalid, or the token is for a
+    registration or a login.
+    """
+    from approver_gui.keys.operation_approvals import signature_over  # noqa: PLC0415
+
+    if key is None or not isinstance(token, ServiceToken | PolicyToken | ReviewRequest):
+        return None
+    if not is_hsm_name(username):
+        return None
+    data = token.approval_data if isinstance(token, ServiceToken) else token.body
+    record = rejection.Rejection(hashlib.sha256(data).digest(), username, reason, at)
+    body = rejection.body_of(record)
+    return rejection.dump(body, signature_over(key, rejection.signed_bytes(body)))
+
+
+def save_rejection(data: bytes, path: Path) -> SignedRejection:
+    """Write a signed rejection. A failure is returned with it, so that it is not lost."""
+    try:
+        write_file(path, data)
+    except FileAccessError as error:
+        return SignedRejection(data, path, error)
+    return SignedRejection(data, path)
+
+
+@dataclass(frozen=True, slots=True)
+class _ReplyFile:
+    name: bytes  # Paths are stored as bytes, because they need not be valid Unicode.
+    data: bytes = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class _StoredReply:
+    origin: bytes  # the path of the request or token
+    digest: str  # of that request or token, in hex
+    is_for_origin: bool  # False if the approver chose to save it in another folder
+    files: tuple[_ReplyFile, ...]
+
+
+class ReplyStore:
+    """The stored replies next to a journal. A reply is identified by its decision's entry.
+
+    ``received`` is the folder of QR code scans. A reply that is saved there is still due.
+    """
+
+    def __init__(self, journal: Journal, received: Path | None = None) -> None:
+        self._journal, self._received = journal, received
+        self._folder = journal.path.with_name("replies")
+
+    def keep(
+        self,
+        decision: Entry,
+        origin: tuple[Path, str],
+        files: Iterable[tuple[str, bytes]],
+        out: Path | None = None,
+    ) -> Sentence | None:
+        """Store a reply's files, and return a message for the approver if that fails.
+
+        ``origin`` is the path and digest of the request or token, and ``out`` is the path that
+        the approver chose for the reply.
+        """
+        path = origin[0].absolute()
+        reply = _StoredReply(
+            os.fsencode(path),
+            origin[1],
+            out is None or os.path.realpath(out.parent) == os.path.realpath(path.parent),
+            tuple(_ReplyFile(os.fsencode(name), data) for name, data in files),
+        )
+        try:
+            make_private_folder(self._folder)
+            data = records.dump(reply, format=REPLY_FORMAT)
+            write_atomically(self._path(decision), data, replace=True)
+        except OSError as error:
+            message = say(
+                "A copy of your reply could not be kept in {path} ({reason}). If the reply"
+                " cannot be saved now, you will have to sign again."
+            )
+            reason = error.strerror or type(error).__name__
+            return message.put(path=str(self._folder), reason=reason)
+        return None
+
+    def due(self, now: datetime, about: Collection[str] | None = None) -> list[Entry]:
+        """Return the decisions whose replies are due, optionally only for some digests."""
+        return [
+            entry
+            for kind, entry in records_of(self._journal).reminders(now)
+            if kind is Reminder.UNSENT
+            and (about is None or any(it in about for it in entry.texts("digests")))
+        ]
+
+    def files(self, decision: Entry) -> dict[str, bytes]:
+        """Return a reply's files by name. Raises FileAccessError if they are not stored."""
+        files = self._read(decision).files
+        return {Path(os.fsdecode(file.name)).name: file.data for file in files}
+
+    def save(self, decision: Entry, folder: Path) -> Path:
+        """Save a reply in a folder and return its last file's path. Raises ApproverError."""
+        path, data = folder, b""
+        for name, data in self.files(decision).items():
+            stem, dot, ending = name.partition(".")
+            for path in names_in(folder, stem, dot + ending):
+                if not os.path.lexists(path):
+                    write_file(path, data)
+                    break
+                with suppress(OSError):  # An interrupted attempt may have written it.
+                    if read_limited(path, len(data)) == data:
+                        break
+        self.note_saved(path, decision.texts("digests"), data)
+        return path
+
+    def deliver(self, decision: Entry, listed: Iterable[tuple[Path, str]] = ()) -> Path | None:
+        """Save a reply in its operation's folder, or return None if that is not possible yet.
+
+        ``listed`` has the path and digest of the operation's requests and tokens. Drives share
+        mount points, so a folder is used only if such a file still has its digest.
+        """
+        try:
+            reply = self._read(decision)
+        except FileAccessError:
+            return None  # The row remains, and reports this when it is opened.
+        origin = Path(os.fsdecode(reply.origin))
+        for path, digest in ((origin, reply.digest), *listed):
+            if self._is_local(path) or (
+                path.parent == origin.parent and not reply.is_for_origin
+            ):
+                continue
+            with suppress(ApproverError):
+                if bytes.fromhex(digest) in digests(parse(read_file(path, MAX_FILE_BYTES))):
+                    return self.save(decision, path.parent)
+        return None
+
+    def note_saved(self, path: Path, about: Sequence[str], data: bytes) -> None:
+        """Record that the reply to some digests was saved. Raises JournalError."""
+        entry = self._journal.record(
+            Act.SIGNED_FILE_SAVED,
+            file=str(path),
+            digests=tuple(about),
+            sha256=hashlib.sha256(data).hexdigest(),
+            **({"is_local": True} if self._is_local(path) else {}),
+        )
+        self.sweep(entry.at)
+
+    def note_shown(self, about: Collection[str], now: datetime) -> None:
+        """Record that the reply to some digests was shown as a QR code, if it was still due."""
+        for decision in self.due(now, about):
+            self._journal.record(Act.REPLY_SHOWN, digests=decision.texts("digests"))
+            self.sweep(now)
+
+    def sweep(self, now: datetime) -> None:
+        """Delete the replies that are no longer due."""
+        # The folder is listed first, in case another instance is signing.
+        if paths := list_folder(self._folder).paths():
+            with suppress(JournalError, OSError):  # The next sweep tries again.
+                for path in set(paths) - set(map(self._path, self.due(now))):
+                    path.unlink(missing_ok=True)
+
+    def _is_local(self, path: Path) -> bool:
+        return bool(
+            self._received and path.absolute().is_relative_to(self._received.absolute())
+        )
+
+    def _path(self, decision: Entry) -> Path:
+        return self._folder / f"{decision.seal}.json"
+
+    def _read(self, decision: Entry) -> _StoredReply:
+        path = self._path(decision)
+        try:
+            return records.load(
+                _StoredReply, read_limited(path, _MAX_BYTES), format=REPLY_FORMAT
+            )
+        except (OSError, ValueError) as error:
+            raise FileAccessError(
+                say("Your reply is no longer stored"),
+                say("{path} is damaged or cannot be read.").put(path=str(path)),
+                say("Open the request or token, and sign again."),
+            ) from error

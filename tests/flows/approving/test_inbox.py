@@ -1,0 +1,397 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the inbox's states, stored replies and receipts, without a window."""
+
+import shutil
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.flows.approving.batches import save_all
+from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.inbox import close_row
+from approver_gui.flows.approving.inbox_reader import InboxReader
+from approver_gui.flows.approving.token_queue import with_batch_folders
+from approver_gui.flows.receipt import key_fingerprint
+from approver_gui.flows.receipt_file import dump
+from approver_gui.journal import Act, Journal
+from approver_gui.tokens import request_file
+from approver_gui.tokens.operation_file import new
+from approver_gui.tokens.sheet import SheetCluster, SheetKey
+from tests.builders import a_file, a_login_token, a_registration_token
+from tests.coins.wallet import bitcoin_payment
+from tests.flows.approving.operation import (
+    AT_ANY_RATE,
+    MARCH,
+    PAYLOAD,
+    SALARIES,
+    WAY,
+    a_sheet,
+    key_token,
+    lay,
+)
+from tests.flows.approving.receipts import HSM_PEM, a_receipt
+from tests.flows.approving.transactions import Transaction, problems
+from tests.flows.harness import Harness
+from tests.keys.stand_ins import secret
+
+NAME = "key-usage-salaries-0123abcd"
+KEY = SheetKey("0x220d", "release", key_fingerprint(HSM_PEM))
+
+
+class Approver(Harness):
+    """An approver whose inbox is read as if the program had just been started."""
+
+    def __init__(self, folder):
+        super().__init__(folder)
+        self.received, self.operation = folder / "received", self.stick / NAME
+        self.flow = ApproveFlow(self.store, self.journal, self.clock, received=self.received)
+        self.operation.mkdir()
+
+    def inbox(self, *places):
+        journal = Journal(self.journal.path, self.clock)
+        reader = InboxReader(journal, self.clock, self.store.cards, self.received)
+        return reader.refresh(places)
+
+    def notes(self, *places):
+        return [(row.state.name, row.note.name) for row in self.inbox(*places).rows]
+
+    def request(self, folder=None):
+        folder, until = folder or self.operation, self.clock() + timedelta(days=7)
+        sheet = a_sheet(key_token(), key=KEY, valid_until=until)
+        (folder / SALARIES).write_bytes(PAYLOAD)
+        path = folder / "0123abcd.request.json"
+        path.write_bytes(request_file.dump(request_file.new(sheet)))
+        return self.flow.open(path)
+
+    def token(self, number=1, **changes):
+        token = key_token(hsms=number, requester=changes.get("requester", "user9"))
+        sheet = a_sheet(token, **{"key": KEY, **changes})
+        return self.flow.open(
+            lay(self.operation, token, sheet, name=f"0123abcd-token-{number}")
+        )
+
+    def receipt(self, opened, payload=PAYLOAD):
+        receipt = a_receipt(opened.token, opened.enclosed.file, payload)
+        (self.operation / "0123abcd.receipt.json").write_bytes(dump(receipt))
+
+    def decide(self, opened):
+        return save_all(self.flow, [self.approve(opened, AT_ANY_RATE)])
+
+    def reject(self, opened, reason="The account is forged"):
+        return self.flow.record_rejection(
+            opened, reason, "user1", username="user1", passphrase=secret()
+        )
+
+    def unplug(self):
+        return self.stick.rename(self.folder / "away")
+
+    def stored(self):
+        return list(self.journal.path.with_name("replies").glob("*"))
+
+
+@pytest.fixture
+def approver(tmp_path):
+    return Approver(tmp_path)
+
+
+def registration(approver):
+    (path := approver.operation / "registration-user1.json").write_bytes(
+        a_file(a_registration_token())
+    )
+    return approver.flow.open(path)
+
+
+def transaction(approver):
+    return approver.flow.open(
+        Transaction(bitcoin_payment(inputs=2)).write(approver.operation)[0]
+    )
+
+
+# --- Stored replies ---
+
+
+@pytest.mark.parametrize(
+    ("opening", "deciding", "files", "state"),
+    [
+        (Approver.request, Approver.decide, 1, "CONFIRM"),
+        (Approver.token, Approver.decide, 2, "RECEIPT"),
+        (transaction, Approver.decide, 4, "RECEIPT"),
+        (registration, Approver.decide, 2, "DONE"),
+        (Approver.request, Approver.reject, 1, "DONE"),
+        (transaction, Approver.reject, 1, "DONE"),
+    ],
+)
+def test_reply_is_stored_until_its_drive_returns_at_any_mount_point(
+    approver, opening, deciding, files, state
+):
+    opened = opening(approver)
+    drive, before = approver.unplug(), set((approver.folder / "away" / NAME).iterdir())
+    deciding(approver, opened)
+    assert approver.notes() == [("REPLY", "UNSENT")]
+    after = approver.notes(drive)
+    assert [row[0] for row in after] == [state]
+    assert len(set((drive / NAME).iterdir()) - before) == files
+    assert (approver.notes(), approver.stored()) == (after, [])
+
+
+def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(approver):
+    opened = approver.token()
+    approver.unplug()
+    approver.reject(opened)
+    approver.operation.mkdir(parents=True)
+    other = key_token(hsms=2)
+    lay(approver.operation, other, a_sheet(other, b"other"), b"other", "0123abcd-token-1")
+    assert ("REPLY", "UNSENT") in approver.notes(approver.stick)
+    assert not list(approver.operation.glob("*rejected*"))
+
+
+@pytest.mark.parametrize(("deciding", "files"), [(Approver.reject, 1), (Approver.decide, 0)])
+def test_only_a_stored_rejection_is_saved_after_its_token_was_replaced(
+    approver, deciding, files
+):
+    opened = approver.token()
+    shutil.rmtree(approver.operation)
+    deciding(approver, opened)
+    approver.operation.mkdir()
+    approver.token(2)
+    approver.inbox(approver.stick)
+    assert len(list(approver.operation.glob("*.user1.*"))) == files
+
+
+@pytest.mark.parametrize("end", ["rejection", "expiry", "discarding"])
+def test_stored_approval_is_never_saved_after_it_has_ended(approver, end):
+    opened = approver.token()
+    drive = approver.unplug()
+    approver.decide(opened)
+    if end == "rejection":
+        approver.flow.reject(opened, "I changed my mind")
+    elif end == "expiry":
+        approver.clock.move(minutes=10)
+        approver.flow.sweep()
+    else:
+        close_row(approver.inbox().rows[0], approver.journal)
+    assert approver.stored() == []
+    assert ("REPLY", "UNSENT") not in approver.notes(drive)
+    assert not list(drive.glob("*/*signed*"))
+
+
+def test_reply_for_another_folder_is_not_saved_next_to_its_token(approver):
+    out = approver.folder / "missing" / "signed.json"
+    approver.flow.approve(approver.token(), AT_ANY_RATE, secret(), keep_unlocked=False, out=out)
+    assert approver.notes(approver.stick) == [("REPLY", "UNSENT")]
+
+
+def test_reply_to_a_scanned_request_is_due_until_its_qr_code_is_shown(approver):
+    (scan := approver.received / "2026-03-14T120000Z").mkdir(parents=True)
+    opened = approver.request(scan)
+    assert approver.reject(opened).error is None
+    assert approver.notes() == [("REPLY", "UNSENT")]
+    approver.flow.replies.note_shown(opened.related.all_digests, approver.clock())
+    assert (approver.notes(), approver.stored()) == ([("DONE", "REJECTED")], [])
+
+
+def test_signed_login_is_neither_stored_nor_listed(approver):
+    approver.sign(a_login_token(), AT_ANY_RATE)
+    assert (approver.notes(), approver.stored()) == ([], [])
+
+
+def test_unsigned_rejection_is_a_reminder_until_a_signed_one_follows(approver):
+    opened = approver.request()
+    approver.flow.reject(opened, "The account is forged")
+    assert approver.notes() == approver.notes(approver.stick) == [("TELL", "UNTOLD")]
+    approver.reject(opened)
+    assert approver.notes() == [("DONE", "REJECTED")]
+
+
+def test_every_failure_after_signing_is_reported(approver):
+    for name in ("replies", "reviewed", "history"):
+        approver.journal.path.with_name(name).write_text("not a folder")
+    message = str(approver.approve(approver.request(), AT_ANY_RATE).history_error)
+    for part in ("copy of your reply", "added to the history", "payload could not be kept"):
+        assert part in message
+
+
+def test_every_file_that_cannot_be_saved_is_reported(approver):
+    signed = [approver.approve(approver.token(number), AT_ANY_RATE) for number in (1, 2)]
+    approver.unplug()
+    detail = str(save_all(approver.flow, signed)[1].detail)
+    assert ("token-1" in detail, "token-2" in detail) == (True, True)
+
+
+# --- Receipts ---
+
+
+def test_receipt_for_a_token_that_only_others_approved_is_recorded_once(approver):
+    approver.decide(approver.request())
+    approver.receipt(approver.token())
+    for places in ([approver.stick], [approver.stick], []):
+        assert approver.notes(*places) == [("DONE", "OTHERS")]
+    assert approver.acts().count("receipt_noted") == 1
+    assert problems(approver.token(2))["V5"] == "doubt"
+
+
+def test_false_receipt_is_a_stop_until_closed_and_questions_the_next_token(approver):
+    approver.decide(approver.request())
+    approver.receipt(opened := approver.token(), b"900000")
+    assert ("REVIEW", "MISMATCH") in approver.notes(approver.stick)
+    assert problems(approver.token(2))["V5"] == "doubt"
+    close_row(approver.inbox().rows[0], approver.journal)
+    assert ("REVIEW", "MISMATCH") not in approver.notes(approver.stick)
+    approver.receipt(opened, b"800000")
+    assert ("REVIEW", "MISMATCH") in approver.notes(approver.stick)
+
+
+@pytest.mark.parametrize("changes", [{}, {"cluster": SheetCluster("Renamed")}])
+def test_receipt_for_a_rejected_operation_is_a_warning_until_closed(approver, changes):
+    approver.reject(approver.request())
+    approver.receipt(approver.token(**changes))
+    assert approver.notes(approver.stick)[0] == approver.notes()[0] == ("REVIEW", "OVERRIDDEN")
+    close_row(approver.inbox().rows[0], approver.journal)
+    assert {state for state, _note in approver.notes(approver.stick)} == {"DONE"}
+
+
+@pytest.mark.parametrize("is_rejected_last", [False, True])
+def test_last_decision_determines_whether_a_matching_receipt_is_a_warning(
+    approver, is_rejected_last
+):
+    opened = approver.token()
+    approver.reject(opened)
+    ((saved,), _error) = approver.decide(approver.flow.refresh(opened))
+    if is_rejected_last:
+        approver.reject(opened)
+    path = approver.operation / "0123abcd.receipt.json"
+    path.write_bytes(dump(a_receipt(saved.signed.token, saved.signed.sheet)))
+    expected = ("REVIEW", "OVERRIDDEN") if is_rejected_last else ("DONE", "MATCHED")
+    assert (approver.notes(approver.stick), approver.acts()[-1]) == (
+        [expected],
+        "receipt_matched",
+    )
+
+
+def test_receipt_from_before_a_request_does_not_end_its_acceptance(approver):
+    approver.decide(approver.request())
+    token = key_token()
+    sheet = a_sheet(token, key=KEY, made_at=approver.clock() - timedelta(days=30))
+    (approver.stick / "old.receipt.json").write_bytes(dump(a_receipt(token, new(sheet))))
+    assert approver.notes(approver.stick) == [("CONFIRM", "NO_TOKEN")]
+    assert approver.acts()[-1] == "receipt_noted"
+
+
+def test_entries_of_version_0_3_0_start_no_reminder(approver):
+    record = approver.journal.record
+    record(Act.TOKEN_REJECTED, file="/media/a.json", digests=("a" * 64,), service="key-usage")
+    for digest in ("b" * 64, "c" * 64):
+        record(Act.TOKEN_SIGNED, digests=(digest,), service="key-usage", sheet="0")
+    record(Act.RECEIPT_NOTED, digests=("b" * 64,))
+    record(Act.RECEIPT_MISMATCHED, digests=("c" * 64,))
+    record(Act.RECEIPT_MATCHED, digests=("c" * 64,))
+    assert sorted(approver.notes()) == [
+        ("DONE", "MATCHED"),
+        ("DONE", "REJECTED"),
+        ("RECEIPT", "UNPROVEN"),
+    ]
+
+
+def test_new_token_adds_a_row_and_leaves_the_state_of_the_approved_one(approver):
+    approver.decide(approver.token())
+    approver.token(2)
+    assert approver.notes(approver.stick) == [("REVIEW", "NEW"), *approver.notes()]
+
+
+# --- Earlier decisions and other approvers' rejections ---
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"cluster": SheetCluster("Renamed")},
+        {"requester": "user8"},
+        {"arguments": tuple({**dict(WAY), "hash": "sha384"}.items())},
+        {"key": replace(KEY, fingerprint=bytes(32))},
+    ],
+)
+def test_rejection_applies_to_every_token_for_the_same_payload(approver, changes):
+    approver.reject(approver.request())
+    assert problems(approver.token(**changes))["V4"] == "doubt"
+
+
+@pytest.mark.parametrize(
+    ("deciding", "check_id"), [(Approver.reject, "V4"), (Approver.decide, "V3")]
+)
+def test_decision_applies_to_a_transaction_that_was_saved_again(approver, deciding, check_id):
+    deciding(approver, transaction(approver))
+    again = Transaction(bitcoin_payment(inputs=2).hex().encode(), attempt=1)
+    opened = approver.flow.open(again.write_request(approver.stick / "again"))
+    assert problems(opened)[check_id] == "doubt"
+
+
+def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_is_removed(
+    approver, tmp_path
+):
+    (tmp_path / "other").mkdir()
+    other = Approver(tmp_path / "other")
+    first = approver.token()
+    other.reject(other.flow.open(first.path), "Acme has another account")
+    approver.reject(first, "My own reason")
+    first.path.unlink()
+    first.enclosed.path.unlink()
+    for opened in (approver.request(), approver.token(2)):
+        (claim,) = (finding for finding in opened.findings if finding.check_id == "V6")
+        assert (claim.mark, claim.is_featured) == ("note", True)
+        assert str(claim.words).startswith("Unverified")
+        assert "Acme has another account" in str(claim.words)
+    token = key_token(hsms=3)
+    unrelated = lay(approver.operation, token, a_sheet(token, b"x"), b"x", "4567cdef-token-1")
+    assert approver.flow.open(unrelated).related.rejections == ()
+
+
+def test_retry_of_a_transaction_raises_no_stop_after_its_void_files_are_removed(approver):
+    approver.decide(transaction(approver))
+    for path in approver.operation.glob("*.json"):
+        path.unlink()
+    paths = Transaction(bitcoin_payment(inputs=2), attempt=1).write(approver.operation)
+    assert problems(approver.flow.open(paths[0])) == {"V3": "doubt"}
+
+
+# --- Files and labels ---
+
+
+def test_request_names_a_different_file_that_has_the_name_of_its_payload(approver):
+    path = approver.request().path
+    (approver.operation / SALARIES).rename(approver.operation / "salaries (conflict).csv")
+    (approver.operation / SALARIES).write_bytes(b"name;amount\n")
+    (note,) = (it for it in approver.flow.open(path).findings if it.check_id == "S14")
+    assert (SALARIES in str(note.words), note.is_featured) == (True, True)
+
+
+def test_payload_with_a_temporary_name_is_found(approver):
+    opened = replace(MARCH, name="export.tmp").opened(approver)
+    assert opened.enclosed.payload.name == "export.tmp"
+
+
+def test_folder_extracted_into_itself_is_listed_and_receives_the_reply(approver):
+    (inner := approver.operation / NAME).mkdir()
+    approver.request(inner)
+    (row,) = approver.inbox(approver.stick).rows
+    ((saved,), _error) = approver.decide(approver.flow.open(row.file.path))
+    assert saved.path.parent == inner
+    assert inner in with_batch_folders([approver.stick])
+
+
+def test_zipped_operation_is_named_until_it_is_extracted(approver):
+    for name in (f"{NAME}.zip", "key-usage-rent-4567cdef (1).zip", "photos.zip"):
+        (approver.stick / name).write_bytes(b"PK")
+    (problem,) = approver.inbox(approver.stick).problems
+    assert str(problem).startswith("key-usage-rent-4567cdef (1).zip is not listed")
+
+
+def test_registration_row_names_its_user(approver):
+    registration(approver)
+    (row,) = approver.inbox(approver.stick).rows
+    assert "as user1" in str(row.name)
+
+
+def test_row_has_the_total_of_a_reviewed_payment(approver):
+    approver.decide(MARCH.opened(approver))
+    assert [row.total for row in approver.inbox().rows] == ["1,204.50 EUR"]
