@@ -47,6 +47,11 @@ def test_inspect_exits_with_code_3_if_the_receipt_is_for_another_payload(keyed, 
     path.write_bytes(dump(replace(forged, result="\x1b[2J")))
     shown = keyed.run("inspect", path)
     assert (shown.code, "\x1b" in shown.out) == (REFUSED, False)
+    assert keyed.run("journal", "pending", "--json").json["reminders"] == []
+    for _ in range(2):
+        assert keyed.run("inspect", path, "--record").code == REFUSED
+    (reminder,) = keyed.run("journal", "pending", "--json").json["reminders"]
+    assert reminder["kind"] == "mismatch"
 
 
 def test_record_option_refuses_a_token_or_a_damaged_file(path, token_file, tmp_path):

@@ -23,7 +23,7 @@ from approver_gui.ui.approver.approve_dialogs import (
     WithdrawAcceptanceDialog,
 )
 from approver_gui.ui.approver.drive_dialog import DriveDialog
-from approver_gui.ui.approver.inbox_dialogs import UnlistedFilesDialog
+from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog, UnlistedFilesDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.controls.codes import RejectionCodeDialog, WholeScreen, encode_grid
 from approver_gui.ui.help.window import AboutDialog, HelpWindow
@@ -135,6 +135,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
         stage.controller.keys.use_card,
         lambda: SealDialog(window).open(),
         lambda: RejectionCodeDialog(bytes(range(256)) * 2, window).open(),
+        lambda: ReplyCodeDialog(bytes(range(256)) * 2, window).open(),
         lambda: WithdrawAcceptanceDialog(LONG_NAME, window).open(),
         lambda: OldScansDialog([stage.stick / LONG_NAME] * 30, window).open(),
         lambda: DriveDialog(stage.context, "Save the key", file_name, print, window).open(),

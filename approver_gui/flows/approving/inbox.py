@@ -19,8 +19,8 @@ from typing import TYPE_CHECKING
 from approver_gui.flows.approving.record import (
     POLICY,
     AcceptedRequest,
+    InboxReminder,
     OperationRecords,
-    Reminder,
     records_of,
     values_of,
 )
@@ -79,11 +79,11 @@ class InboxNote(Enum):
     NO_SHEET = say("you approved it {when} without a sheet, so no receipt can match")
     CHECKING = say("checking the receipt")
     UNCHECKED = say("the receipt could not be checked")
-    MISMATCH = Reminder.MISMATCH.value
-    UNPROVEN = Reminder.UNPROVEN.value
-    OVERRIDDEN = Reminder.OVERRIDDEN.value
-    UNSENT = Reminder.UNSENT.value
-    UNTOLD = Reminder.UNSIGNED.value
+    MISMATCH = InboxReminder.MISMATCH.value
+    UNPROVEN = InboxReminder.UNPROVEN.value
+    OVERRIDDEN = InboxReminder.OVERRIDDEN.value
+    UNSENT = InboxReminder.UNSENT.value
+    UNTOLD = InboxReminder.UNSIGNED.value
     MATCHED = say("the receipt matches the approval that you gave {when}")
     CLOSED = say("you closed it without a receipt {when}")
     OTHERS = say("its receipt has arrived, and you did not approve its token")
@@ -126,7 +126,7 @@ class InboxRow:
     reply: str = ""  # the digest of the request or token whose reply is on a drive
     drive: str = ""  # the name of that drive
     total: str = ""  # of the payments, if the approver has reviewed them
-    reminder: Reminder | None = None  # set if the row remains until the approver acts
+    reminder: InboxReminder | None = None  # set if the row remains until the approver acts
     causes: tuple[Entry, ...] = ()  # the journal entries that the reminder is about
 
     @property
@@ -152,7 +152,7 @@ class _ListedOperation:
     files: list[ListedRequest] = field(default_factory=list)
     events: list[Entry] = field(default_factory=list)  # oldest first
     receipts: list["ReceiptOnDrive"] = field(default_factory=list)
-    reminders: dict[Reminder, list[Entry]] = field(default_factory=dict)
+    reminders: dict[InboxReminder, list[Entry]] = field(default_factory=dict)
     has_label: bool = True  # False if its ID is only that of a token
 
     @property
@@ -204,7 +204,7 @@ def build_inbox(
     unsent = tuple(
         (entry, tuple(operation.files))
         for operation in builder.operations.values()
-        for entry in operation.reminders.get(Reminder.UNSENT, ())
+        for entry in operation.reminders.get(InboxReminder.UNSENT, ())
     )
     times = [row.expires for row in (*files.rows, *queued)]
     times += (row.acceptance.until for row in rows if row.acceptance)
@@ -382,7 +382,7 @@ class _InboxBuilder:
         base = _base_row(key, operation)
         rows = [
             self._reminder_row(base, operation, kind)
-            for kind in Reminder
+            for kind in InboxReminder
             if kind in operation.reminders
         ]
         waiting = [self._open_row(base, file) for file in self._waiting_files(operation)]
@@ -449,22 +449,23 @@ class _InboxBuilder:
         return tuple(digest for digest in dict.fromkeys(signed) if digest in self._pending)
 
     def _reminder_row(
-        self, base: InboxRow, operation: _ListedOperation, kind: Reminder
+        self, base: InboxRow, operation: _ListedOperation, kind: InboxReminder
     ) -> InboxRow:
         causes = tuple(operation.reminders[kind])
         row = replace(
             base, note=InboxNote(kind.value), reminder=kind, causes=causes, at=causes[-1].at
         )
-        if kind in (Reminder.UNSENT, Reminder.UNSIGNED):
+        if kind in (InboxReminder.UNSENT, InboxReminder.UNSIGNED):
             return replace(
-                row, state=InboxState.REPLY if kind is Reminder.UNSENT else InboxState.TELL
+                row, state=InboxState.REPLY if kind is InboxReminder.UNSENT else InboxState.TELL
             )
         digests = {entry.texts("digests")[0] for entry in causes}
         receipts = (
             receipt.path
             for receipt in operation.receipts
             if receipt.digest in digests
-            and (self._verdicts.get(receipt) is Verdict.STOP) == (kind is Reminder.MISMATCH)
+            and (self._verdicts.get(receipt) is Verdict.STOP)
+            == (kind is InboxReminder.MISMATCH)
         )
         pending = tuple(digest for digest in self._pending_of(operation) if digest in digests)
         return replace(

@@ -34,7 +34,7 @@ NO_SHEET = say("You approved a token without a sheet, so no receipt can be match
 _RECEIPTS = Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED
 
 
-class Reminder(Enum):
+class InboxReminder(Enum):
     """A reason why an operation needs the approver, most serious first.
 
     The journal stores the names in lower case. Each value is the display text.
@@ -236,7 +236,7 @@ class OperationRecords:
         self._uses: dict[str, dict[KeyUse, KeyUse]] = {}  # the latest of each kind, by scope
         self._usernames: set[str] = set()
         self._pending: dict[str, PendingApproval] = {}
-        self._reminders: dict[tuple[Reminder, str], Entry] = {}  # by kind and first digest
+        self._reminders: dict[tuple[InboxReminder, str], Entry] = {}  # by kind and first digest
 
     # --- Operations ---
 
@@ -277,12 +277,13 @@ class OperationRecords:
         """Return the entries of all decisions, receipts and closed approvals, oldest first."""
         return self._filed("history")
 
-    def reminders(self, now: datetime) -> list[tuple[Reminder, Entry]]:
+    def reminders(self, now: datetime) -> list[tuple[InboxReminder, Entry]]:
         """Return everything that needs the approver, each with the entry that caused it."""
         return [
             (kind, entry)
             for (kind, _digest), entry in self._reminders.copy().items()
-            if kind not in (Reminder.UNSENT, Reminder.UNSIGNED) or self._is_due(entry, now)
+            if kind not in (InboxReminder.UNSENT, InboxReminder.UNSIGNED)
+            or self._is_due(entry, now)
         ]
 
     def _is_due(self, decision: Entry, now: datetime) -> bool:
@@ -382,27 +383,33 @@ class OperationRecords:
         The exception is a stop. In their entries, a receipt that matches later ends it.
         """
         facts, digests = entry.facts, entry.texts("digests")
-        started: list[Reminder] = [Reminder.OVERRIDDEN] if "despite_rejection" in facts else []
-        ended: list[Reminder] = []
+        started: list[InboxReminder] = (
+            [InboxReminder.OVERRIDDEN] if "despite_rejection" in facts else []
+        )
+        ended: list[InboxReminder] = []
         if not digests:
             return
         match entry.act:
             case Act.SIGNED_FILE_SAVED | Act.REPLY_SHOWN if "is_local" not in facts:
-                ended = [Reminder.UNSENT]
+                ended = [InboxReminder.UNSENT]
             case Act.REMINDER_CLOSED:
-                ended = [it for it in Reminder if it.name.lower() == entry.text("reminder")]
+                ended = [
+                    it for it in InboxReminder if it.name.lower() == entry.text("reminder")
+                ]
             case Act.APPROVAL_CLOSED:
-                ended = [Reminder.MISMATCH, Reminder.UNPROVEN]
+                ended = [InboxReminder.MISMATCH, InboxReminder.UNPROVEN]
             case Act.RECEIPT_MISMATCHED:
-                started = [Reminder.MISMATCH]
+                started = [InboxReminder.MISMATCH]
             case Act.RECEIPT_MATCHED:
-                stop = self._reminders.get((Reminder.MISMATCH, digests[0]))
+                stop = self._reminders.get((InboxReminder.MISMATCH, digests[0]))
                 is_old = stop is not None and "sha256" not in stop.facts
-                ended = [Reminder.UNPROVEN, *([Reminder.MISMATCH] if is_old else [])]
+                ended = [InboxReminder.UNPROVEN, *([InboxReminder.MISMATCH] if is_old else [])]
             case Act.RECEIPT_NOTED if "sha256" in facts and digests[0] in self._pending:
-                started.append(Reminder.UNPROVEN)
+                started.append(InboxReminder.UNPROVEN)
             case _ if "has_reply" in facts:
-                started = [Reminder.UNSENT if facts["has_reply"] else Reminder.UNSIGNED]
+                started = [
+                    InboxReminder.UNSENT if facts["has_reply"] else InboxReminder.UNSIGNED
+                ]
             case _:
                 pass
         for kind in ended if self._reminders else ():

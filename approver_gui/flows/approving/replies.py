@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """An approver's signed replies, which are stored until they are saved or shown as a QR code.
 
-The journal decides which replies are still due (``Reminder.UNSENT``). ``replies/`` has their
+The journal decides which replies are still due (``InboxReminder.UNSENT``). ``replies/`` has their
 files, in one record for each reply that is named after the seal of its journal entry.
 """
 
@@ -11,11 +11,12 @@ from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, FileAccessError, JournalError
-from approver_gui.files import make_private_folder, read_limited, write_atomically
-from approver_gui.flows.approving.record import Reminder, records_of
+from approver_gui.files import PRIVATE, make_private_folder, read_limited
+from approver_gui.flows.approving.record import InboxReminder, records_of
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import names_in, read_file, write_file
 from approver_gui.incoming import records
@@ -117,8 +118,12 @@ class ReplyStore:
         )
         try:
             make_private_folder(self._folder)
-            data = records.dump(reply, format=REPLY_FORMAT)
-            write_atomically(self._path(decision), data, replace=True)
+            # It is not synced, because it is usually deleted a moment later. If a power failure
+            # damages it, the journal still shows that the reply is due.
+            with open(
+                self._path(decision), "xb", opener=partial(os.open, mode=PRIVATE)
+            ) as file:
+                file.write(records.dump(reply, format=REPLY_FORMAT))
         except OSError as error:
             message = say(
                 "A copy of your reply could not be kept in {path} ({reason}). If the reply"
@@ -133,7 +138,7 @@ class ReplyStore:
         return [
             entry
             for kind, entry in records_of(self._journal).reminders(now)
-            if kind is Reminder.UNSENT
+            if kind is InboxReminder.UNSENT
             and (about is None or any(it in about for it in entry.texts("digests")))
         ]
 

@@ -109,7 +109,8 @@ def acceptance_facts(
 
 def scope_of(attached: AttachedSheet) -> RejectionScope:
     """Return an operation's scope, with the signing digests that its payload determines."""
-    sheet, preview, review = attached.file.sheet, attached.picture, transaction_review(attached)
+    sheet, preview = attached.file.sheet, attached.picture
+    review = transaction_review(attached) if sheet.is_transaction else None
     digests = review.digests if review else ()
     if (
         preview

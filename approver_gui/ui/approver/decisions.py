@@ -285,10 +285,12 @@ class DecisionSteps:
         ) -> None:
             files, failure = outcome
             for file in files:
-                if isinstance(file, TokenSaved):
-                    opened = file.signed.opened
+                signed = file.signed if isinstance(file, TokenSaved) else file
+                opened = signed.opened
+                if isinstance(file, TokenSaved) or signed.is_stored:
                     done = FileOutcome.ACCEPTED if opened.is_request else FileOutcome.APPROVED
                     self._page.set_outcome(done, opened.path)
+                if isinstance(file, TokenSaved):
                     show = partial(self._show_reply, file)
                     self._page.finder.note_reply(opened.related.all_digests, file.path, show)
             if self._page.state is shown:
@@ -325,22 +327,12 @@ class DecisionSteps:
         """Report that stored replies were saved, and leave the view that asks to save them."""
         page, state = self._page, self._page.state
         unsaved = [it for it in self.results if isinstance(it, TokenSigned)]
-        due = partial(
-            self._flow.replies.due,
-            self._context.clock(),
-            {d for it in unsaved for d in it.opened.related.all_digests},
-        )
+        digests = {digest for it in unsaved for digest in it.opened.related.all_digests}
+        due = partial(self._flow.replies.due, self._context.clock(), digests)
+        is_asking = isinstance(state, TokenSigned) and all(it.is_stored for it in unsaved)
 
         def report(still_due: Sequence[object]) -> None:
-            if (
-                page.state is state
-                and isinstance(state, TokenSigned)
-                and not still_due
-                and all(it.is_stored for it in unsaved)
-            ):
-                for opened in (it.opened for it in unsaved):
-                    done = FileOutcome.ACCEPTED if opened.is_request else FileOutcome.APPROVED
-                    page.set_outcome(done, opened.path)
+            if is_asking and page.state is state and not still_due:
                 page.show_list()
             places = dict.fromkeys(place_of(path, self._context.drives()) for path in paths)
             more = tr("Return your reply to the coordinator. It is saved {place}.")

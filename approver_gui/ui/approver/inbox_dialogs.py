@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
 from approver_gui.flows.approving.inbox import InboxRow
-from approver_gui.flows.approving.record import PENDING_LIMIT, Reminder
+from approver_gui.flows.approving.record import PENDING_LIMIT, InboxReminder
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.inbox_view import note_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
@@ -21,20 +21,20 @@ from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS, Label, button
 
 def _advice(row: InboxRow) -> str:
     match row.reminder:
-        case Reminder.MISMATCH if not row.receipt:
+        case InboxReminder.MISMATCH if not row.receipt:
             return tr(
                 "The mismatching receipt is no longer available, but the Journal tab shows when"
                 " it was found. Inform the other approvers and the person responsible for the"
                 " key."
             )
-        case Reminder.MISMATCH | Reminder.OVERRIDDEN:
+        case InboxReminder.MISMATCH | InboxReminder.OVERRIDDEN:
             return tr("Inform the other approvers and the person responsible for the key.")
-        case Reminder.UNSENT:
+        case InboxReminder.UNSENT:
             return tr(
                 "Your signed reply is stored on this computer. It is saved automatically when"
                 " the operation's drive or folder is available."
             )
-        case Reminder.UNSIGNED:
+        case InboxReminder.UNSIGNED:
             return tr(
                 "The coordinator has not been told, and the other approvers can still approve."
                 " Contact the coordinator, or open the file and reject it with a signature."
@@ -53,11 +53,11 @@ def _closing(row: InboxRow) -> tuple[str, str]:
             " use in another way. Your decision is recorded in the journal. A receipt that"
             " arrives later is still checked."
         )
-    if row.reminder is Reminder.UNSENT:
+    if row.reminder is InboxReminder.UNSENT:
         return tr("Discard reply..."), tr(
             "The coordinator will not receive this reply. Your decision stays in the journal."
         )
-    if row.reminder is Reminder.UNSIGNED:
+    if row.reminder is InboxReminder.UNSIGNED:
         return tr("I have told the coordinator..."), tr(
             "The inbox will stop reminding you. This is recorded in the journal."
         )
@@ -73,7 +73,7 @@ class OperationDialog(TaskDialog):
 
     def __init__(self, row: InboxRow, now: datetime, parent: QWidget | None) -> None:
         self._action, self._confirmation = _closing(row)
-        is_unsent = row.reminder is Reminder.UNSENT
+        is_unsent = row.reminder is InboxReminder.UNSENT
         action = self._action or tr("Close")
         super().__init__(
             shown_name(row.name), action, parent, role="" if is_unsent else "primary"
