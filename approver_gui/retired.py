@@ -7,9 +7,10 @@ retired command-line parsers are in ``headless/old_parsers.py``.
 
 import gc
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from pathlib import Path
 from typing import Annotated, Any, NoReturn, ParamSpec, TypeVar, cast
 
 from cryptography import x509
@@ -21,11 +22,14 @@ from approver_gui.flows.approving.record import (
     PendingApproval,
     records_of,
 )
+from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.incoming import records
 from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.journal import Entry, Journal
 from approver_gui.journal.acts import Act
+from approver_gui.keys.roster import Roster
 from approver_gui.keys.store import KeyInfo
 from approver_gui.payloads import comparing, csv_tables, iso20022, json_documents
 from approver_gui.payloads.payment_columns import Row, find_columns
@@ -402,3 +406,17 @@ def without(kept: comparing.StoredFacts, payees: Sequence[Payee]) -> comparing.S
     )
     left = {name: numbers for name, numbers in known.items() if name not in paid}
     return replace(kept, payees=left) if len(left) < len(known) else kept
+
+
+def record_rejections_in(
+    store: RejectionStore, folders: Sequence[Path], roster: Roster
+) -> None:
+    """Record the rejections in these folders and in the folders inside them."""
+    record_named_rejections(store, folders, (), roster)
+
+
+def record_named_rejections(
+    store: RejectionStore, watched: Iterable[Path], others: Iterable[Path], roster: Roster
+) -> tuple[Path, ...]:
+    """Record the rejections in some folders, and return the files that may be one."""
+    return FinalReader(None, watched=watched, nearby=others).record(store, roster, ())

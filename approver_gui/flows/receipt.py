@@ -40,7 +40,7 @@ from approver_gui.signing.checks import (
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.approval_count import ApprovalCount, count
-from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.request_file import ReviewRequest
@@ -500,9 +500,9 @@ def _link(digest: bytes, receipt: ReceiptFile) -> tuple[Sentence, bool]:
     files = [
         file for file in receipt.rejected_files if file.digest == digest and file.is_intact
     ]
-    content = content_digest(sheet)
+    scope = rejection_scope(sheet, [receipt.digest or b""])
     same = next(
-        (file for file in files if content_digest(file.statement.sheet) == content), None
+        (it for it in files if scope.overlaps(rejection_scope(it.statement.sheet))), None
     )
     if same and isinstance(same.statement, ReviewRequest):
         message = say(

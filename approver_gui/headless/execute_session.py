@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony import batch, objections, outputs, returned_fil
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExecute
 from approver_gui.flows.ceremony.checks import cautions, needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster_identity import ClusterRecognition
@@ -24,6 +25,7 @@ from approver_gui.flows.exchange.watched_folder import (
     FolderState,
     WatchedFolder,
 )
+from approver_gui.flows.files import media
 from approver_gui.headless import merge_command
 from approver_gui.headless.execute_result import objection_lines
 from approver_gui.headless.passphrases import ask_secret
@@ -60,6 +62,7 @@ class ExecuteContext:
     made: signatures.SignatureStore | None = None
     requests: RequestStore | None = None  # by default, next to ``roster_file``
     is_executor: bool = False  # whether the session goes through an executor
+    drives: Callable[[], Sequence[Path]] = media
 
     def password(self, terminal: Terminal, arguments: Namespace) -> Secret | None:
         """Ask for the user's password. Returns None for an executor, which has its own."""
@@ -91,7 +94,12 @@ class ApprovalSession:
         self._unrelated_files: list[str] = []
         self._watched: dict[Path, WatchedFolder] = {}  # kept so that no file is read twice
         self._reported: set[RejectionFile] = set()
-        self._damaged: set[Path] = set()  # the unreadable rejections that were reported
+        self._warnings: set[str] = set()  # those of the final check that were reported
+        given = (arguments.watch, getattr(arguments, "request", None), arguments.out_token)
+        folders = [p.absolute() if p.is_dir() else p.absolute().parent for p in given if p]
+        self._reader = FinalReader(
+            None, watched=folders[:1], nearby=folders[1:], drives=office.drives
+        )
         # why an approved ceremony has not been executed, by ceremony ID
         self._obstacles: dict[str, ApproverError] = {}
         # absent from older callers
@@ -109,15 +117,14 @@ class ApprovalSession:
 
     @contextmanager
     def reading_rejections(self, roster: Roster) -> Iterator[None]:
-        """Record the rejections in the command's folders before a block and, again, after it.
+        """Record the rejections in all places before a block and, again, after it.
 
         One that arrives just before the command ends then still applies to the next token.
         """
 
         def read() -> None:
-            given = filter(Path.is_dir, (self._arguments.watch, self._arguments.out_token))
-            returned_files.record_rejections_in(self._flow.rejections, tuple(given), roster)
-            self._read_unwatched(roster)
+            sheets = [c.sheet.sheet for c in self._flow.state.ceremonies if c.sheet]
+            self._reader.record(self._flow.rejections, roster, sheets)
 
         read()
         try:
@@ -129,19 +136,6 @@ class ApprovalSession:
                 self._remark(
                     f"Late rejections were not recorded. {error.title}: {error.detail}"
                 )
-
-    def _read_unwatched(self, roster: Roster) -> tuple[Path, ...]:
-        """Record rejections in subfolders, and next to the request or token.
-
-        Returns the files that are named like a rejection but cannot be read.
-        """
-        arguments = self._arguments
-        given = filter(None, (getattr(arguments, "request", None), arguments.out_token))
-        others = (path if path.is_dir() else path.parent for path in given)
-        watched = (arguments.watch.absolute(), *self._watched)
-        return returned_files.record_named_rejections(
-            self._flow.rejections, watched, map(Path.absolute, others), roster
-        )
 
     def _acknowledge(self, ceremony: Ceremony) -> objections.Acknowledgement:
         """Print a ceremony's objections before it is executed, and acknowledge them."""
@@ -185,6 +179,8 @@ class ApprovalSession:
         for path, data in ours:
             for folder in folders:
                 folder.leave_out(path.absolute(), data)
+        # The operation is known now, and so are its earlier destinations.
+        self._reader.check(self._flow, waiting())
         wait_s, clock = self._arguments.wait, self._context.clock
         deadline = None if wait_s is None else clock() + timedelta(seconds=wait_s)
         while waiting():
@@ -210,28 +206,24 @@ class ApprovalSession:
     def _cleared(self, ceremonies: Sequence[Ceremony]) -> Sequence[Ceremony]:
         """Return the current state of these ceremonies if all can be executed now, else ().
 
-        The remaining files in the watched folders are read first, and the output is checked. If
+        The final check runs first, and the output is checked. If
         either fails, the tokens stay active, so that the problem can be fixed without new
         approvals.
         """
         if not all(isinstance(ceremony.stage, ReadyToExecute) for ceremony in ceremonies):
             return ()
-        obstacle: ApproverError | None = None
         for folder in self._watched.values():
             files = folder.look(read_all=True)
             for name, error in folder.watch.troubles:
                 self._remark(f"  {safe_text(name)}: {error.detail} {error.hint}")
             self._add(files)
-            obstacle = obstacle or returned_files.unread_error(folder.watch)
-        roster = self._flow.require_login().roster
-        damaged = self._read_unwatched(roster)
-        blocks = roster.policy.rejection_blocks or self._context.is_executor
-        if damaged and blocks and not self._reason:
-            obstacle = obstacle or returned_files.damaged_rejection_error(damaged)
-        for path in damaged:
-            if path not in self._damaged and path.parent not in self._watched:
-                self._damaged.add(path)
-                self._report(Verdict.DOUBT, str(path), returned_files.DAMAGED_REPLY)
+        scanned = (folder.watch for folder in self._watched.values())
+        findings = self._reader.check(self._flow, ceremonies, scanned)
+        obstacle: ApproverError | None = findings.obstacle(self._reason)
+        for warning in map(str, () if findings.unread else findings.warnings):
+            if warning not in self._warnings:
+                self._warnings.add(warning)
+                self._remark(f"WARNING: {warning}")
         self._report_rejections()
         if obstacle is None:  # An unread approval may end a rejection.
             self._cancel_blocked()

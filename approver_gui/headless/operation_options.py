@@ -37,6 +37,7 @@ from approver_gui.flows.cluster_state import (
     number_of,
     public_half,
 )
+from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.headless.passphrases import ask_new_secret
 from approver_gui.headless.terminal import Terminal
@@ -336,7 +337,10 @@ def request_files(path: Path) -> tuple[ReviewRequest, ...]:
     """
     files = [path]
     if path.is_dir():
-        files = [f for f in sorted(path.glob(f"*{REQUEST_ENDING}")) if ".signed." not in f.name]
+        files = list_folder(path).paths(with_links=True)
+        files = [
+            f for f in files if f.name.endswith(REQUEST_ENDING) and ".signed." not in f.name
+        ]
     requests = (parse_request(read_file(file, MAX_FILE_BYTES)) for file in files)
     return tuple({request.digest: request for request in requests}.values())
 
@@ -427,10 +431,12 @@ def _find_payload(stored: StoredRequest, folder: Path) -> Path | None:
     payload = stored.sheet.payload
     if payload is None:
         return None
-    try:  # the payload has a different name if its own was already in use
-        files = sorted(folder.iterdir(), key=lambda path: path.name != payload.name)
-    except OSError as error:
-        raise unreadable(folder, error) from error
+    listing = list_folder(folder)
+    if listing.error:
+        raise unreadable(folder, listing.error) from listing.error
+    # The payload has a different name if its own was already in use.
+    files = [*listing.paths(with_links=True), *map(Path, listing.ignored)]
+    files.sort(key=lambda path: path.name != payload.name)
     for path in files:
         with suppress(OSError, FileAccessError):
             if review_requests.is_payload_of(stored, path):

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
+from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError
 from approver_gui.files import make_folder_like_parent
@@ -15,6 +16,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.checks import cautions
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.final_check import FinalReader, unreadable_words
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.returned_files import add_replies
 from approver_gui.flows.ceremony.review_requests import (
@@ -29,7 +31,7 @@ from approver_gui.flows.ceremony.review_requests import (
 )
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.cluster_identity import ClusterRecognition
-from approver_gui.flows.files import writing
+from approver_gui.flows.files import media, writing
 from approver_gui.flows.roster_keeper import PolicyMemory
 from approver_gui.headless.execute_command import (
     ExecuteContext,
@@ -48,6 +50,7 @@ from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_comparison_words
 from approver_gui.headless.transaction_result import show_review
 from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import KEY_SERVICES
 from approver_gui.text import first_words, safe_text, say, utc
 from approver_gui.tokens.statements import headline
@@ -124,6 +127,8 @@ def status(
     store: RequestStore,
     recognition: ClusterRecognition,
     clock: Callable[[], datetime],
+    *,
+    drives: Callable[[], tuple[Path, ...]] = media,
 ) -> ExitCode:
     """Verify the replies in a folder, and report whether enough approvers are ready.
 
@@ -155,10 +160,18 @@ def status(
         )
         add = partial(add_replies, reviews) if is_stored else with_replies
         requests = collect_replies(
-            terminal, arguments.watch, lambda replies: add(requests, replies, roster)
+            terminal, arguments.watch, lambda replies: add(requests, replies, roster), requests
         )
-    if is_stored:
-        requests = tuple(reviews.with_standing_rejections(s, roster) for s in requests)
+    path = arguments.request.absolute()
+    reader = FinalReader(
+        None,
+        watched=[arguments.watch.absolute()] if arguments.watch else [],
+        nearby=[path if path.is_dir() else path.parent],
+        drives=drives,
+    )
+    requests = _with_rejections(
+        terminal, reader, reviews if is_stored else None, requests, roster
+    )
     results = [(stored, review_status(stored, roster)) for stored in requests]
     is_ready = all(result.is_ready for _, result in results)
     code = ExitCode.DONE if is_ready else ExitCode.TOO_FEW
@@ -179,6 +192,29 @@ def status(
             terminal.show(f"  {safe_text(row.voter.username)} {row.state.words()}{why}")
         terminal.show(str(result.words()))
     return code
+
+
+def _with_rejections(
+    terminal: Terminal,
+    reader: FinalReader,
+    reviews: ReviewRequests | None,
+    requests: tuple[StoredRequest, ...],
+    roster: Roster,
+) -> tuple[StoredRequest, ...]:
+    """Read the same places as an execution, and return the requests with their rejections.
+
+    Without ``reviews``, the requests are from another computer, and nothing is stored.
+    """
+    sheets = [stored.sheet for stored in requests]
+    if reviews:
+        unreadable = reader.record(reviews.rejections, roster, sheets)
+        requests = tuple(reviews.with_standing_rejections(it, roster) for it in requests)
+    else:
+        files, unreadable = reader.find([stored.operation_id for stored in requests], sheets)
+        requests = with_replies(requests, (("", file.data) for file in files), roster).requests
+    for file_path in unreadable:
+        terminal.remark(f"WARNING: {unreadable_words(file_path)}")
+    return requests
 
 
 def withdraw(

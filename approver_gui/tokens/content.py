@@ -71,6 +71,17 @@ class RejectionScope:
             is_same_key = self.fingerprint == other.fingerprint
         return is_same_key and not self.digests.isdisjoint(other.digests)
 
+    def facts(self) -> dict[str, tuple[str, ...]]:
+        """Return the journal facts that record the scope in addition to the content digest."""
+        return (
+            {"scope": (self.key, self.fingerprint, *sorted(self.digests))} if self.key else {}
+        )
+
+    @classmethod
+    def from_facts(cls, content: str, scope: tuple[str, ...]) -> "RejectionScope":
+        key, fingerprint = (*scope, "", "")[:2]
+        return cls(content, key, fingerprint, frozenset(scope[2:]))
+
     def joined(self, other: "RejectionScope") -> "RejectionScope":
         """Return the scope extended by that of another token or request for its content."""
         key, fingerprint = self.key or other.key, self.fingerprint or other.fingerprint

@@ -161,6 +161,7 @@ def test_stop_verdict_is_shown_but_an_approved_transaction_is_still_signed(termi
     ended = terminal.sign(meanwhile=[terminal.approve()])
     assert ended.code == DONE
     assert re.search(r"X11 +stop", ended.err, re.IGNORECASE)
+    assert "WARNING: The transaction has a stop" in ended.err
     assert terminal.out.read_text().startswith("0x02")
     assert names_in(terminal.out.parent) == ["signed", "signed.receipt.json"]
 
@@ -414,3 +415,11 @@ def test_approvers_review_a_transaction_once_and_then_confirm_its_reissued_token
     receipt = output["transaction"]["parts"][1]["receipt"]
     options = ("--roster", terminal.roster, "--need", 2, "--payload", terminal.file, "--json")
     assert console.run("receipt", "verify", receipt, *options).json["verdict"] == "good"
+
+
+def test_new_tokens_replace_the_void_ones_in_the_same_folder(terminal):
+    terminal.sign("--wait", 1)
+    terminal.token = terminal.token.with_name("second.json")
+    terminal.sign("--wait", 1)
+    names = [path.name for path in terminal.token.parent.glob("*.json")]
+    assert (len(names), {name.partition(".")[0] for name in names}) == (6, {"second"})

@@ -21,6 +21,7 @@ from approver_gui.keys.roster import dump as dump_roster
 from approver_gui.keys.signatures import verifies
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
+from approver_gui.tokens.codec import parse
 from approver_gui.tokens.request_file import parse_request
 from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.test_review_requests import rejection_of, reply
@@ -31,6 +32,7 @@ from tests.headless.test_execute_admin import FIRST, AdminTerminal, root_pem
 from tests.headless.test_execute_command import Counter
 from tests.hsm.approvers import approved, key_of
 from tests.payloads.real_life import SUPPLIERS, payments
+from tests.ui.coordinator.test_objections import rejected
 
 
 def create(terminal: Counter, *options: object, who: str = "user1") -> Path:
@@ -362,3 +364,46 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     assert coordinator.run("request", "withdraw", request).code == DONE
     refusal = coordinator.run(*status)
     assert (refusal.code, "was withdrawn" in refusal.err) == (REFUSED, True)
+
+
+@pytest.mark.parametrize("is_stored", [True, False])
+def test_status_reads_the_operation_folder_in_the_watched_drive(tmp_path, is_stored):
+    terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
+    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
+    created = run_in_session(
+        terminal, coordinator, request_command.create, ("request", "create"), *options
+    ).json["requests"][0]
+    folder = tmp_path / "drive" / f"key-management-unshare-{created['sha256'][:8]}"
+    folder.mkdir(parents=True)
+    (copy := folder / "r.request.json").write_bytes(Path(created["file"]).read_bytes())
+    save_replies(copy, "user2")
+    save_replies(copy, "user3", make=rejection_of)
+    (folder / "r.user1.rejected.json.nextcloud").write_bytes(b" ")
+    console = coordinator if is_stored else Console(tmp_path / "elsewhere")
+    options = ("--watch", folder.parent, "--roster", terminal.roster)
+    ended = console.run("request", "status", created["file"], *options)
+    assert "user2 accepted the request" in ended.out
+    assert "user3 rejected the request: wrong account" in ended.out
+    assert "user1.rejected.json.nextcloud may be a rejection" in ended.err
+
+
+def test_execute_reports_a_rejection_in_the_folder_of_an_earlier_token(tmp_path):
+    terminal = Counter(tmp_path)
+    for name in ("first", "second"):
+        (tmp_path / name).mkdir()
+        terminal.token = tmp_path / name / "token.json"
+        terminal.sign("--wait", 1)
+    first = parse((tmp_path / "first" / "token.json").read_bytes())
+    (tmp_path / "first" / "no.txt").write_bytes(rejected(first, "user1")[1])
+    terminal.token = tmp_path / "token.json"
+    ended = terminal.sign(meanwhile=[terminal.hand_in("user2", "user3")])
+    assert (ended.code, "*** REJECTED *** user1" in ended.err) == (DONE, True)
+
+
+def test_execute_names_an_absent_folder_and_continues(tmp_path):
+    terminal = Counter(tmp_path)
+    request = request_signature(terminal).rename(tmp_path / "r.request.json")
+    terminal.stick = terminal.stick.rename(tmp_path / "other")
+    options = ("--request", request, "--out", terminal.out)
+    ended = terminal.run(*options, meanwhile=[terminal.hand_in("user2", "user3")])
+    assert (ended.code, "WARNING: stick, to which this operation" in ended.err) == (DONE, True)

@@ -9,7 +9,8 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, Collecting, Executed
 from approver_gui.flows.ceremony.operation_folders import FoundFolders
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.flows.ceremony.request_groups import RequestGroup
-from approver_gui.text import Sentence, say
+from approver_gui.flows.exchange.places import Destination
+from approver_gui.text import Sentence, local_time, say
 
 FolderGroup = Sequence[Ceremony]  # the ceremonies that share a folder
 DueCopy = tuple[str, bool]  # an automatic copy: the ceremony ID, and whether it is the receipt
@@ -25,6 +26,7 @@ class HandOverState:
     needs_receipt: bool = False  # whether a receipt is not in the operation's folder yet
     receipt_drive: str = ""  # the name of the drive or folder that has the receipts
     has_several_receipts: bool = False
+    absent: str = ""  # the name of a destination that needs the receipt and can be dismissed
 
 
 def folder_groups(state: CeremonyPageState) -> Iterator[tuple[str, FolderGroup]]:
@@ -54,6 +56,18 @@ def _folders(group: FolderGroup, found: FoundFolders) -> tuple[Path, ...]:
     return tuple(dict.fromkeys(f for c in group for f in found.present.get(c.operation_id, ())))
 
 
+def without_receipt(group: FolderGroup, found: FoundFolders) -> list[Destination]:
+    """Return the absent destinations in which one of a group's receipts is due."""
+    absent = found.places.absent(_needing_receipt(group, found))
+    return [*{destination.id: destination for destination in absent}.values()]
+
+
+def _needing_receipt(group: FolderGroup, found: FoundFolders) -> Iterator[Destination]:
+    for ceremony in with_receipts(group):
+        destinations = found.destinations.get(ceremony.operation_id, ())
+        yield from (it for it in destinations if it.needs_receipt(ceremony.id))
+
+
 class DriveCopies:
     """The copies made since start-up. ``name_of`` returns the displayed name of a drive."""
 
@@ -62,18 +76,21 @@ class DriveCopies:
         self.sent: dict[str, Path] = {}  # folders by ceremony ID or request group ID
         self.receipts: dict[str, Path] = {}  # folders by ceremony ID
         self.shown: set[str] = set()  # the ceremonies whose receipts were shown as QR codes
-        self.tried: set[DueCopy] = set()  # Each is tried once whenever its folder appears.
+        # The copies by folder and destination ID. Each is tried once whenever these appear.
+        self.tried: set[tuple[Path, str, DueCopy]] = set()
 
     def _unsaved(self, group: FolderGroup) -> list[Ceremony]:
         return [c for c in with_receipts(group) if c.id not in self.receipts]
 
-    def open_operations(self, state: CeremonyPageState) -> tuple[set[str], set[str]]:
+    def open_operations(
+        self, state: CeremonyPageState, found: FoundFolders | None = None
+    ) -> tuple[set[str], set[str]]:
         """Return the IDs of the live operations, and of those that still need a receipt."""
         live, unsaved = set[str](), set[str]()
         for _target_id, group in folder_groups(state):
             if any(ceremony.is_live for ceremony in group):
                 live |= {ceremony.operation_id for ceremony in group}
-            elif self._unsaved(group):
+            elif self._unsaved(group) or (found and any(_needing_receipt(group, found))):
                 unsaved |= {ceremony.operation_id for ceremony in group}
         return live, unsaved
 
@@ -89,19 +106,21 @@ class DriveCopies:
         """Yield each folder with its group and due copies, which then count as tried."""
         if not (found.present or self.tried):
             return
+        ids = found.places.ids
+        present = {(f, ids.get(f, "")) for folders in found.present.values() for f in folders}
+        self.tried = {copy for copy in self.tried if copy[:2] in present}
         for target_id, group in folder_groups(state):
-            if not (folders := _folders(group, found)):
-                self.tried -= {(c.id, kind) for c in group for kind in (False, True)}
-            if not folders or target_id in state.stepping:
-                continue
-            # A batch's file that has never been copied needs its payload, and so a click.
-            live = [c for c in group if c.is_live and c.id not in self.sent]
-            is_known = all(c.operation_id in found.last for c in live)
-            tokens = {(ceremony.id, False) for ceremony in live if is_known}
-            receipts = {(ceremony.id, True) for ceremony in self._unsaved(group)}
-            if due := (tokens | receipts) - self.tried:
-                self.tried |= due
-                yield from ((folder, target_id, group, due) for folder in folders)
+            for folder in _folders(group, found) if target_id not in state.stepping else ():
+                copies = {
+                    (folder, ids.get(folder, ""), it) for it in _due(group, folder, found)
+                }
+                if due := copies - self.tried:
+                    self.tried |= due
+                    yield folder, target_id, group, {copy[2] for copy in due}
+
+    def retry(self, folder: Path) -> None:
+        """Make a folder's copies due again, because it was removed before they were written."""
+        self.tried = {copy for copy in self.tried if copy[0] != folder}
 
     def describe(
         self, state: CeremonyPageState, found: FoundFolders, requests: RequestGroup | None
@@ -111,31 +130,60 @@ class DriveCopies:
         waiting = [c.id for c in group if isinstance(c.stage, Collecting)]
         if requests and requests.ready < requests.needed:
             waiting = [target_id]
-        if waiting and all(key in self.sent for key in waiting):
-            tokens = 0 if requests else len(waiting)
-            return HandOverState(message=self.sent_message(self.sent[waiting[0]], tokens))
-        last = next(filter(None, (found.last.get(c.operation_id) for c in group)), None)
-        absent = self._name_of(last.parent) if last and not _folders(group, found) else ""
-        if waiting and absent:
-            message = say("Connect {drive} to copy the token.")
-            if len(waiting) > 1:
-                message = say("Connect {drive} to copy the tokens.")
-            return HandOverState(message=message.put(drive=absent), is_due=True)
+        tokens = 0 if requests else len(waiting)
+        is_sent = waiting and all(key in self.sent for key in waiting)
+        message = self.sent_message(self.sent[waiting[0]], tokens) if is_sent else None
+        absent = [
+            destination
+            for ceremony in group
+            if ceremony.id in waiting
+            for destination in found.places.absent(
+                found.destinations.get(ceremony.operation_id, ())
+            )
+            if destination.is_operation_folder and ceremony.id not in destination.tokens
+        ]
+        if absent:
+            connect = say("Connect {drive} to copy the token.")
+            if tokens > 1:
+                connect = say("Connect {drive} to copy the tokens.")
+            connect = connect.put(drive=self._name(absent[-1], found))
+            both = _JOINED.put(first=message, second=connect) if message else connect
+            return HandOverState(message=both, is_due=True)
+        return HandOverState(message=message) if message else self._receipt_state(group, found)
+
+    def _receipt_state(self, group: FolderGroup, found: FoundFolders) -> HandOverState:
         if not (executed := with_receipts(group)):
             return HandOverState()
-        if unsaved := self._unsaved(group):
+        absent, unsaved = without_receipt(group, found), self._unsaved(group)
+        name = self._name(absent[-1], found) if absent else ""
+        if unsaved:
             # An operation that has a folder still needs its receipt there.
-            is_shown = not last and all(ceremony.id in self.shown for ceremony in unsaved)
-            message = _UNSAVED[bool(absent), len(unsaved) > 1].put(drive=absent)
+            is_shown = all(ceremony.id in self.shown for ceremony in unsaved)
+            is_shown = is_shown and not any(_needing_receipt(group, found))
+            message = _UNSAVED[bool(absent), len(unsaved) > 1].put(drive=name)
             return HandOverState(
                 message=shown_message(len(unsaved)) if is_shown else message,
                 is_due=not is_shown,
                 needs_receipt=True,
                 has_several_receipts=len(unsaved) > 1,
+                absent=name,
             )
         folder = self.receipts[executed[0].id]
         message = self.receipts_message(folder, len(executed))
-        return HandOverState(message=message, receipt_drive=self._name_of(folder.parent))
+        if absent:
+            connect = say("Connect {drive} too, because its approvers have no receipt yet.")
+            message = _JOINED.put(first=message, second=connect.put(drive=name))
+        drive = self._name_of(folder.parent)
+        return HandOverState(
+            message=message, is_due=bool(absent), receipt_drive=drive, absent=name
+        )
+
+    def _name(self, absent: Destination, found: FoundFolders) -> str:
+        """Return a destination's name, and a time if another drive has its path now."""
+        name = self._name_of(absent.root)
+        if absent.root in found.places.roots:
+            return f"{name} ({local_time(absent.copied_at)})"
+        return name
 
     def receipts_message(self, folder: Path, receipts: int) -> Sentence:
         message = say(
@@ -159,12 +207,27 @@ class DriveCopies:
         return message.put(folder=folder.name, drive=self._name_of(folder.parent))
 
 
+def _due(group: FolderGroup, folder: Path, found: FoundFolders) -> Iterator[DueCopy]:
+    """Yield the tokens and receipts of a group that a present folder has not received."""
+    # A batch's file that has never been copied needs its payload, and so a click.
+    live = [ceremony for ceremony in group if ceremony.is_live]
+    for ceremony in live if all(c.operation_id in found.last for c in live) else ():
+        destination = found.destination(ceremony.operation_id, folder)
+        if destination is None or ceremony.id not in destination.tokens:
+            yield ceremony.id, False
+    for ceremony in with_receipts(group):
+        destination = found.destination(ceremony.operation_id, folder)
+        if destination is None or ceremony.id not in destination.receipts:
+            yield ceremony.id, True
+
+
 def shown_message(receipts: int) -> Sentence:
     if receipts > 1:
         return say("The receipts were shown as QR codes.")
     return say("The receipt was shown as a QR code.")
 
 
+_JOINED = Sentence("{first} {second}")
 _UNSAVED = {  # by whether the operation's drive is absent, and whether there are several
     (False, False): say("The receipt has not been saved for the approvers yet."),
     (False, True): say("The receipts have not been saved for the approvers yet."),

@@ -20,9 +20,9 @@ from approver_gui.flows.ceremony.ceremony import (
     VoidReason,
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.objections import Acknowledgement, acknowledge
 from approver_gui.flows.ceremony.operations import PasswordOperation
-from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.flows.cluster_state import Drill
 
 
@@ -47,7 +47,29 @@ def signable(status: BatchStatus) -> tuple[int, ...]:
 
 def implied_acknowledgement(ceremonies: Sequence[Ceremony]) -> Acknowledgement:
     """Acknowledge the token-only approvals that an executor ignores, and nothing else."""
-    return acknowledge(c for c in ceremonies if c.who.is_executor and not is_vetoed(c))
+    implied = (c for c in ceremonies if c.who.is_executor and not is_vetoed(c))
+    return acknowledge(implied, warnings=())
+
+
+def check_before_executing(
+    flow: CoordinateFlow, ceremonies: Sequence[Ceremony], reader: FinalReader
+) -> FinalFindings:
+    """Run the final check for those of the ceremonies that are ready, and are not drills.
+
+    Raises RefusedError if nothing can be executed yet.
+    """
+    flow.tick()
+    current = (flow.require_login().ceremony(ceremony.id) for ceremony in ceremonies)
+    ready = [
+        ceremony
+        for ceremony in current
+        if isinstance(ceremony.stage, ReadyToExecute)
+        and not isinstance(ceremony.operation, Drill)
+    ]
+    findings = reader.check(flow, ready) if ready else FinalFindings()
+    if error := findings.obstacle():
+        raise error
+    return findings
 
 
 def needing_confirmation(ceremonies: Sequence[Ceremony]) -> list[Ceremony]:
@@ -71,8 +93,7 @@ def execute_ceremony(
     """Read the latest replies and execute a ceremony, or finish it if it is a drill."""
     if isinstance(ceremony.operation, Drill):
         return flow.finish_drill(ceremony.id)
-    reader.read(flow)
-    return flow.execute(ceremony.id, acknowledged=acknowledged)
+    return flow.execute(ceremony.id, acknowledged=acknowledged, reader=reader)
 
 
 def may_repeat(execution: Deed) -> bool:
@@ -99,7 +120,7 @@ def request_again(flow: CoordinateFlow, ceremony: Ceremony) -> object:
 class BatchRun:
     """The remaining steps of a batch. Each step signs one file or requests one token."""
 
-    reader: FinalReader  # checks the watched folder before each signature
+    reader: FinalReader  # runs the final check before each signature
     ready: Sequence[int] | None = None  # the files to sign; None requests the missing tokens
     acknowledged: Acknowledgement | None = None
 
@@ -113,8 +134,8 @@ class BatchRun:
     def take_step(self, flow: CoordinateFlow, batch: Batch) -> BatchStep:
         if not self.ready:
             return request_next_token(flow, batch)
-        self.reader.read(flow)
-        return execute_one(flow, batch, self.ready[0], acknowledged=self.acknowledged)
+        at, reader = self.ready[0], self.reader
+        return execute_one(flow, batch, at, acknowledged=self.acknowledged, reader=reader)
 
     def after_step(self) -> "BatchRun":
         return self if self.ready is None else replace(self, ready=self.ready[1:])

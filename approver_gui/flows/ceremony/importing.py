@@ -6,11 +6,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
+from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.approving.token_queue import with_batch_folders
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.event_log import (
@@ -25,6 +25,7 @@ from approver_gui.flows.ceremony.returned_files import AddedReply, ReturnedFile,
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
 from approver_gui.flows.ceremony.sheets import answer_files, answered
 from approver_gui.flows.code_exchange import CodeContent, is_image_file
+from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
@@ -127,13 +128,18 @@ def add_late_rejections(flow: CoordinateFlow, files: Sequence[Path | File]) -> l
 def candidate_files(folder: Path) -> Iterator[Path]:
     """Yield the files in a folder that could contain a token.
 
-    Subfolders are ignored, except those to which a batch's tokens were copied.
+    Subfolders are ignored, except the folders of operations.
     """
-    with suppress(OSError):  # the drive may have been removed
-        places = with_batch_folders((folder,))
-        for path in [path for place in places for path in sorted(place.iterdir())][:MAX_FILES]:
-            is_hidden = path.name.startswith(".")
-            if not is_hidden and path.is_file() and path.stat().st_size <= MAX_FILE_BYTES:
+    inner = (path for path, _time in list_folder(folder).operation_folders())
+    places = (place for path in inner for place in (path, path / path.name))
+    paths = (
+        p
+        for place in (folder, *places)
+        for p in list_folder(place, MAX_FILES).paths(with_links=True)
+    )
+    for path in islice(paths, MAX_FILES):
+        with suppress(OSError):  # the drive may have been removed
+            if path.stat().st_size <= MAX_FILE_BYTES:
                 yield path
 
 

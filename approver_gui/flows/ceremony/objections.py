@@ -24,10 +24,16 @@ class Acknowledgement:
     token_only: frozenset[tuple[str, str]] = frozenset()  # ceremony ID and user name
     reason: str = ""
     is_unattended: bool = False  # scripts may omit the reason, unless the policy requires it
+    # the final check's warnings that were shown; None if they need no confirmation
+    warnings: frozenset[str] | None = None
 
 
 def acknowledge(
-    ceremonies: Iterable[Ceremony], reason: str = "", *, is_unattended: bool = False
+    ceremonies: Iterable[Ceremony],
+    reason: str = "",
+    *,
+    is_unattended: bool = False,
+    warnings: Iterable[Sentence] | None = None,
 ) -> Acknowledgement:
     """Acknowledge the current objections to these ceremonies.
 
@@ -39,6 +45,7 @@ def acknowledge(
         frozenset((ceremony.id, name) for ceremony in shown for name in ceremony.token_only),
         " ".join(reason.split())[:MAX_REASON_CHARACTERS],
         is_unattended,
+        None if warnings is None else frozenset(map(str, warnings)),
     )
 
 

@@ -3,15 +3,15 @@
 
 A *root* is the drive or folder that the coordinator chose. An operation keeps the folder name
 under which it was first copied, on every root. No file is overwritten, an identical file is
-reused, and links are not followed.
+reused, and links are not followed. A new token replaces the operation's void ones.
 """
 
 import errno
 import os
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
-from itertools import islice
+from dataclasses import dataclass, field
+from hashlib import sha256
 from pathlib import Path, PurePosixPath
 
 from approver_gui.errors import TokenFileError
@@ -25,10 +25,10 @@ from approver_gui.flows.ceremony.sheets import (
     HandedOutToken,
     attached_files,
     place_for,
+    remove_void_tokens,
     write_token_files,
 )
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.exchange.listing import MAX_NAMES
 from approver_gui.flows.exchange.operation_names import (
     drive_folder,
     folder_id,
@@ -36,7 +36,16 @@ from approver_gui.flows.exchange.operation_names import (
     receipt_name,
     token_name,
 )
-from approver_gui.flows.files import ROOTS, write_and_record, writing
+from approver_gui.flows.exchange.places import (
+    Destination,
+    ReplyPlaces,
+    destination_facts,
+    folders_named,
+    is_available,
+    mark_destination,
+    reply_places,
+)
+from approver_gui.flows.files import write_file, writing
 from approver_gui.flows.receipt_file import dump, parse
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import service_of
@@ -73,6 +82,7 @@ def send_tokens(
 ) -> tuple[HandedOutToken, ...]:
     """Write the live tokens of a ceremony, batch or transaction to one folder."""
     folder = _folder_for(ceremonies, root, journal)
+    remove_void_tokens(ceremonies, folder, journal)
     return tuple(
         write_token_files(
             ceremony.original,
@@ -109,15 +119,29 @@ def write_receipts(
         data, name = receipt.data, receipt_name(receipt.operation_id, receipt.part)
         path, exists = place_for(folder, name, data, ENDING)
         if not exists:
-            write_and_record(path, data, journal, Act.RECEIPT_SAVED, ceremony=receipt.ceremony)
+            write_file(path, data)
+        journal.record(
+            Act.RECEIPT_SAVED,
+            ceremony=receipt.ceremony,
+            file=str(path),
+            sha256=sha256(data).hexdigest(),
+            **destination_facts(folder),
+        )
         written.append((path, data))
     return written
+
+
+def dismiss_destination(destination: Destination, ids: Iterable[str], journal: Journal) -> None:
+    """Record that a destination does not need the receipts of these operations."""
+    for op_id in ids:
+        facts = {"destination": destination.id, "folder": str(destination.folders[-1])}
+        journal.record(Act.DESTINATION_DISMISSED, operation_id=op_id, **facts)
 
 
 def waiting_receipts(
     store: SignatureStore, journal: Journal
 ) -> dict[str, list[WaitingReceipt]]:
-    """Return the stored receipts that their operation's folder still lacks, by operation ID.
+    """Return the stored receipts that are still due in a destination, by operation ID.
 
     An incomplete transaction has no receipts. Raises JournalError.
     """
@@ -165,27 +189,20 @@ def _make_folder(
     earlier = next(filter(None, map(index_of(journal).folder_of, ids)), None)
     name = earlier.name if earlier else folder_name(service, subject, ids[0])
     root = drive_folder(root)
-    folder = next(_folders_in(root, {folder_id(name)}), root / name)
+    folder = next(iter(folders_named(root, {folder_id(name)})), root / name)
     with writing(folder):
         if not is_available(root):
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT))
         if folder.is_symlink():
             raise FileExistsError(errno.EEXIST, os.strerror(errno.EEXIST))
+        is_new = not folder.exists()
         make_folder_like_parent(folder)
+    if is_new:
+        mark_destination(folder)
     return folder
 
 
 # --- Finding ---
-
-
-def is_available(root: Path, mount_roots: Collection[Path] = ROOTS) -> bool:
-    """Return whether a folder exists and is not the empty mount point of a removed drive."""
-    try:
-        with os.scandir(root) as entries:
-            is_empty = next(entries, None) is None
-    except (OSError, ValueError):
-        return False
-    return not (is_empty and root.parent in mount_roots and not os.path.ismount(root))
 
 
 @dataclass(frozen=True, slots=True)
@@ -195,38 +212,33 @@ class FoundFolders:
     root: Path | None  # the chosen root or its new path; None if it is not available
     present: Mapping[str, tuple[Path, ...]]  # by operation ID; only IDs that have a folder
     last: Mapping[str, Path]  # the folder that each operation was last copied to
+    destinations: Mapping[str, tuple[Destination, ...]] = field(default_factory=dict)
+    places: ReplyPlaces = field(default_factory=ReplyPlaces)  # also for related operations
+
+    def destination(self, op_id: str, folder: Path) -> Destination | None:
+        """Return the destination that a present folder is, or None if it is a new one."""
+        key = self.places.ids.get(folder, "")
+        return next((d for d in self.destinations.get(op_id, ()) if d.id == key), None)
 
 
 def find_folders(
-    root: Path, drives: Sequence[Path], ids: Collection[str], journal: Journal
+    root: Path | None, drives: Sequence[Path], ids: Collection[str], journal: Journal
 ) -> FoundFolders:
-    """Find the folders of operations in a root and on the connected drives.
+    """Find the folders of operations in a root, their destinations and the connected drives.
 
-    A drive may return under another mount point or letter, so every ending of the root's path
-    is tried on each drive. Raises JournalError.
+    Raises JournalError.
     """
     index = index_of(journal)
+    related = sorted({other for op_id in ids for other in index.related_ids(op_id)})
+    destinations = {op_id: index.destinations(op_id) for op_id in related}
+    places = reply_places(destinations, [root] if root else [], drives)
     last = {op_id: folder for op_id in ids if (folder := index.folder_of(op_id))}
-    labels = {op_id: folder_id(last[op_id].name) if op_id in last else op_id for op_id in ids}
-    starts = range(len(root.parts), 0, -1)
-    moved = (drive.joinpath(*root.parts[start:]) for drive in drives for start in starts)
-    roots = dict.fromkeys((root, *(folder.parent for folder in last.values()), *moved))
-    folders = [f for place in roots for f in _folders_in(place, {*labels.values()})]
     present = {
-        op_id: own
-        for op_id, label in labels.items()
-        if (own := tuple(f for f in folders if folder_id(f.name) == label))
+        op_id: tuple(folder for folder in places.own[op_id] if folder in places.ids)
+        for op_id in ids
+        if op_id in places.own
     }
-    on_drives = (f.parent for f in folders if any(map(f.is_relative_to, drives)))
-    return FoundFolders(root if is_available(root) else next(on_drives, None), present, last)
-
-
-def _folders_in(root: Path, ids: Collection[str]) -> Iterator[Path]:
-    names = []
-    with suppress(OSError, ValueError), os.scandir(root) as entries:
-        names = [
-            entry.name
-            for entry in islice(entries, MAX_NAMES if ids else 0)
-            if folder_id(entry.name) in ids and entry.is_dir(follow_symlinks=False)
-        ]
-    return (root / name for name in sorted(names))
+    if root and root not in places.roots:  # It may be connected under another mount point.
+        folders = (folder for own in present.values() for folder in own)
+        root = next((f.parent for f in folders if any(map(f.is_relative_to, drives))), None)
+    return FoundFolders(root, present, last, destinations, places)

@@ -5,6 +5,8 @@ The key is the operation's content digest, so one record covers all its requests
 Entries from version 0.2.0 have no content digest. They are grouped by their request or, if
 there is none, by their ceremony.
 
+A record also lists the rejections of the other operations in its scope (``RejectionScope``).
+
 Events are ordered by their position in the journal, never by a clock. Approvals contain no
 time, and an approver's offline computer may have the wrong time.
 """
@@ -15,7 +17,9 @@ from pathlib import Path
 from typing import ClassVar
 
 from approver_gui.flows.exchange.operation_names import folder_id, operation_id
+from approver_gui.flows.exchange.places import Destination
 from approver_gui.journal import Act, Entry, Journal
+from approver_gui.tokens.content import RejectionScope
 
 ID_DIGITS = 12
 """The length of a ceremony ID, which is a prefix of the seal of the ceremony's first entry."""
@@ -53,6 +57,7 @@ class RecordedToken:
     operation_id: str = ""
     number: int = 1  # among the operation's tokens; the parts of a transaction share it
     needed: int = 0  # the cluster's quorum value when the token was requested; 0 if unknown
+    login: int = 0  # the number of the journal's last login entry when it was issued
 
     @property
     def digest(self) -> str:
@@ -61,6 +66,13 @@ class RecordedToken:
     @property
     def is_executed(self) -> bool:
         return self.ended is not None and self.ended.act == Act.EXECUTION_DONE
+
+    def is_replaced_by(self, later: "RecordedToken") -> bool:
+        """Return whether this token was void when a later one was issued.
+
+        A crash leaves no entry, but the token then belongs to an earlier login.
+        """
+        return self.ended.act == Act.TOKEN_VOID if self.ended else self.login < later.login
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,7 +149,8 @@ class CoordinatorIndex:
         *(Act.OPERATION_FIXED, Act.TOKEN_ISSUED, Act.TOKEN_VOID, Act.FILES_ADDED),
         *(Act.EXECUTION_BEGUN, Act.EXECUTION_DONE, Act.EXECUTION_UNKNOWN),
         *(Act.EXECUTION_UNPROVEN, Act.RECEIPT_SAVED, Act.REJECTION_ADDED),
-        *(Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT),
+        *(Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT, Act.DESTINATION_DISMISSED),
+        Act.LOGGED_IN,
     )
 
     def __init__(self) -> None:
@@ -146,21 +159,80 @@ class CoordinatorIndex:
         self._requests: dict[str, str] = {}  # request digests by ceremony ID
         self._parts: dict[str, int] = {}  # positions in a transaction, by ceremony ID
         self._needed: dict[str, int] = {}  # quorum values, by ceremony ID
-        self._folders: dict[str, Path] = {}  # by operation ID
-        self._undelivered: dict[str, RecordedToken] = {}  # by ceremony ID
+        self._destinations: dict[str, dict[str, Destination]] = {}  # by operation ID and ID
+        self._executed: dict[str, RecordedToken] = {}  # by ceremony ID
+        self._scopes: dict[str, RejectionScope] = {}  # by content digest
+        self._signing: dict[str, tuple[str, ...]] = {}  # content digests by signed digest
+        self._contents: dict[str, str] = {}  # content digests by operation ID
+        self._rejected: set[str] = set()  # the content digests that have rejections
+        self._login = 0
 
     @property
     def undelivered(self) -> tuple[RecordedToken, ...]:
-        """The executed tokens whose operation has a folder, but no receipt saved in one."""
-        return tuple(t for t in self._undelivered.values() if t.operation_id in self._folders)
+        """The executed tokens whose receipt is still due in one of their destinations."""
+        return tuple(
+            token
+            for token in tuple(self._executed.values())
+            if any(
+                d.needs_receipt(token.ceremony) for d in self.destinations(token.operation_id)
+            )
+        )
 
     @property
     def records(self) -> tuple[CoordinatorRecord, ...]:
-        return tuple(self._records.values())
+        return tuple(map(self.record, tuple(self._records)))
+
+    @property
+    def unscoped_rejections(self) -> tuple[RecordedRejection, ...]:
+        """The rejections that still apply, but only to their content digest."""
+        contents = sorted(self._rejected - self._scopes.keys())
+        return tuple(it for content in contents for it in self._own(content).standing())
 
     def record(self, content: str) -> CoordinatorRecord:
         """Return the record for a content digest. It is empty if the content is new."""
+        return self.record_for(RejectionScope(content))
+
+    def record_for(self, scope: RejectionScope) -> CoordinatorRecord:
+        """Return the record for a scope's content, which need not be in the journal yet."""
+        record, related = self._own(scope.content), self._related(scope)
+        if self._rejected.isdisjoint(related[1:]):
+            return record
+        rejections = [it for content in related for it in self._own(content).rejections]
+        rejections.sort(key=lambda rejection: rejection.added.number)
+        return replace(record, rejections=tuple(rejections))
+
+    def scope_of(self, scope: RejectionScope) -> RejectionScope:
+        """Return a scope with the digests of all requests and tokens for its content."""
+        known = self._scopes.get(scope.content)
+        return scope.joined(known) if known else scope
+
+    def new_scope_facts(self, scope: RejectionScope) -> dict[str, tuple[str, ...]]:
+        """Return the journal facts for a scope, or none if it has been recorded already."""
+        return {} if self._scopes.get(scope.content) == self.scope_of(scope) else scope.facts()
+
+    def ids_in(self, scope: RejectionScope) -> set[str]:
+        """Return the IDs of the operations whose rejections would apply in a scope."""
+        records = [*map(self._own, self._related(scope))]
+        ids = {operation_id(request.digest) for it in records for request in it.requests}
+        return ids | {token.operation_id for it in records for token in it.tokens}
+
+    def related_ids(self, op_id: str) -> set[str]:
+        """Return an operation's ID, and those of the other operations in its scope."""
+        return {op_id} | self.ids_in(RejectionScope(self._contents.get(op_id, "")))
+
+    def destinations(self, op_id: str) -> tuple[Destination, ...]:
+        """Return an operation's destinations. The one that it was last copied to is last."""
+        return tuple(self._destinations.get(op_id, {}).values())
+
+    def _own(self, content: str) -> CoordinatorRecord:
         return self._records.get(content) or CoordinatorRecord(content)
+
+    def _related(self, scope: RejectionScope) -> list[str]:
+        """Return a scope's content digest, followed by the others that overlap the scope."""
+        scope = self.scope_of(scope)
+        others = {it for digest in scope.digests for it in self._signing.get(digest, ())}
+        others.discard(scope.content)
+        return [scope.content, *sorted(it for it in others if scope.overlaps(self._scopes[it]))]
 
     def record_of(self, name: str) -> CoordinatorRecord:
         """Return the record for a ceremony ID or for the digest of a request or token."""
@@ -168,35 +240,34 @@ class CoordinatorIndex:
 
     def operation_id_of(self, ceremony_id: str) -> str:
         """Return the ID of a ceremony's operation, or "" if no token was issued."""
-        token = self.record_of(ceremony_id).token(ceremony_id)
+        token = self._own_of(ceremony_id).token(ceremony_id)
         if token is None:
             return operation_id(self._requests.get(ceremony_id, ""))
         return token.operation_id
 
     def folder_of(self, op_id: str) -> Path | None:
         """Return the folder that an operation was last copied to, or None if it has none."""
-        return self._folders.get(op_id)
+        folders = [d.folders[-1] for d in self.destinations(op_id) if d.is_operation_folder]
+        return folders[-1] if folders else None
 
     def add(self, entry: Entry) -> None:
         request = entry.text("review_request")
-        if entry.act == Act.REVIEW_REQUESTED:
-            self._keys[request] = entry.text("content") or request
-            record = self.record_of(request)
+        if facts := entry.texts("scope"):
+            self._add_scope(RejectionScope.from_facts(entry.text("content"), facts))
+        if entry.act == Act.LOGGED_IN:
+            self._login = entry.number
+        elif entry.act == Act.REVIEW_REQUESTED:
+            self._keys[request] = key = entry.text("content") or request
+            self._contents[operation_id(request)], record = key, self._own(key)
             self._put(
                 replace(record, requests=(*record.requests, RecordedRequest(request, entry)))
             )
         elif entry.act == Act.OPERATION_FIXED:
-            if request:
-                self._requests[entry.seal[:ID_DIGITS]] = request
-            if needed := entry.amount("needed"):
-                self._needed[entry.seal[:ID_DIGITS]] = needed
-            if part := entry.amount("part"):
-                self._parts[entry.seal[:ID_DIGITS]] = part
+            self._add_operation(entry.seal[:ID_DIGITS], entry)
         elif entry.act in (Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT):
-            op_id = operation_id(request) or self.operation_id_of(entry.text("ceremony"))
-            folder = Path(entry.text("file")).parent
-            if op_id and folder_id(folder.name):
-                self._folders[op_id] = folder
+            self._add_copy(entry)
+        elif entry.act == Act.DESTINATION_DISMISSED:
+            self._dismiss(entry.text("operation_id"), entry.text("destination"))
         elif entry.act == Act.TOKEN_ISSUED:
             self._add_token(entry)
         elif entry.act == Act.REJECTION_ADDED:
@@ -209,19 +280,66 @@ class CoordinatorIndex:
     def _put(self, record: CoordinatorRecord) -> None:
         self._records[record.key] = record
 
+    def _add_scope(self, scope: RejectionScope) -> None:
+        self._scopes[scope.content] = self.scope_of(scope)
+        for digest in scope.digests:
+            if scope.content not in (known := self._signing.get(digest, ())):
+                self._signing[digest] = (*known, scope.content)
+
+    def _add_operation(self, ceremony_id: str, entry: Entry) -> None:
+        if request := entry.text("review_request"):
+            self._requests[ceremony_id] = request
+        if needed := entry.amount("needed"):
+            self._needed[ceremony_id] = needed
+        if part := entry.amount("part"):
+            self._parts[ceremony_id] = part
+
+    def _dismiss(self, op_id: str, key: str) -> None:
+        if destination := self._destinations.get(op_id, {}).get(key):
+            self._destinations[op_id][key] = replace(destination, is_dismissed=True)
+
+    def _add_copy(self, entry: Entry) -> None:
+        """Note that a request, token or receipt was written to a folder."""
+        ceremony_id, folder = entry.text("ceremony"), Path(entry.text("file")).parent
+        op_id = operation_id(entry.text("review_request")) or self.operation_id_of(ceremony_id)
+        is_receipt, is_flat = entry.act == Act.RECEIPT_SAVED, not folder_id(folder.name)
+        if not op_id or (is_receipt and is_flat):
+            return
+        key = str(folder) if is_flat else entry.text("destination")
+        known = dict(self._destinations.get(op_id, {}))
+        old = known.pop(key, None) or Destination(key, (), entry.at)
+        if is_flat and entry.facts.get("was_there") and not old.folders:  # a new mount point
+            flat = (d for d in known.values() if not d.is_operation_folder)
+            moved = [d for d in flat if ceremony_id in d.tokens]
+            old = replace(known.pop(moved[-1].id), id=key) if moved else old
+        new = replace(old, folders=(*(it for it in old.folders if it != folder), folder))
+        if is_receipt:
+            new = replace(new, receipts=old.receipts | {ceremony_id})
+        else:
+            tokens = old.tokens | {ceremony_id} - {""}
+            new = replace(new, copied_at=entry.at, tokens=tokens, is_dismissed=False)
+        self._destinations[op_id] = {**known, key: new}
+
+    def _own_of(self, name: str) -> CoordinatorRecord:
+        return self._own(self._keys.get(name, ""))
+
     def _add_token(self, entry: Entry) -> None:
         ceremony_id = entry.text("ceremony")
         token = RecordedToken(ceremony_id, self._requests.pop(ceremony_id, ""), entry)
         key = entry.text("content") or token.request or ceremony_id
         self._keys[ceremony_id] = self._keys[token.digest] = key
-        record, part = self.record(key), self._parts.pop(ceremony_id, 0)
+        record, part = self._own(key), self._parts.pop(ceremony_id, 0)
         op_id, number = record.label_for(token.request, token.digest, part)
         needed = self._needed.pop(ceremony_id, 0)
-        token = replace(token, operation_id=op_id, number=number, needed=needed)
+        token = replace(
+            token, operation_id=op_id, number=number, needed=needed, login=self._login
+        )
+        self._contents[op_id] = key
         self._put(replace(record, tokens=(*record.tokens, token)))
 
     def _add_rejection(self, entry: Entry) -> None:
-        record, rejection = self.record(entry.text("content")), RecordedRejection(entry)
+        record, rejection = self._own(entry.text("content")), RecordedRejection(entry)
+        self._rejected.add(record.key)
         if all(known.id != rejection.id for known in record.rejections):
             self._put(replace(record, rejections=(*record.rejections, rejection)))
 
@@ -231,24 +349,24 @@ class CoordinatorIndex:
                 return replace(request, withdrawn=entry)
             return replace(request, replies=(*request.replies, entry))
 
-        record = self.record_of(digest)
+        record = self._own_of(digest)
         if record.requests:
             requests = (changed(r) if r.digest == digest else r for r in record.requests)
             self._put(replace(record, requests=tuple(requests)))
 
     def _move_token(self, ceremony_id: str, content: str) -> None:
         """File a token under its content, which an executor learns only from the sheet."""
-        old = self.record_of(ceremony_id)
+        old = self._own_of(ceremony_id)
         if (token := old.token(ceremony_id)) and old.key != content:
             self._put(replace(old, tokens=tuple(t for t in old.tokens if t is not token)))
             self._keys[ceremony_id] = self._keys[token.digest] = content
-            record = self.record(content)
+            record = self._own(content)
             self._put(replace(record, tokens=(*record.tokens, token)))
 
     def _add_to_token(self, entry: Entry) -> None:
         if entry.act == Act.FILES_ADDED and (content := entry.text("content")):
             self._move_token(entry.text("ceremony"), content)
-        record = self.record_of(entry.text("ceremony"))
+        record = self._own_of(entry.text("ceremony"))
         before = token = record.token(entry.text("ceremony"))
         if token is None:
             return
@@ -256,15 +374,19 @@ class CoordinatorIndex:
             token = replace(token, overridden=entry.texts("overridden"))
         elif entry.act == Act.RECEIPT_SAVED:
             token = replace(token, has_saved_receipt=True)
-            if folder_id(Path(entry.text("file")).parent.name):
-                self._undelivered.pop(token.ceremony, None)
+            self._add_copy(entry)
         elif entry.act != Act.FILES_ADDED:
             token = replace(token, ended=entry)
             if token.is_executed:
-                self._undelivered[token.ceremony] = token
+                self._executed[token.ceremony] = token
         tokens = tuple(token if other is before else other for other in record.tokens)
-        rejections = tuple(_after(rejection, token, entry) for rejection in record.rejections)
-        self._put(replace(record, tokens=tokens, rejections=rejections))
+        self._put(replace(record, tokens=tokens))
+        for content in self._rejected.intersection(self._related(RejectionScope(record.key))):
+            other = self._own(content)
+            rejections = tuple(
+                _after(rejection, token, entry) for rejection in other.rejections
+            )
+            self._put(replace(other, rejections=rejections))
 
 
 def _after(

@@ -17,14 +17,19 @@ from enum import Enum, auto
 
 from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.files import make_private_folder, write_atomically
-from approver_gui.flows.ceremony.record import RecordedRejection, index_of
+from approver_gui.flows.ceremony.record import (
+    CoordinatorIndex,
+    CoordinatorRecord,
+    RecordedRejection,
+    index_of,
+)
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.receipt_file import RejectedFile
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.tokens import codec, operation_file, rejection, request_file
-from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest, SheetSignature
@@ -73,6 +78,11 @@ class RejectionStore:
     def __init__(self, journal: Journal) -> None:
         self._journal, self.folder = journal, journal.path.with_name(FOLDER)
 
+    @property
+    def index(self) -> CoordinatorIndex:
+        """The current records of the journal's operations."""
+        return index_of(self._journal)
+
     def keep(self, file: RejectedFile) -> None:
         """Store a request, or a token and its sheet, in case it is rejected."""
         name, data = file.digest.hex(), operation_file.in_envelope(file.statement.body, ())
@@ -80,12 +90,17 @@ class RejectionStore:
         if file.token:
             self._write(f"{name}.token.json", codec.dump(file.token))
 
-    def add_returned(self, file: RejectionFile, roster: Roster) -> RejectionOutcome:
-        """Verify and record the rejection of any request or token from this computer."""
+    def add_returned(
+        self, file: RejectionFile, roster: Roster, rejected: RejectedFile | None = None
+    ) -> RejectionOutcome:
+        """Verify and record the rejection of any request or token from this computer.
+
+        For another computer's request or token, pass that file as ``rejected``.
+        """
         digest = file.rejection.token.hex()
-        rejected = self._rejected_file(digest)
+        rejected = self._rejected_file(digest) or rejected
         if rejected is None:  # Version 0.2.0 stored only the token's request.
-            tokens = index_of(self._journal).record_of(digest).tokens
+            tokens = self.index.record_of(digest).tokens
             request = next((token.request for token in tokens if token.digest == digest), "")
             rejected = self._rejected_file(request) if request else None
         if rejected is None:
@@ -98,25 +113,35 @@ class RejectionStore:
 
     def add(self, file: RejectionFile, rejected: RejectedFile) -> bool:
         """Record a verified rejection, and return whether it is new."""
-        content, name = content_digest(rejected.statement.sheet), rejection_id(file)
+        scope, name = rejection_scope(rejected.statement.sheet), rejection_id(file)
         if not isinstance(file, _RebuiltRejection):
             self._write(f"{name}.rejected.json", file.data)
-        if any(
-            known.id == name for known in index_of(self._journal).record(content).rejections
-        ):
+        if any(known.id == name for known in self.index.record_for(scope).rejections):
             return False
         self.keep(rejected)
         digest = file.rejection.token
         is_request = isinstance(rejected.statement, ReviewRequest) and digest == rejected.digest
         self._journal.record(
             Act.REJECTION_ADDED,
-            content=content,
+            content=scope.content,
             rejection=name,
             username=file.rejection.username,
             reason=file.rejection.reason,
             **{"review_request" if is_request else "token": digest.hex()},
+            **scope.facts(),
         )
         return True
+
+    def record_for(self, sheet: OperationRequest) -> CoordinatorRecord:
+        """Return an operation's record, with all the rejections in its scope.
+
+        Earlier versions recorded no scope, so it is added from the stored files first.
+        """
+        for old in self.index.unscoped_rejections:
+            rejected = self._rejected_file(old.rejected)
+            if rejected and (facts := rejection_scope(rejected.statement.sheet).facts()):
+                self._journal.record(Act.REJECTION_ADDED, **{**old.added.facts, **facts})
+        return self.index.record_for(rejection_scope(sheet))
 
     def standing(
         self,
@@ -129,7 +154,7 @@ class RejectionStore:
         Those of the ``known`` rejections that are not in the journal are included. This happens
         if version 0.2.0 received them, or if the journal was archived.
         """
-        record = index_of(self._journal).record(content_digest(sheet))
+        record = self.record_for(sheet)
         files = {rejection_id(file): file for file in known}
         standing = [self._file(r, files.get(r.id)) for r in record.standing(ceremony_id)]
         recorded = {entry.id for entry in record.rejections}

@@ -11,7 +11,7 @@ import json
 import os
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from pathlib import Path
@@ -23,6 +23,7 @@ from approver_gui.files import (
     PRIVATE,
     TEMPORARY_PREFIX,
     TEMPORARY_SUFFIX,
+    locked,
     make_private_folder,
     write_atomically,
 )
@@ -196,6 +197,18 @@ class RequestStore:
         with suppress(OSError):  # a leftover copy is private and is never used
             self.payload_path(stored).unlink()
 
+    @contextmanager
+    def executing(self, stored: StoredRequest) -> Iterator[None]:
+        """Keep a closed request's payload during its execution, which may be refused.
+
+        The lock ends with the process, so :meth:`sweep` deletes the payload after a crash.
+        """
+        path = self._path(stored).with_suffix(".executing")
+        with ExitStack() as stack:
+            with writing(path):
+                stack.enter_context(locked(path))
+            yield
+
     def sweep(self, is_needed: Callable[[StoredRequest], bool]) -> None:
         """Delete each payload copy whose request is missing or no longer needs it.
 
@@ -206,7 +219,8 @@ class RequestStore:
             # ``add`` holds this lock until it has written the record.
             with suppress(FileAccessError), changing(path):
                 if not path.exists() or not is_needed(_read(path)):
-                    copy.unlink(missing_ok=True)
+                    with locked(path.with_suffix(".executing"), 0):
+                        copy.unlink(missing_ok=True)
 
     def all_open(self) -> Iterator[StoredRequest]:
         """Yield the readable open requests of every cluster."""

@@ -8,25 +8,19 @@
 
 3. A reply that cannot be read is named. Other files in a folder, such as approvals of earlier
    tokens and the settings of other programs, are only listed as unrelated.
-
-4. Nothing is executed while a watched folder has unread files.
 """
 
-import os
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import chain, islice
-from pathlib import Path
 from typing import NamedTuple
 
-from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
-from approver_gui.flows.approving.token_queue import with_batch_folders
+from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.final_check import is_named_like_rejection
 from approver_gui.flows.ceremony.rejection_store import RejectionOutcome, RejectionStore
 from approver_gui.flows.ceremony.request_replies import (
     ReviewerStatus,
@@ -36,19 +30,15 @@ from approver_gui.flows.ceremony.request_replies import (
 )
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import AddedReplies, NamedFile, ReviewRequests
-from approver_gui.flows.exchange.listing import MAX_NAMES
-from approver_gui.flows.exchange.watched_folder import FileKinds, FolderContent, scan_folder
-from approver_gui.flows.files import read_file
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.approval_count import ApprovalCount
 from approver_gui.tokens.codec import parse, service_digest
-from approver_gui.tokens.file_matching import MAX_NAMED, is_token_like, token_of
+from approver_gui.tokens.file_matching import is_token_like, token_of
 from approver_gui.tokens.operation_file import dump, is_sheet, parse_operation
 from approver_gui.tokens.policy import is_policy
 from approver_gui.tokens.rejection import (
-    MAX_FILE_BYTES,
     RejectionFile,
     is_rejection,
     parse_rejection,
@@ -56,8 +46,6 @@ from approver_gui.tokens.rejection import (
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, is_request
 
 _REPLY_ENDINGS = (REQUEST_ENDING, ".rejected.json")
-_REJECTION_NAME = re.compile(r"\.rejected\b.*\.json$", re.IGNORECASE)
-_MOST_SUBFOLDERS, _NEWEST_FOLDERS = 200, 10
 
 
 class ReturnedFile(NamedTuple):
@@ -160,7 +148,7 @@ class _FileRouter:
             outcome = self._rejections.add_returned(reply, roster)
         ceremony = self._reviewed.get(replied_digest(reply)) if reply else None
         ceremony = ceremony or _ceremony_of(file, self._live, target)
-        if reply is None and _REJECTION_NAME.search(file.name):
+        if reply is None and is_named_like_rejection(file.name):
             delivery.notices.append(FileNotice(file, Verdict.DOUBT, DAMAGED_REPLY))
         elif (
             target is None and (ceremony or not file.is_found) and (why := _parse_problem(file))
@@ -274,123 +262,3 @@ def record_rejections(
             if outcome is RejectionOutcome.UNVERIFIED:
                 unverified.append(name)
     return tuple(unverified)
-
-
-def record_rejections_in(
-    store: RejectionStore, folders: Sequence[Path], roster: Roster
-) -> None:
-    """Record the rejections in these folders and in the operations' folders inside them.
-
-    Only the newest of those are read completely, because a drive may have thousands.
-    """
-    record_named_rejections(store, (), with_batch_folders(folders), roster)
-    newest = (with_batch_folders((folder,))[: 1 + _NEWEST_FOLDERS] for folder in folders)
-    for folder in dict.fromkeys(chain.from_iterable(newest)):
-        scan = scan_folder(FolderContent(folder, wanted=FileKinds.REPLIES), read_all=True)
-        record_rejections(store, ((path.name, data) for path, data in scan.fresh), roster)
-
-
-def record_named_rejections(
-    store: RejectionStore, watched: Iterable[Path], others: Iterable[Path], roster: Roster
-) -> tuple[Path, ...]:
-    """Record the files that are named like a rejection, and return the unreadable ones.
-
-    This finds rejections in places that are not watched: in the direct subfolders of
-    ``watched``, and in ``others``, such as the folder of the request or token.
-    """
-    folders, damaged = dict.fromkeys((*(watched := tuple(watched)), *others)), []
-    for folder in watched:
-        inner = (folder / name for name in _names_in(folder))
-        folders |= dict.fromkeys(islice(filter(os.path.isdir, inner), _MOST_SUBFOLDERS))
-    for folder in folders:
-        for name in filter(_REJECTION_NAME.search, _names_in(folder)):
-            try:
-                file = parse_rejection(read_file(folder / name, MAX_FILE_BYTES))
-            except (FileAccessError, TokenFileError):
-                damaged.append(folder / name)
-            else:
-                store.add_returned(file, roster)
-    return tuple(damaged)
-
-
-def _names_in(folder: Path) -> list[str]:
-    with suppress(OSError):
-        return sorted(name for name in os.listdir(folder) if name[0] != ".")[:MAX_NAMES]  # noqa: PTH208
-    return []
-
-
-def damaged_rejection_error(paths: Sequence[Path]) -> RefusedError:
-    """Return the error for files that are named like a rejection but cannot be read."""
-    return RefusedError(
-        say("A rejection cannot be read"),
-        say("{files} may be a rejection, but the file is damaged.").put(files=str(paths[0])),
-        say("Ask the approver to send it again, and remove the damaged file."),
-    )
-
-
-# --- Reading before signing ---
-
-
-def unread_error(watch: FolderContent, more: Iterable[str] = ()) -> RefusedError | None:
-    """Return an error if a folder still has unread files after a complete scan."""
-    names = (*watch.unread, *more)
-    if watch.is_crowded:
-        message = watch.state.value.put(folder=watch.name, most=MAX_NAMES)
-    elif names:
-        message = say("These files in {folder} have not been read yet: {files}")
-        shown = ", ".join((*names[:MAX_NAMED], *["..."] * (len(names) > MAX_NAMED)))
-        message = message.put(folder=watch.name, files=shown)
-    else:
-        return None
-    return _unread_error(message)
-
-
-def _unread_error(message: Sentence) -> RefusedError:
-    return RefusedError(
-        say("Some files have not been read"),
-        message,
-        say("One of them may be a rejection. Nothing is executed until all have been read."),
-    )
-
-
-class FinalReader:
-    """Reads a watched folder before each execution, without affecting its watcher.
-
-    ``watch`` is the watcher's latest snapshot, or None if no folder is watched.
-    ``is_importing`` is whether other files are still waiting to be added. ``others`` are the
-    snapshots of further watched folders, such as an operation's own.
-    """
-
-    def __init__(
-        self,
-        watch: FolderContent | None,
-        *,
-        is_importing: bool = False,
-        others: Iterable[FolderContent] = (),
-    ) -> None:
-        self._watches = [watch, *others] if watch else []
-        self._is_importing, self._has_read = is_importing, False
-
-    def read(self, flow: CoordinateFlow) -> None:
-        """Record the folder's rejections. Raises RefusedError if a file is still unread."""
-        if self._is_importing:
-            raise _unread_error(say("Files are still being added."))
-        if not self._watches:
-            return
-        store, roster = flow.rejections, flow.require_login().roster
-        folders = [watch.folder for watch in self._watches]
-        if not self._has_read:  # The import of a file may have been cancelled.
-            record_rejections_in(store, folders, roster)
-        unreadable = record_named_rejections(store, folders, (), roster)
-        self._has_read, errors = True, []
-        for at, watch in enumerate(self._watches):
-            self._watches[at], fresh, _is_there = scan_folder(watch, read_all=True)
-            files = [(path.name, data) for path, data in fresh]
-            record_rejections(store, files, roster)
-            damaged = (name for name, data in files if is_damaged_reply(name, data))
-            errors.append(unread_error(self._watches[at], damaged))
-        if error := next(filter(None, errors), None):
-            raise error
-        blocks = roster.policy.rejection_blocks or flow.require_login().who.is_executor
-        if unreadable and blocks:
-            raise damaged_rejection_error(unreadable)

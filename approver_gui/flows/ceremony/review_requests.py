@@ -16,7 +16,7 @@
 
 import secrets
 from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -35,7 +35,6 @@ from approver_gui.flows.ceremony.key_purposes import purpose_facts
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import KeyName, Operation, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, payload_of, read_source
-from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
 from approver_gui.flows.ceremony.request_replies import (
     ReplyState,
@@ -57,6 +56,7 @@ from approver_gui.flows.ceremony.request_store import (
 )
 from approver_gui.flows.ceremony.transactions import (
     SignTransaction,
+    scope_of,
     transaction_of,
     transaction_operations,
 )
@@ -65,6 +65,7 @@ from approver_gui.flows.ceremony.via_executor import require_offered
 from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
 from approver_gui.flows.code_exchange import CodeHandOut, OptionalPayload, pack_with_payloads
 from approver_gui.flows.exchange.operation_names import request_name
+from approver_gui.flows.exchange.places import destination_facts
 from approver_gui.flows.files import names_in, portable_file_name, write_file
 from approver_gui.flows.receipt_file import RejectedFile
 from approver_gui.hsm.types import Hash, Mechanism, MtlsLevel, Role, Service
@@ -132,12 +133,7 @@ class ReviewRequests:
                 self._record_rejections(stored)
 
     def _needs_payload(self, stored: StoredRequest) -> bool:
-        if self._clock() >= stored.sheet.valid_until:
-            return False
-        if stored.state is RequestState.EXECUTED:  # It is reopened if the cluster refuses.
-            token = index_of(self._journal).record_of(stored.ceremony).token(stored.ceremony)
-            return token is not None and token.ended is None
-        return stored.state is RequestState.OPEN
+        return stored.state is RequestState.OPEN and self._clock() < stored.sheet.valid_until
 
     def _record_rejections(self, stored: StoredRequest) -> None:
         rejected = RejectedFile(stored.request)
@@ -151,7 +147,7 @@ class ReviewRequests:
         A rejection is left out if its user accepted this request, and the request was created
         after the rejection arrived. It still applies to the token until that user approves.
         """
-        record = index_of(self._journal).record(content_digest(stored.sheet))
+        record = self.rejections.record_for(stored.sheet)
         digest = stored.request.digest.hex()
         created = next((r.created.number for r in record.requests if r.digest == digest), 0)
         earlier = [entry for entry in record.rejections if entry.added.number < created]
@@ -222,6 +218,7 @@ class ReviewRequests:
                 reason=reason,
                 open_until=utc(stored.sheet.valid_until),
                 **purpose_facts(operation),
+                **scope_of(operation, stored.sheet).facts(),
             )
             source = operation.payload.source if isinstance(operation, SignPayload) else None
             self.rejections.keep(RejectedFile(stored.request))
@@ -253,7 +250,8 @@ class ReviewRequests:
             path, exists = sheets.place_for(folder, proposed, data, REQUEST_ENDING)
             if not exists:
                 write_file(path, data)
-            self._record(Act.REVIEW_HANDED_OUT, stored, file=str(path))
+            facts = {"file": str(path.absolute()), **destination_facts(folder)}
+            self._record(Act.REVIEW_HANDED_OUT, stored, **facts)
             paths.append(path)
         return tuple(paths)
 
@@ -390,7 +388,7 @@ class _RequestLink:
     def __init__(self, reviews: ReviewRequests, stored: StoredRequest, roster: Roster) -> None:
         self._reviews, self._store = reviews, reviews.store
         self._stored, self._roster = stored, roster
-        self.request = stored.request
+        self.request, self._executing = stored.request, ExitStack()
         self.everyone_has_payload = review_status(stored, roster).everyone_has_payload
 
     def matching_sheet(self, draft: OperationRequest) -> OperationRequest:
@@ -424,15 +422,21 @@ class _RequestLink:
             _require_unclosed(stored)
             return replace(stored, state=RequestState.EXECUTED, ceremony=ceremony_id)
 
-        self._store.change(self._stored, executed)
+        with ExitStack() as stack:
+            _require_unclosed(self._store.find(self.request))  # without waiting for the lock
+            stack.enter_context(self._store.executing(self._stored))
+            self._store.change(self._stored, executed)
+            self._executing = stack.pop_all()
 
     def reopen(self) -> None:
-        self._store.change(
-            self._stored, lambda stored: replace(stored, state=RequestState.OPEN, ceremony="")
-        )
+        with self._executing:
+            self._store.change(
+                self._stored, lambda it: replace(it, state=RequestState.OPEN, ceremony="")
+            )
 
     def discard_payload(self) -> None:
-        self._store.discard_payload(self._stored)
+        with self._executing:
+            self._store.discard_payload(self._stored)
 
 
 def require_unexpired(request: request_file.ReviewRequest, now: datetime) -> None:

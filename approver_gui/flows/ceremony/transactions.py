@@ -26,6 +26,7 @@ from approver_gui.flows.ceremony.objections import Acknowledgement, require_ackn
 from approver_gui.flows.ceremony.operations import KeyName, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource, read_source
 from approver_gui.flows.ceremony.receipts import ENDING
+from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.flows.receipt_file import MAX_FILE_BYTES, ReceiptFile
 from approver_gui.flows.receipt_file import parse as parse_receipt
@@ -34,7 +35,8 @@ from approver_gui.journal import Fact
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import codec
-from approver_gui.tokens.sheet import SIGN_TRANSACTION
+from approver_gui.tokens.content import RejectionScope, rejection_scope
+from approver_gui.tokens.sheet import SIGN_TRANSACTION, OperationRequest
 
 if TYPE_CHECKING:
     from approver_gui.coins.review import TransactionReview
@@ -170,6 +172,14 @@ def transaction_of(operation: object) -> UnsignedTransaction | None:
     return operation.payload.transaction if isinstance(operation, SignTransaction) else None
 
 
+def scope_of(operation: object, sheet: OperationRequest) -> RejectionScope:
+    """Return the scope of an operation's rejections, with every digest that its key signs."""
+    digests = [operation.payload.digest] if isinstance(operation, SignPayload) else []
+    if transaction := transaction_of(operation):
+        digests += transaction.review.digests
+    return rejection_scope(sheet, digests)
+
+
 def latest_parts(operation: object, executions: Iterable[Execution]) -> Mapping[int, Execution]:
     """Return the latest execution of each part of an operation's transaction, in order.
 
@@ -293,12 +303,11 @@ def finish_from_receipts(receipt: ReceiptFile, path: Path, file: Path) -> "Signe
 
 def _receipts_next_to(path: Path) -> Iterator[ReceiptFile]:
     """Yield the receipts in a file's folder, skipping files that cannot be read."""
-    try:
-        files = sorted(
-            path.parent.glob("*.json"), key=lambda file: not file.match(f"*{ENDING}")
-        )
-    except OSError as error:
-        raise unreadable(path.parent, error) from error
+    listing = list_folder(path.parent)
+    if listing.error:
+        raise unreadable(path.parent, listing.error) from listing.error
+    files = [file for file in listing.paths(with_links=True) if file.suffix == ".json"]
+    files.sort(key=lambda file: not file.match(f"*{ENDING}"))
     for file in files:
         with suppress(FileAccessError, TokenFileError):
             yield parse_receipt(read_file(file, MAX_FILE_BYTES))

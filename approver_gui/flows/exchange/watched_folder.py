@@ -27,7 +27,7 @@
 import errno
 import json
 import os
-from collections.abc import Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from enum import Enum
@@ -224,6 +224,21 @@ def scan_folder(
         unread=tuple(sorted(name for name, file in seen.items() if _is_unread(name, file))),
     )
     return FolderScan(after, tuple(sorted(fresh)), folder_is_there=True)
+
+
+def scan_folders(
+    folders: Iterable[Path], before: Collection[FolderContent]
+) -> list[FolderScan]:
+    """Scan several folders once, continuing from their earlier snapshots.
+
+    A removed folder that has unread files is still included, so that they stay listed until a
+    folder with its name is found again.
+    """
+    known = {watch.folder: watch for watch in before}
+    watches = {folder: known.get(folder) or FolderContent(folder) for folder in folders}
+    names = {folder.name for folder in watches}
+    removed = (watch for watch in before if watch.unread and watch.folder.name not in names)
+    return [*map(scan_folder, (*watches.values(), *removed))]
 
 
 def _is_unread(name: str, file: SeenFile) -> bool:

@@ -32,9 +32,13 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.outcomes import outcome
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, FileSource, of_bytes, payload_of
 from approver_gui.flows.ceremony.receipts import ENDING
-from approver_gui.flows.ceremony.record import ID_DIGITS, index_of
+from approver_gui.flows.ceremony.record import ID_DIGITS
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, is_signed_by
-from approver_gui.flows.ceremony.transactions import padded_signature, transaction_operations
+from approver_gui.flows.ceremony.transactions import (
+    padded_signature,
+    scope_of,
+    transaction_operations,
+)
 from approver_gui.flows.ceremony.via_executor import can_omit_payload
 from approver_gui.flows.cluster_identity import unique_serials
 from approver_gui.flows.cluster_state import (
@@ -62,7 +66,6 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import approval_count, codec
-from approver_gui.tokens.content import content_digest
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.sheet import (
@@ -136,7 +139,7 @@ class ExecutorSigner:
         self._require_matching_sheet(issued, file.sheet, key)
         operation = _approved_operation(issued, file, request.payload)
         approval = approval_count.merged(tally, at_most_needed=False)
-        self._refuse_earlier_rejections(issued, file, approval, roster)
+        self._refuse_earlier_rejections(issued, file, approval, operation, roster)
         return self._sign_once(issued, file, approval, operation)
 
     # --- Checks ---
@@ -250,17 +253,21 @@ class ExecutorSigner:
         issued: IssuedToken,
         file: SignedOperationRequest,
         approval: ServiceToken,
+        operation: SignPayload,
         roster: Roster,
     ) -> None:
         """Refuse if the operation's record has a rejection that still applies (E4).
 
         A rejection ends when its user approves a later token or leaves the pinned roster.
         """
-        content = content_digest(_without_local_names(file).sheet)
+        sheet = _without_local_names(file).sheet
         approvers = tuple(entry.username for entry in approval.approvals)
         self._folder.journal.require_intact()  # The record would omit a damaged entry.
-        self.record(Act.FILES_ADDED, content=content, approvers=approvers)
-        standing = index_of(self._folder.journal).record(content).standing()
+        store, scope = RejectionStore(self._folder.journal), scope_of(operation, sheet)
+        store.record_for(sheet)  # The approvals must also end the rejections of older versions.
+        facts = store.index.new_scope_facts(scope)
+        self.record(Act.FILES_ADDED, content=scope.content, approvers=approvers, **facts)
+        standing = store.record_for(sheet).standing()
         pinned = {user.username for user in roster.members if user.key}
         if names := [entry.username for entry in standing if entry.username.lower() in pinned]:
             raise self._rejected(issued, names)

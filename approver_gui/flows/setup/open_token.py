@@ -2,13 +2,14 @@
 """A set-up token from its request to its end: its files, its replies and its expiry."""
 
 import os
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
@@ -51,6 +52,7 @@ class TokenExchange:
         self._saved: HandedOutToken | None = None
         self._problem: ApproverError | None = None
         self._watched: dict[Path, WatchedFolder] = {}
+        self._names: dict[str, set[str]] = {}  # of the files read, by destination ID
         self._returned: dict[str, bytes] = {}
         self._changes = self._competing_changes()
 
@@ -115,8 +117,9 @@ class TokenExchange:
         is_needed = not (self.is_expired or self.reply) and os.path.isdir(self._folder)  # noqa: PTH112 -- never raises
         if is_needed and self._saved and not os.path.lexists(self._saved.path):
             self._write()
-        for watched in self._watched.values():
+        for folder, watched in self._watched.items():
             if files := watched.look():
+                self._names.setdefault(str(folder.absolute()), set()).update(dict(files))
                 self.add(files)
 
     def add(self, files: Files) -> None:
@@ -132,6 +135,19 @@ class TokenExchange:
             self.reply, self._problem = self.pending.check(signed, public_pem), None
         elif self._saved:
             self._problem = self._invalid_reply(self.pending)
+
+    def final_check(self, drives: Callable[[], Sequence[Path]]) -> FinalFindings | None:
+        """Run the final check. Returns None unless the token has its quorum."""
+        pending = self.pending
+        if (
+            isinstance(pending, Registration)
+            or self.is_expired
+            or pending.ceremony.tally.missing
+        ):
+            return None
+        watched = [folder.absolute() for folder in self._watched]
+        pending.reader = FinalReader(None, watched=watched, drives=drives, names=self._names)
+        return pending.final_check()
 
     def save_receipt(self) -> tuple[Sentence, ...]:
         """Write the executed operation's receipt to every folder that received the token.

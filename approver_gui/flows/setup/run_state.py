@@ -51,6 +51,7 @@ class RunOptions:
     # whether all users are created before the first key is registered, in the plan's order
     creates_users_first: bool = False
     announce: Callable[[Sentence], None] | None = None  # called before AWS creates something
+    override_reason: str = ""  # a script's reason for executing despite a rejection
 
 
 # --- What a plan asks for ---

@@ -20,9 +20,16 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
 
-from approver_gui.errors import ApproverError, HsmOutcomeUnknownError
+from approver_gui.errors import ApproverError, HsmOutcomeUnknownError, RefusedError
 from approver_gui.files import make_public_folder
+from approver_gui.flows.ceremony.final_check import FinalFindings
 from approver_gui.flows.ceremony.key_purposes import record_purpose
+from approver_gui.flows.ceremony.objections import (
+    Acknowledgement,
+    acknowledge,
+    rejection_words,
+    require_acknowledged,
+)
 from approver_gui.flows.ceremony.operations import key_cautions, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
@@ -78,7 +85,8 @@ from approver_gui.flows.setup.tool_setup import quorum_cautions, require_enough_
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import MAX_FILE_BYTES
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.rejection import is_rejection
 
 POLLS_PER_QUERY = 5
 """The number of calls to ``poll`` between two checks of AWS or of other windows' changes."""
@@ -453,8 +461,11 @@ class SetupRunner(ClusterStage):
             self._remove_stale_files()
         if isinstance(pending, Registration) or token.is_expired:
             return self._token_stop(token)
-        if pending.ceremony.tally.missing:
-            return self._token_stop(token)
+        stop = self._token_stop(token)
+        if pending.ceremony.tally.missing or (
+            isinstance(stop, ApprovalsStop) and stop.findings
+        ):
+            return stop
         try:
             if token.is_superseded:
                 token.cancel()
@@ -487,7 +498,35 @@ class SetupRunner(ClusterStage):
         tally = pending.ceremony.tally
         approved = tuple(vote.voter.username for vote in tally.votes)
         step = SetupStep.QUORUM if isinstance(pending, UserQuorumChange) else SetupStep.REHEARSE
-        return ApprovalsStop(step, self.approvers(step), approved, tally, token.view())
+        findings = self._open_findings(token.final_check(self._ports.drives), pending)
+        rejections = tuple(map(rejection_words, pending.ceremony.verified_rejections))
+        users = self.approvers(step)
+        return ApprovalsStop(step, users, approved, tally, token.view(), rejections, findings)
+
+    def _open_findings(
+        self, findings: FinalFindings | None, pending: OpenCeremony
+    ) -> FinalFindings | None:
+        """Return the final check's findings if they keep a token waiting, otherwise None.
+
+        A script continues in the same cases as ``execute``.
+        """
+        if findings is None:
+            return None
+        if self.options.is_scripted:
+            reason = self.options.override_reason
+            pending.acknowledged = acknowledge(findings.ceremonies, reason, is_unattended=True)
+        shown = pending.acknowledged or Acknowledgement(warnings=frozenset())
+        try:
+            findings.require_acknowledged(shown)
+            require_acknowledged(pending.ceremony, pending.acknowledged)
+        except RefusedError:
+            return findings
+        return None
+
+    def execute_anyway(self, acknowledged: Acknowledgement) -> None:
+        """Let the operation run despite the findings that a person has confirmed."""
+        with self._answering(ApprovalsStop):
+            self._open_ceremony().acknowledged = acknowledged
 
     def approvers(self, step: SetupStep) -> tuple[UserConfig, ...]:
         """Return the people who can approve the admin quorum or the test signature."""
@@ -539,7 +578,8 @@ class SetupRunner(ClusterStage):
                 return
             pending = self._token.pending
             if not isinstance(pending, Registration):
-                if not approvals_of(pending.ceremony.original, files):
+                is_reply = any(is_rejection(data) for _name, data in files)
+                if not (is_reply or approvals_of(pending.ceremony.original, files)):
                     raise wrong_state_error(
                         say("These files do not approve the open token."),
                         say("Choose the files that were saved after signing this token."),
@@ -556,6 +596,21 @@ class SetupRunner(ClusterStage):
         if isinstance(token.pending, Registration):
             return token.reply is not None
         return not token.pending.ceremony.tally.missing
+
+    def findings_for_script(self, files: Files) -> tuple[bool, tuple[Sentence, ...]]:
+        """Accept files, and return whether the operation can run and what must be reported.
+
+        Raises RefusedError if a rejection blocks the operation.
+        """
+        has_quorum, token = self.offer(files), self._token
+        if token is None or token.is_expired or isinstance(token.pending, Registration):
+            return has_quorum, ()
+        pending, findings = token.pending, token.final_check(self._ports.drives)
+        if not self.options.override_reason:
+            pending.require_unblocked()
+        rejections = map(rejection_words, pending.ceremony.verified_rejections)
+        messages = (*rejections, *(findings.warnings if findings else ()))
+        return has_quorum and not self._open_findings(findings, pending), messages
 
     def replace_token(self) -> None:
         """Cancel the open or expired token. A new one is requested if the password is known."""

@@ -14,6 +14,7 @@ from pathlib import Path
 from approver_gui.cluster.certificates import Root
 from approver_gui.cluster.port import Description
 from approver_gui.errors import ApproverError, HsmOutcomeUnknownError
+from approver_gui.flows.ceremony.final_check import FinalFindings
 from approver_gui.flows.ceremony.operations import NewKeyConfig
 from approver_gui.flows.ceremony.sheets import HandedOutToken
 from approver_gui.flows.setup.by_hand import Instruction
@@ -276,13 +277,17 @@ class RaiseQuorumStop:
 
 @dataclass(frozen=True, slots=True)
 class ApprovalsStop:
-    """A token needs approvals. The operation runs as soon as there are enough."""
+    """A token needs approvals. Its operation then runs, unless the final check objects."""
 
     step: SetupStep  # QUORUM or REHEARSE
     approvers: tuple[UserConfig, ...]
     approved: tuple[str, ...]  # user names
     tally: ApprovalCount
     token: OpenToken
+    rejections: tuple[Sentence, ...] = ()
+    # Set if there are enough approvals, but the final check has findings. ``execute_anyway`` or
+    # ``replace_token`` continues.
+    findings: FinalFindings | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,14 +14,16 @@ from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.execution_steps import (
     BatchRun,
+    check_before_executing,
     execute_ceremony,
     implied_acknowledgement,
+    is_vetoed,
     needing_confirmation,
     signable,
 )
+from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.page_state import batch_status, idle_batch
-from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony_model import CeremonyModel, PagePart
 
@@ -90,9 +92,9 @@ class BatchRunner(PagePart):
 
 
 class ExecutionStage(PagePart):
-    """The stage that executes the selection, after a confirmation if there are objections.
+    """The stage that executes the selection, after a confirmation if there are findings.
 
-    The flow refuses to execute if a further objection arrives after the confirmation.
+    The flow refuses to execute if there is a further finding after the confirmation.
     """
 
     executed = Signal(object)  # the Ceremony in its final stage
@@ -107,17 +109,30 @@ class ExecutionStage(PagePart):
             self._confirm([ceremony], partial(self._execute, ceremony))
 
     def execute_batch(self) -> None:
-        if status := idle_batch(self._state):
-            begin = partial(self.batches.begin, status.batch, signable(status))
-            self._confirm(status.live, begin)
+        def begin(batch_id: str, acknowledged: Acknowledgement) -> None:
+            status = batch_status(self._state, batch_id)
+            self.batches.begin(
+                status.batch, [at for at in signable(status) if at in ready], acknowledged
+            )
+
+        if (status := idle_batch(self._state)) and not self._state.acting:
+            ready = status.ready
+            self._confirm(status.live, partial(begin, status.batch.id))
 
     def _confirm(
         self, ceremonies: Sequence[Ceremony], execute: Callable[[Acknowledgement], None]
     ) -> None:
-        if ready := needing_confirmation(ceremonies):
-            ConfirmExecutionDialog(ready, execute, self._page).open()
-        else:
-            execute(implied_acknowledgement(ceremonies))
+        def checked(findings: FinalFindings) -> None:
+            self._model.set(replace(self._state, acting=""))
+            shown = [ceremony for ceremony in findings.ceremonies if not is_vetoed(ceremony)]
+            if shown and (findings.warnings or needing_confirmation(shown)):
+                ConfirmExecutionDialog(shown, execute, self._page, findings.warnings).open()
+            else:
+                execute(implied_acknowledgement(findings.ceremonies))
+
+        self._model.set(replace(self._state, acting=self._state.chosen, trouble=None))
+        step = partial(check_before_executing, ceremonies=ceremonies, reader=self._new_reader())
+        self._context.do(step, checked, self._model.fail)
 
     def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
         self._model.set(replace(self._state, acting=ceremony.id, trouble=None))

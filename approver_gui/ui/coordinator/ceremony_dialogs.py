@@ -163,6 +163,7 @@ class ConfirmExecutionDialog(TaskDialog):
     """A dialog that asks whether to execute a ceremony despite objections.
 
     An objection is a rejection, or an approval that covers the token but not its sheet.
+    ``warnings`` are the other findings of the final check.
     """
 
     def __init__(
@@ -170,19 +171,24 @@ class ConfirmExecutionDialog(TaskDialog):
         ceremonies: Sequence[Ceremony],
         execute: Callable[[Acknowledgement], None],
         parent: QWidget | None,
+        warnings: Sequence[Sentence] = (),
     ) -> None:
         is_rejected = any(ceremony.verified_rejections for ceremony in ceremonies)
         question = tr("Execute although only the token was approved?")
         if is_rejected:
             question = tr("Execute despite the rejection?")
+        elif warnings:
+            question = tr("Execute despite the warning?")
         super().__init__(question, tr("Execute anyway"), parent, role="")
-        self._ceremonies, self._execute = ceremonies, execute
+        self._ceremonies, self._execute, self._warnings = ceremonies, execute, warnings
         is_one = len(ceremonies) == 1 or bool(transaction_of(ceremonies[0].operation))
         if is_one:
             self.note(translate(sentence_of_whole(ceremonies[0])))
         objections = ObjectionPanels()
         self.put_above(objections)
         objections.show_ceremonies(ceremonies, with_titles=not is_one)
+        if warnings:
+            self.put_above(MessagePanel("doubt", "", "\n\n".join(map(translate, warnings))))
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         if is_rejected:
             self.note(
@@ -195,7 +201,9 @@ class ConfirmExecutionDialog(TaskDialog):
         return self.is_filled_in()
 
     def act(self) -> None:
-        acknowledged = acknowledge(self._ceremonies, self.reason.text())
+        acknowledged = acknowledge(
+            self._ceremonies, self.reason.text(), warnings=self._warnings
+        )
         self.succeed()
         self._execute(acknowledged)
 
@@ -279,11 +287,10 @@ class MediumField(QWidget):
         self.changed.emit()
 
 
-HandedOut = Callable[[str, Sequence[HandedOutToken], Sentence, bool], None]
+HandedOut = Callable[[str, Sequence[HandedOutToken], Sentence], None]
 """The callback that is run after tokens have been copied.
 
-It receives the ceremony or batch ID, the token copies, a message about them, and whether to
-watch their folder for signed files.
+It receives the ceremony or batch ID, the token copies and a message about them.
 """
 
 
@@ -473,7 +480,7 @@ class HandOutDialog(CopyDialog):
         self._ceremony, self._on_success, self._is_live = ceremony, done, True
         note = tr(
             "The token file from the cluster is copied unchanged, then read back and compared."
-            " Nothing else on the drive is changed."
+            " It replaces the operation's earlier token, if there is one."
         )
         self.note(note)
         inside = attached_files(ceremony, with_payload=True)
@@ -487,7 +494,6 @@ class HandOutDialog(CopyDialog):
                 " only its digest unless you copy the file yourself."
             )
             self.note(note)
-        self.watched = self.check_box(tr("Watch this folder for signed files"))
         self.digest = ComparisonPhrase()
         self.digest.show_digest(comparison_digest(ceremony.token, ceremony.sheet))
         self.add_results(self.digest)
@@ -509,7 +515,7 @@ class HandOutDialog(CopyDialog):
             message = handed_out[0].words()
             self.show_copied(translate(message), handed_out[0].path.parent)
             self.result_panel.setFocus()
-            self._on_success(ceremony.id, handed_out, message, self.watched.isChecked())
+            self._on_success(ceremony.id, handed_out, message)
 
         args = [ceremony], folder, self._context.journal
         job = partial(send_tokens, *args, with_payloads=self.payload.isChecked())
@@ -540,7 +546,6 @@ class HandOutBatchDialog(CopyDialog):
         )
         self.note(note)
         self.payloads = self.check_box(tr("Include the files to be signed"))
-        self.watched = self.check_box(tr("Watch this folder for signed files"))
         columns: Sequence[Column[HandedOutToken]] = (
             Column(tr("Token"), lambda token: token.path.name),
             Column(
@@ -579,7 +584,7 @@ class HandOutBatchDialog(CopyDialog):
             self.table.show_rows(handed_out)
             self.widen(self.table)
             self.table.show()
-            self._on_success(status.batch.id, handed_out, message, self.watched.isChecked())
+            self._on_success(status.batch.id, handed_out, message)
 
         job = partial(send_tokens, *args, with_payloads=self.payloads.isChecked())
         self._context.worker.run(job, copied, self.fail)

@@ -104,6 +104,7 @@ class CeremonyPage(FileDropPage):
         self.deeds.chosen.connect(self.show_ceremony)
         self.watch.looked.connect(self._render_watched)
         self.review.batch_prepared.connect(self.execution.batches.add)
+        self.review.created.connect(self.hand_over.deliver)
         self.review.scan_asked.connect(self.replies.scan)
         self.review.emptied.connect(self.operation_asked)
         self.collecting.scan_asked.connect(self.replies.scan)
@@ -231,6 +232,7 @@ class CeremonyPage(FileDropPage):
             (view.new, self.operation_asked),
             (view.view_content, self._model.contents.open_dialog),
             (view.save_receipt, self.hand_over.save_receipts),
+            (view.dismiss, self.hand_over.dismiss),
         )
         if isinstance(view, LiveView):
             view.box.dropped.connect(self.replies.take_files)
@@ -343,7 +345,9 @@ class CeremonyPage(FileDropPage):
         for view in (self.view, self.batch_view, self.request_view, self.transaction_view):
             view.box.show_watched(watched)
         if isinstance(shown := self._views.currentWidget(), ScrolledView):
-            self._with_hand_over(shown)
+            was_due = shown.steps.needs_receipt
+            if self._with_hand_over(shown).steps.needs_receipt != was_due:
+                self._render()
 
     def _with_hand_over(self, view: ScrolledView) -> ScrolledView:
         """Show in a view where the selection's files are, and return the view."""

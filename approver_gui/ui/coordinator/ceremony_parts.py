@@ -513,9 +513,9 @@ class ScrolledView(QWidget):
         self.details = Disclosure(tr("Technical details"), self.technical)
         self.operation_id = Label(role="muted", focus=True)
         self.whereabouts, self.save_receipt = StatusLine(wrap=True), button("", role="primary")
-        self._hand_over = widget_of(
-            hbox(self.whereabouts, self.save_receipt, spacing=GAP, grows=0)
-        )
+        self.dismiss = button("")
+        actions = FlowLayout(self.dismiss, self.save_receipt, apart=2)
+        self._hand_over = widget_of(hbox(self.whereabouts, actions, spacing=GAP, grows=0))
         self._hand_over.hide()
 
     def lay_out(self, body: QWidget | QLayout, footer: QWidget) -> None:
@@ -548,7 +548,7 @@ class ScrolledView(QWidget):
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
         """Show the operation's ID and where its files are. Call it before showing the steps."""
         self.operation_id.tell(tr("ID {id}").format(id=op_id) if op_id else "")
-        self.steps.needs_receipt = state.needs_receipt and state.is_due
+        self.steps.needs_receipt = state.is_due
         mark = "clock" if state.is_due else "good"
         self.whereabouts.show_status(mark, translate(state.message))
         name = button_words(state.destination, DRIVE_CHARACTERS)
@@ -558,6 +558,9 @@ class ScrolledView(QWidget):
         self.save_receipt.setText(text.format(drive=name))
         self.save_receipt.setVisible(state.needs_receipt)
         set_property(self.save_receipt, "role", "primary" if state.is_due else "")
+        name = button_words(state.absent, DRIVE_CHARACTERS)
+        self.dismiss.setText(tr("Skip {drive}").format(drive=name))
+        self.dismiss.setVisible(bool(name))
         self._hand_over.setVisible(state.message is not None)
 
     def show_title(self, title: str, summary: str, content: AttachedSheet | None) -> None:

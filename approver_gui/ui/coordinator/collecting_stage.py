@@ -2,7 +2,7 @@
 """The stage in which a token is sent to the approvers and their replies are collected."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 
@@ -14,6 +14,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
 from approver_gui.flows.ceremony.checks import key_caution
 from approver_gui.flows.ceremony.event_log import NewEvents, error_event
 from approver_gui.flows.ceremony.execution_steps import is_vetoed, send_rejections
+from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.importing import (
     File,
     add_late_rejections,
@@ -28,7 +29,6 @@ from approver_gui.flows.ceremony.page_state import (
     ids_to_cancel,
     receiving_id,
 )
-from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.flows.cluster_state import Drill
 from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.signing.checks import Verdict
@@ -50,6 +50,8 @@ from approver_gui.ui.coordinator.context import alert_user
 from approver_gui.ui.coordinator.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.hand_over import HandOver
 from approver_gui.ui.coordinator.request_actions import OpenRequests
+
+_SESSION_CHECK = timedelta(seconds=5)  # the time between two queries while a token waits
 
 
 class CollectingStage(PagePart):
@@ -96,14 +98,23 @@ class CollectingStage(PagePart):
             self._model.said.emit(message)
 
     def expire_tokens(self, now: datetime) -> None:
+        """End the tokens that have expired, or whose session has ended."""
+
         def done(result: object) -> None:
             self._is_expiring = False
             if isinstance(result, ApproverError):
                 self._model.fail(result)
 
-        if not self._is_expiring and any(now >= c.deadline.at for c in self._state.live):
+        context, live = self._context, self._state.live
+        if self._is_expiring or not live:
+            return
+        is_quiet = context.asked and abs(now - context.asked[1]) >= _SESSION_CHECK
+        if any(now >= ceremony.deadline.at for ceremony in live):
             self._is_expiring = True
-            self._context.do(lambda flow: flow.tick(), done, done)
+            context.do(lambda flow: flow.tick(), done, done)
+        elif is_quiet and not context.worker.is_busy:
+            self._is_expiring = True
+            context.do(lambda flow: flow.check_session(), done, done)
 
     def show_code(self) -> None:
         status, ceremony = idle_batch(self._state), self._state.ceremony
@@ -142,10 +153,7 @@ class ReplyIntake(PagePart):
 
     def new_reader(self) -> FinalReader:
         """Create the reader that checks for late replies just before an execution."""
-        watch = self._watch
-        return FinalReader(
-            watch.watch, is_importing=self.importer.has_queued, others=watch.others
-        )
+        return self._watch.new_reader(is_importing=self.importer.has_queued)
 
     def take_files(self, files: Sequence[Path | File]) -> None:
         """Add signed files, or the contents of folders, to the selection."""

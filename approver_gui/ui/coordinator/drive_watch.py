@@ -1,21 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The coordinator's remembered drive or folder, and the operations' folders on it."""
+"""The coordinator's remembered drive or folder, and the other places where replies can be."""
 
 from collections.abc import Callable, Collection
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
 from PySide6.QtCore import QObject
 
 from approver_gui.errors import JournalError
+from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operation_folders import (
     FoundFolders,
     find_folders,
-    is_available,
 )
 from approver_gui.flows.exchange.operation_names import drive_folder
-from approver_gui.flows.exchange.watched_folder import FolderContent, FolderScan, scan_folder
+from approver_gui.flows.exchange.places import is_available
+from approver_gui.flows.exchange.watched_folder import FolderContent, FolderScan, scan_folders
 from approver_gui.flows.files import drive_name
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 
@@ -28,10 +30,7 @@ class _DriveScan(NamedTuple):
 
 
 class DriveWatch(FolderWatch):
-    """A watcher for the top level of a drive and the folders of the open operations.
-
-    It also reads those folders on other connected drives, so each approver can have their own.
-    """
+    """A watcher for all the places in which a reply to an open operation can be."""
 
     def __init__(
         self,
@@ -47,6 +46,7 @@ class DriveWatch(FolderWatch):
         self._collecting: frozenset[str] = frozenset()
         self._ids: frozenset[str] = frozenset()
         self._is_outdated = False
+        self._seen: dict[str, set[str]] = {}  # file names by destination ID
         if remembered := context.settings.hand_over_folder:
             self.watch = FolderContent(Path(remembered))
         context.settings_changed.connect(self._follow_settings)
@@ -71,6 +71,16 @@ class DriveWatch(FolderWatch):
         """Return the name that the file manager shows for a drive or folder."""
         return self._names.get(root) or root.name or str(root)
 
+    def new_reader(self, *, is_importing: bool) -> FinalReader:
+        """Create a reader for the final check, from what the scans have found so far."""
+        return FinalReader(
+            self.watch,
+            is_importing=is_importing,
+            others=self.others,
+            drives=self._list_media,
+            names=dict(self._seen),
+        )
+
     def follow(self, collecting: Collection[str], finished: Collection[str]) -> None:
         """Set the IDs of the operations that expect replies, and of others to be found."""
         ids = frozenset((*collecting, *finished))
@@ -82,7 +92,7 @@ class DriveWatch(FolderWatch):
     def choose(self, folder: Path | None) -> None:
         root = drive_folder(folder) if folder else None
         if root != self.folder:
-            self.found, self.others = FoundFolders(None, {}, self.found.last), ()
+            self.found = replace(self.found, root=None)
             self._is_outdated = self._is_scanning
         super().choose(root)
         settings = self._context.settings.changed(hand_over_folder=str(root or ""))
@@ -112,26 +122,15 @@ class DriveWatch(FolderWatch):
     ) -> _DriveScan:
         media = self._list_media()
         names = {drive: drive_name(drive) for drive in media}
-        if watch is None:
-            return _DriveScan(media, names, FoundFolders(None, {}, {}), [])
-        located = FoundFolders(watch.folder if is_available(watch.folder) else None, {}, {})
+        root = watch.folder if watch else None
+        located = FoundFolders(root if root and is_available(root) else None, {}, {})
         with suppress(JournalError):  # The next action reports it.
-            located = find_folders(watch.folder, media, ids, self._context.journal)
+            located = find_folders(root, media, ids, self._context.journal)
         if not collecting:
             return _DriveScan(media, names, located, [])
-        own = [folder for op_id in collecting for folder in located.present.get(op_id, ())]
-        folders = dict.fromkeys((*own, *(folder.parent for folder in own)))
-        folders.pop(watch.folder, None)
-        known = {other.folder: other for other in others}
-        present = {folder.name for folder in own}
-        contents = [known.get(folder) or FolderContent(folder) for folder in folders]
-        # A removed drive's unread files block the execution until its folder is found again.
-        contents += (
-            other
-            for other in others
-            if other.unread and other.folder not in folders and other.folder.name not in present
-        )
-        return _DriveScan(media, names, located, [*map(scan_folder, (watch, *contents))])
+        folders = dict.fromkeys(filter(None, (root, *located.places.folders)))
+        before = [*others, *filter(None, [watch])]
+        return _DriveScan(media, names, located, scan_folders(folders, before))
 
     def _take_scan(self, asked: FolderContent | None, result: _DriveScan) -> None:
         self._is_scanning, self.media = False, result.media
@@ -141,10 +140,12 @@ class DriveWatch(FolderWatch):
             if asked and root and root != asked.folder:
                 self.choose(root)
                 return
-            self.others = tuple(scan.watch for scan in result.scans[1:])
-            if result.scans:
-                self.watch = result.scans[0].watch
-                self._report(result.scans)
+            watches = [scan.watch for scan in result.scans]
+            if asked and watches:
+                self.watch = watches.pop(0)
+            self.others = tuple(watches)
+            self._seen |= self.found.places.file_names(scan.watch for scan in result.scans)
+            self._report(result.scans)
         self.looked.emit()
         if self._is_outdated:
             self.look_again()

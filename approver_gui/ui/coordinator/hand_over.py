@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Copying an operation's request, tokens and receipts to its folder on a drive.
 
-The first copy needs a click. After that, new tokens and the receipts are written to the
-operation's folder whenever it is available.
+The first copy to each drive needs a click. After that, new tokens and the receipts are written
+to each of the operation's folders whenever it is available.
 """
 
 import os
@@ -22,10 +22,12 @@ from approver_gui.flows.ceremony.drive_copies import (
     selected_group,
     shown_message,
     with_receipts,
+    without_receipt,
 )
 from approver_gui.flows.ceremony.operation_folders import (
     WaitingReceipt,
     WrittenFiles,
+    dismiss_destination,
     save_receipts,
     send_requests,
     send_tokens,
@@ -36,6 +38,7 @@ from approver_gui.flows.ceremony.page_state import batch_status
 from approver_gui.flows.ceremony.receipts import named_receipts
 from approver_gui.flows.ceremony.request_groups import RequestGroup
 from approver_gui.flows.ceremony.sheets import HandedOutToken
+from approver_gui.flows.exchange.places import is_available
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_folder
 from approver_gui.ui.controls.theme import tr, translate
@@ -65,7 +68,7 @@ class HandOver(PagePart):
         self._dialog: SendDialog | None = None
         self._listed: set[str] | None = None  # the executed ceremonies on the page
         self._unlisted: dict[str, list[WaitingReceipt]] = {}  # by operation ID
-        self._tried_unlisted: set[str] = set()  # operation IDs
+        self._tried_unlisted: set[tuple[str, Path, str]] = set()  # see ``DriveCopies.tried``
         watch.looked.connect(self._write_due_files)
         watch.looked.connect(self._write_unlisted_receipts)
 
@@ -73,7 +76,7 @@ class HandOver(PagePart):
 
     def follow(self) -> None:
         """Watch the folders of the operations that expect replies or still need a receipt."""
-        live, unsaved = self._copies.open_operations(self._state)
+        live, unsaved = self._copies.open_operations(self._state, self._watch.found)
         live |= {s.operation_id for g in self._requests.groups.values() for s in g.requests}
         shown = {c.operation_id for c in with_receipts(selected_group(self._state)[1])}
         self._read_unlisted_receipts()
@@ -85,19 +88,20 @@ class HandOver(PagePart):
     def _read_unlisted_receipts(self) -> None:
         """Read the waiting receipts at start-up, and when a ceremony has left the list."""
         store, before = self._context.made, self._listed
-        if store is None or self._watch.watch is None:
+        if store is None:
             return
         self._listed = listed = {
             c.id for c in self._state.deeds if isinstance(c.stage, Executed)
         }
 
         def take(waiting: dict[str, list[WaitingReceipt]]) -> None:
+            had_receipts = bool(self._unlisted)
             self._unlisted = {
                 op_id: receipts
                 for op_id, receipts in waiting.items()
                 if any(receipt.ceremony not in listed for receipt in receipts)
             }
-            if self._unlisted:
+            if self._unlisted or had_receipts:
                 self.follow()
 
         if before is None or before - listed:
@@ -136,6 +140,34 @@ class HandOver(PagePart):
             )
         elif any(ceremony.is_live for ceremony in group):
             self._send_tokens(target_id, group, root, is_chosen=True)
+
+    def deliver(self, group_id: str) -> None:
+        """Copy a new request to the chosen drive or folder, if it is available."""
+        root, requests = self._watch.folder, self._requests.groups.get(group_id)
+
+        def write(root: Path, requests: RequestGroup) -> WrittenFiles:
+            return self._write_requests(requests, root) if is_available(root) else ()
+
+        def done(files: WrittenFiles) -> None:
+            if files:
+                self._on_request_copied(group_id, files)
+
+        if root and requests:
+            self._context.worker.run(partial(write, root, requests), done, self._model.fail)
+
+    def dismiss(self) -> None:
+        """Stop waiting for the absent destination that is shown as needing the receipt."""
+        target_id, group = selected_group(self._state)
+        ids, name = {ceremony.operation_id for ceremony in group}, self.state().absent
+
+        def done(_none: None) -> None:
+            message = say("The receipt is no longer due on {drive}.").put(drive=name)
+            self._model.log_success(target_id, message)
+            self._watch.look_again()
+
+        for destination in without_receipt(group, self._watch.found)[-1:]:
+            job = partial(dismiss_destination, destination, ids, self._context.journal)
+            self._context.worker.run(job, done, self._model.fail)
 
     def ask_and_copy(self) -> None:
         """Open the dialog with the destination and options for the selection."""
@@ -202,22 +234,26 @@ class HandOver(PagePart):
             self._context.worker.run(partial(os.path.isdir, folder), write, self._model.fail)
 
     def _write_unlisted_receipts(self) -> None:
-        present, context = self._watch.found.present, self._context
-        self._tried_unlisted &= present.keys()
-        for op_id in (self._unlisted.keys() & present.keys()) - self._tried_unlisted:
-            self._tried_unlisted.add(op_id)
-            for folder in present[op_id]:
-                job = partial(write_receipts, self._unlisted[op_id], folder, context.journal)
-                done = partial(self._on_unlisted_saved, op_id)
-                context.worker.run(job, done, self._model.fail)
+        found, context = self._watch.found, self._context
+        due = {
+            (op_id, folder, found.places.ids[folder])
+            for op_id, receipts in self._unlisted.items()
+            for folder in found.present.get(op_id, ())
+            if not (destination := found.destination(op_id, folder))
+            or any(receipt.ceremony not in destination.receipts for receipt in receipts)
+        }
+        for op_id, folder, _id in sorted(due - self._tried_unlisted):
+            job = partial(write_receipts, self._unlisted[op_id], folder, context.journal)
+            context.worker.run(job, self._on_unlisted_saved, self._model.fail)
+        self._tried_unlisted = due
 
-    def _on_unlisted_saved(self, op_id: str, files: WrittenFiles) -> None:
-        self._unlisted.pop(op_id, None)
+    def _on_unlisted_saved(self, files: WrittenFiles) -> None:
         for path, data in files:
             self._watch.leave_out(path, data)
         self._model.said.emit(
             translate(self._copies.receipts_message(files[0][0].parent, len(files)))
         )
+        self._listed = None  # Other destinations may still need the receipts.
         self.follow()
 
     def _write_to(
@@ -229,7 +265,7 @@ class HandOver(PagePart):
         is_there: bool,
     ) -> None:
         if not is_there:
-            self._copies.tried -= due
+            self._copies.retry(folder)
             self._watch.look_again()
             return
         if not all(is_receipt for _id, is_receipt in due):
@@ -242,16 +278,10 @@ class HandOver(PagePart):
         return send_requests(self._requests.reviews, group.requests, root, context.journal)
 
     def _on_request_copied(
-        self,
-        group_id: str,
-        files: WrittenFiles,
-        message: Sentence | None = None,
-        is_watched: bool = True,
+        self, group_id: str, files: WrittenFiles, message: Sentence | None = None
     ) -> None:
         folder = self._copies.sent[group_id] = files[0][0].parent
-        self._on_written(
-            group_id, files, message or self._copies.sent_message(folder, 0), is_watched
-        )
+        self._on_written(group_id, files, message or self._copies.sent_message(folder, 0), True)
 
     def _send_tokens(
         self, target_id: str, group: FolderGroup, root: Path, *, is_chosen: bool
@@ -270,7 +300,7 @@ class HandOver(PagePart):
         target_id: str,
         tokens: Sequence[HandedOutToken],
         message: Sentence,
-        is_watched: bool,
+        is_chosen: bool = True,
     ) -> None:
         live = {ceremony.token.digest: ceremony for ceremony in self._state.live}
         files: list[tuple[Path, bytes]] = []
@@ -279,7 +309,7 @@ class HandOver(PagePart):
             files += [(token.path, ceremony.original if ceremony else b""), *token.beside]
             if ceremony:
                 self._copies.sent[ceremony.id] = token.path.parent
-        self._on_written(target_id, files, message, is_watched)
+        self._on_written(target_id, files, message, is_chosen)
 
     def _save_receipts(self, target_id: str, group: FolderGroup, root: Path) -> None:
         def done(files: WrittenFiles) -> None:
@@ -298,11 +328,11 @@ class HandOver(PagePart):
         self._context.worker.run(job, done, self._model.fail)
 
     def _on_written(
-        self, target_id: str, files: WrittenFiles, message: Sentence, is_watched: bool
+        self, target_id: str, files: WrittenFiles, message: Sentence, is_chosen: bool
     ) -> None:
         for path, data in files:
             self._watch.leave_out(path, data)
-        if is_watched:
+        if is_chosen:
             self._watch.choose(files[0][0].parent)
         self._watch.look_again()
         self._model.log_success(target_id, message)

@@ -154,6 +154,7 @@ class ReviewStage(PagePart):
     """The stage in which approvers review a request, until its token is requested."""
 
     batch_prepared = Signal(object)  # the Batch whose tokens are to be requested
+    created = Signal(str)  # the ID under which a new request is listed
     scan_asked = Signal()
     emptied = Signal()  # the last item in the list was withdrawn
 
@@ -172,7 +173,13 @@ class ReviewStage(PagePart):
 
     def select_created(self, requests: Sequence[StoredRequest]) -> None:
         """Select a request that has just been created, or the requests of a batch."""
-        self._requests.reload(partial(self._select, requests[0].batch or requests[0].id))
+        group_id = requests[0].batch or requests[0].id
+
+        def listed() -> None:
+            self._select(group_id)
+            self.created.emit(group_id)
+
+        self._requests.reload(listed)
 
     def _select(self, group_id: str) -> None:
         if any(row.id == group_id for row in self._state.requests):

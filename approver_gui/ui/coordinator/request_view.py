@@ -181,9 +181,7 @@ class RequestTokenDialog(TaskDialog):
 class CopyRequestDialog(CopyDialog):
     """A dialog that copies a request to a drive. ``write`` runs in the background."""
 
-    copied = Signal(
-        object, object, bool
-    )  # the files, a message, and whether to watch the folder
+    copied = Signal(object, object)  # the written files, and a message about them
 
     def __init__(
         self,
@@ -196,7 +194,6 @@ class CopyRequestDialog(CopyDialog):
         question, where = tr("Send the request to approvers"), tr("Destination for the request")
         super().__init__(question, where, labels, context, watch, parent=parent)
         self._write = write
-        self.watched = self.check_box(tr("Watch this folder for replies"))
         self.add_results()
 
     def act(self) -> None:
@@ -209,7 +206,7 @@ class CopyRequestDialog(CopyDialog):
             message = message.put(folder=str(files[0][0].parent))
             self.show_copied(translate(message), files[0][0].parent)
             self.result_panel.setFocus()
-            self.copied.emit(files, message, self.watched.isChecked())
+            self.copied.emit(files, message)
 
         self._context.worker.run(lambda: self._write(folder), done, self.fail)
 

@@ -282,7 +282,6 @@ class HandOutTransactionDialog(CopyDialog):
                 " the whole folder, and make one decision for all the tokens."
             )
         )
-        self.watched = self.check_box(tr("Watch this folder for signed files"))
         self.digest = ComparisonPhrase()
         self.digest.show_digest(comparison_digest(status.live[0], _ceremonies(status)))
         self.add_results(self.digest)
@@ -305,7 +304,7 @@ class HandOutTransactionDialog(CopyDialog):
             message = message.put(folder=str(handed_out[0].path.parent))
             self.show_copied(translate(message), handed_out[0].path.parent)
             self.result_panel.setFocus()
-            self._on_success(batch.id, handed_out, message, self.watched.isChecked())
+            self._on_success(batch.id, handed_out, message)
 
         job = partial(send_tokens, self._status.live, folder, self._context.journal)
         self._context.worker.run(job, copied, self.fail)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the coordinator's flow with a transaction, whose tokens are one decision."""
 
+from base64 import b64encode
 from dataclasses import replace
 from itertools import count
 
@@ -10,8 +11,9 @@ from approver_gui.coins.secp256k1 import ORDER, public_key_of
 from approver_gui.errors import HsmRefusedError, HsmSessionLostError, RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, save_transaction
 from approver_gui.flows.ceremony.ceremony import TokenUnusable, VoidReason
-from approver_gui.flows.ceremony.objections import acknowledge
+from approver_gui.flows.ceremony.objections import acknowledge, rejected_by
 from approver_gui.flows.ceremony.payload import of_bytes, read_source
+from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
 from approver_gui.flows.ceremony.transactions import (
     finished_transaction,
     padded_signature,
@@ -23,6 +25,7 @@ from tests.coins import wallet
 from tests.flows import cluster_harness
 from tests.flows.ceremony.test_batch import BatchHarness
 from tests.flows.cluster_harness import CoordinatorHarness, answering, before, lost, refused
+from tests.ui.coordinator.test_objections import rejected
 
 zeroed = answering(lambda answer: replace(answer, signature=bytes(64)))
 
@@ -207,3 +210,15 @@ def test_secp256k1_is_recognised_by_its_public_point_if_the_curve_name_is_unknow
 ):
     key = harness.coordinator.state.survey.key(harness.coordinator.key(label))
     assert kind_of("ec", {**dict(key.attributes), "curve": '"K-256"'}) is kind
+
+
+@pytest.mark.parametrize(("inputs", "names"), [(3, "user3"), (2, "")])
+def test_rejection_applies_to_a_transaction_that_was_saved_again(harness, inputs, names):
+    harness.ask()
+    last = harness.summary.live[-1]
+    add_returned(harness.flow, [ReturnedFile(*rejected(last.token, "user3"))])
+    harness.flow.forget(last.id)
+    pem, key = last.public_pem, last.operation.key
+    saved_again = b64encode(wallet.bitcoin_payment(public_key_of(pem), inputs))
+    first, *_others = transaction_operations(key, of_bytes("b", saved_again), "bitcoin", pem)
+    assert rejected_by([harness.coordinator.request(first)]) == names

@@ -6,8 +6,10 @@ from dataclasses import replace
 
 import pytest
 
+from approver_gui.flows.ceremony.payload import of_data
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.hsm.executor_protocol import FailureKind
+from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Act
 from approver_gui.tokens.content import json_digest
 from approver_gui.tokens.rejection import parse_rejection
@@ -110,6 +112,14 @@ def test_rejection_applies_after_key_is_renamed(host, session):
     host.change_key(label="renamed")
     key = replace(proposal.sheet.sheet.key, label="renamed")
     session.refusal("E4", proposal.with_sheet(key=key).approved())
+
+
+def test_rejection_applies_to_the_same_file_with_another_hash_function(session):
+    reject(session, "user3")
+    other = of_data("payment.json", PAYLOAD.given_bytes, Mechanism.ECDSA, Hash.SHA384)
+    session.refusal("E4", session.propose(other).approved())
+    session.sign(session.propose(other).approved("user1", "user3"))
+    session.sign(session.propose().approved())
 
 
 def test_rejection_does_not_affect_other_payload_or_key(host):

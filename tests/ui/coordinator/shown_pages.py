@@ -32,6 +32,7 @@ class CoordinatorEnv:
 
     def press(self, button) -> None:
         button.click()
+        self.settle()  # The final check runs in the background.
         self.confirm()
         self.settle()
 

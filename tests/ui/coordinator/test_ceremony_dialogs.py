@@ -48,7 +48,7 @@ class SendDialogDriver:
         dialog.add_folder(folder)
         dialog.primary.click()
         self.stage.settle()
-        return {path.read_bytes() for path in folder.glob("key-usage-*/*")}
+        return {path.read_bytes() for path in folder.glob("key-usage-*/[!.]*")}
 
     def see(self, *media: Path) -> None:
         self.media = media
@@ -81,18 +81,13 @@ def test_token_is_copied_unchanged_to_several_drives_and_read_back(send_ui, coor
     assert dialog.cancel.text() == "Close"
     assert "token_handed_out" in coordinator_ui.acts()
     send_ui.copy(dialog, coordinator_ui.stick)
-    assert len(list(coordinator_ui.stick.glob("*/*"))) == 3
+    assert len(list(coordinator_ui.stick.glob("*/[!.]*"))) == 3
     assert "An identical token file already exists" in told(dialog.result_panel)
     (other := coordinator_ui.folder / "other").mkdir()
-    dialog.watched.setChecked(False)
     dialog.payload.setChecked(False)  # the payload can be omitted
     assert send_ui.copy(dialog, other) == send_ui.everything - {DOCUMENT}
-    told_of = [
-        (copy.digest, is_watched) for _id, (copy,), _message, is_watched in send_ui.handed
-    ]
-    assert told_of == [
-        (send_ui.ceremony.token.digest, expected) for expected in (True, True, False)
-    ]
+    digests = [copy.digest for _id, (copy,), _message in send_ui.handed]
+    assert digests == [send_ui.ceremony.token.digest] * 3
 
 
 def test_drive_list_updates_while_dialog_is_open(send_ui, coordinator_ui):

@@ -287,6 +287,7 @@ def test_buttons_are_disabled_while_waiting_for_cluster(at):
     at.stage.hold(Sign)
     view = at.page.view
     view.act.click()
+    at.settle()
     at.confirm()
     assert not any(button.isEnabled() for button in (view.act, view.give_up, view.hand_out))
     assert view.missing.text() == "Waiting for a response..."

@@ -30,7 +30,7 @@ def poll(window) -> None:
 
 
 def names_in(folder: Path) -> set[str]:
-    return {path.name for path in folder.iterdir()}
+    return {path.name for path in folder.glob("[!.]*")}
 
 
 def approve(window, folder: Path, *ceremonies) -> None:
@@ -79,7 +79,7 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     window.settle()
     window.press(page.outcome.again)
     poll(window)
-    tokens = {f"{op_id}-token-{n}{end}.json" for n in (1, 2) for end in ("", ".sheet")}
+    tokens = {f"{op_id}-token-2{end}.json" for end in ("", ".sheet")}
     assert {path.name for path in folder.glob("*-token-*")} == tokens
     assert (folder / f"{op_id}-token-2.json").read_bytes() == page.board.ceremony.original
     approve(window, folder, page.board.ceremony)
@@ -172,7 +172,15 @@ def test_receipt_is_saved_to_another_drive_only_on_request(window):
     )
     window.press(page.outcome.save_receipt)
     assert names_in(other / folder.name) == {f"{ceremony.operation_id}.receipt.json"}
+    assert "Connect stick too" in told(page.outcome.whereabouts)
+    assert (page.outcome.steps.marks[-1], page.outcome.dismiss.text()) == (
+        "clock",
+        "Skip stick",
+    )
+    window.press(page.outcome.dismiss)
     assert page.outcome.steps.marks[-1] == "good"
+    assert not page.outcome.dismiss.isVisible()
+    assert not index_of(window.stage.context.journal).undelivered
 
 
 def test_reissued_token_is_copied_when_the_drive_returns(window):

@@ -40,6 +40,7 @@ def rejected(token, name="user1", signer=None):
 
 def ask(window, button):
     button.click()
+    window.settle()
     return window.stage.dialog(ConfirmExecutionDialog)
 
 

@@ -222,7 +222,7 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     window.press(dialog.primary)
     window.press(dialog.cancel)
     (folder,) = drive.iterdir()
-    assert len(list(folder.iterdir())) == 7
+    assert len(list(folder.glob("[!.]*"))) == 7
     assert len(list(folder.glob(f"{parts[0].operation_id}-token-1-part-00[123].json"))) == 3
     (home := stage.folder / "approver").mkdir()
     opened = Harness(home).flow.open(min(folder.glob("*.json")))
@@ -279,6 +279,17 @@ def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
     assert len(dialog.findChildren(type(view.caution))) == 1
     assert window.stage.backstage.asked_for(Sign) == 0
     dialog.reason.setText("Payee confirmed by telephone")
+    window.press(dialog.primary)
+    assert window.outcome.headline.text() == "Signed and verified"
+
+
+def test_approved_transaction_with_a_stop_needs_a_confirmation(window):
+    window.begin(ethereum_payment(NOBODY), "eip155:1", "burn.txt")
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    dialog = window.stage.dialog(ConfirmExecutionDialog)
+    assert "The transaction has a stop" in told(dialog)
+    assert window.stage.backstage.asked_for(Sign) == 0
     window.press(dialog.primary)
     assert window.outcome.headline.text() == "Signed and verified"
 

@@ -9,6 +9,7 @@ from typing import TypeVar
 from PySide6.QtWidgets import QLayout, QMenu, QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
+from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
 from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.flows.files import drive_name
@@ -22,12 +23,20 @@ from approver_gui.text import Sentence
 from approver_gui.ui.controls.blocks import CaptionedValue, ComparisonPhrase, Rule, TimeLeft
 from approver_gui.ui.controls.codes import CodePanel, ReadCodeDialog
 from approver_gui.ui.controls.dialogs import PlainDialog, SecretField, ask_files, ask_folder
-from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, marked, vbox, widget_of
+from approver_gui.ui.controls.layouts import (
+    FlowLayout,
+    TurningRow,
+    hbox,
+    marked,
+    vbox,
+    widget_of,
+)
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import DropArea, MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button, button_words
 from approver_gui.ui.controls.worker import Timer
+from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony_parts import (
     ApprovalSegments,
     ApproverCards,
@@ -463,7 +472,9 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.phrase.show_digest(stop.token.digest)
         self.about.tell(about)
         self._segments, self._people = ApprovalSegments(), ApproverCards(has_rules=False)
-        self.findings = MessagePanel("doubt")
+        self.findings, self.rejections = MessagePanel("doubt"), MessagePanel("stop")
+        self._anyway = button(tr("Execute anyway..."), self._confirm)
+        self._anyway_row = widget_of(hbox(self._anyway, None))
         for text, act in (
             (tr("Show QR code..."), self._show_code),
             (tr("Scan QR code..."), self._scan),
@@ -472,7 +483,9 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.fill(
             self.token_row,
             self._segments,
+            self.rejections,
             self.findings,
+            self._anyway_row,
             self.problem,
             self._people,
             None,
@@ -499,13 +512,29 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         bad = [
             item
             for item in stop.tally.findings
-            if item.verdict in (Verdict.DOUBT, Verdict.STOP)
+            if item.verdict in (Verdict.DOUBT, Verdict.STOP) and item.check_id != "M28"
         ]
-        self.findings.tell("\n".join(dict.fromkeys(translate(item.words) for item in bad)))
+        messages = [item.words for item in bad]
+        if stop.findings:
+            obstacle = stop.findings.obstacle()
+            messages += (*stop.findings.warnings, *([obstacle.hint] if obstacle else []))
+        self.findings.tell("\n".join(dict.fromkeys(map(translate, messages))))
+        self.rejections.tell("\n".join(map(translate, stop.rejections)))
+        self._anyway_row.setVisible(bool(stop.findings and not stop.findings.obstacle()))
         self.findings.link_checks(item.check_id for item in bad)
         if stop.token.is_expired:
             for part in (self.caption, self._segments, self._people, self.findings):
                 part.hide()
+
+    def act_words(self) -> str:
+        return tr("Request a new token") if self.stop.rejections else super().act_words()
+
+    def _confirm(self) -> None:
+        def execute(acknowledged: Acknowledgement) -> None:
+            self.answer(lambda runner: runner.execute_anyway(acknowledged))
+
+        if findings := self.stop.findings:
+            ConfirmExecutionDialog(findings.ceremonies, execute, self, findings.warnings).open()
 
     def _show_code(self) -> None:
         def show(parcel: bytes) -> None:

@@ -1,0 +1,185 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An operation's destinations, and the places in which a reply to it can be.
+
+A *destination* is a folder that a request or token was copied to. Drives share mount points, so
+the path does not identify one. Each operation folder therefore contains a hidden file with a
+random ID, which is recorded in the journal with every copy.
+"""
+
+import os
+import re
+import secrets
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange.operation_names import drive_folder, folder_id
+from approver_gui.flows.exchange.watched_folder import FolderContent
+from approver_gui.flows.files import ROOTS, read_file, write_file
+
+_MARKER = ".destination"
+_MARKER_BYTES = 8
+_MOST_SUBFOLDERS = 200
+
+
+@dataclass(frozen=True, slots=True)
+class Destination:
+    """A folder that an operation was copied to, and what it has received."""
+
+    # The ID in an operation folder. All operation folders without one are one destination, with
+    # the ID "". For any other folder, it is the path.
+    id: str
+    folders: tuple[Path, ...]  # the paths that it had, the latest last
+    copied_at: datetime
+    tokens: frozenset[str] = frozenset()  # ceremony IDs
+    receipts: frozenset[str] = frozenset()  # ceremony IDs
+    is_dismissed: bool = False
+
+    @property
+    def is_operation_folder(self) -> bool:
+        return bool(folder_id(self.folders[-1].name))
+
+    @property
+    def root(self) -> Path:
+        """The drive or folder that the coordinator chose."""
+        return drive_folder(self.folders[-1])
+
+    def needs_receipt(self, ceremony_id: str) -> bool:
+        """Return whether a receipt is due. Commands leave that to the user in a flat folder."""
+        is_open = self.is_operation_folder and not self.is_dismissed
+        return is_open and ceremony_id not in self.receipts
+
+
+def mark_destination(folder: Path) -> None:
+    """Give a new operation folder its ID. Raises FileAccessError."""
+    write_file(folder / _MARKER, secrets.token_hex(_MARKER_BYTES).encode())
+
+
+def destination_id(folder: Path) -> str:
+    """Return the ID of the destination that is in a folder now."""
+    if not folder_id(folder.name):
+        return str(folder)
+    with suppress(FileAccessError):
+        untrusted = read_file(folder / _MARKER, 2 * _MARKER_BYTES)
+        if re.fullmatch(b"[0-9a-f]+", untrusted):
+            return untrusted.decode()
+    return ""
+
+
+def destination_facts(folder: Path) -> dict[str, str]:
+    """Return the journal facts that identify the folder to which a file is written."""
+    marker = destination_id(folder) if folder_id(folder.name) else ""
+    return {"destination": marker} if marker else {}
+
+
+def is_available(root: Path, mount_roots: Collection[Path] = ROOTS) -> bool:
+    """Return whether a folder exists and is not the empty mount point of a removed drive."""
+    listing = list_folder(root, 1)
+    is_empty = listing.is_empty and not listing.is_crowded
+    is_unmounted = is_empty and root.parent in mount_roots and not os.path.ismount(root)
+    return listing.error is None and not is_unmounted
+
+
+@dataclass(frozen=True, slots=True)
+class ReplyPlaces:
+    """The connected folders in which a reply to some operations can be."""
+
+    roots: tuple[Path, ...] = ()  # the watched folders, the drives and the destinations' roots
+    # the operations' folders in the roots, by operation ID; only IDs that have a folder
+    own: Mapping[str, tuple[Path, ...]] = field(default_factory=dict)
+    ids: Mapping[Path, str] = field(default_factory=dict)  # the destination in each folder
+
+    @property
+    def folders(self) -> tuple[Path, ...]:
+        """The folders in which any file can be a reply."""
+        own = (folder for folders in self.own.values() for folder in folders)
+        return tuple(dict.fromkeys((*self.roots, *own)))
+
+    def other_folders(self, watched: Collection[Path]) -> Iterator[Path]:
+        """Yield the folders in which only the files named like a rejection are read.
+
+        These are the folders of other operations, and the other subfolders of ``watched``.
+        """
+        known = set(self.folders)
+        for root in self.roots:
+            listing = list_folder(root)
+            inner = [folder for folder, _time in listing.operation_folders()]
+            if root in watched:
+                entries = (*listing.folders, *listing.links)
+                names = sorted(entry.name for entry in entries if not folder_id(entry.name))
+                inner += (root / name for name in names[:_MOST_SUBFOLDERS])
+            yield from (folder for folder in inner if folder not in known)
+
+    def file_names(self, watches: Iterable[FolderContent]) -> dict[str, set[str]]:
+        """Return the names of each connected destination's files, by destination ID.
+
+        Those at the top level of its drive are included.
+        """
+        seen = {watch.folder: watch.seen for watch in watches}
+        names: dict[str, set[str]] = {}
+        for folder, key in self.ids.items():
+            for place in {folder, drive_folder(folder), folder / folder.name} & seen.keys():
+                names.setdefault(key, set()).update(seen[place])
+        return names
+
+    def absent(self, destinations: Iterable[Destination]) -> tuple[Destination, ...]:
+        """Return the destinations that are neither connected nor dismissed."""
+        present = set(self.ids.values())
+        return tuple(
+            destination
+            for destination in destinations
+            if destination.id not in present
+            and not destination.is_dismissed
+            and destination.root.is_absolute()  # Version 0.3.0 recorded relative paths too.
+        )
+
+
+def reply_places(
+    destinations: Mapping[str, Sequence[Destination]],
+    watched: Iterable[Path],
+    drives: Sequence[Path],
+) -> ReplyPlaces:
+    """List the places where a reply can be, given the destinations of each operation ID.
+
+    A drive may return under another mount point or letter, so every ending of a root's path is
+    tried on each drive.
+    """
+    copies = {op_id: [f for d in ds for f in d.folders] for op_id, ds in destinations.items()}
+    used = (drive_folder(folder) for folders in copies.values() for folder in folders)
+    known = dict.fromkeys((*watched, *filter(Path.is_absolute, used)))
+    moved = [
+        drive.joinpath(*root.parts[start:])
+        for root in known
+        for drive in drives
+        for start in range(len(root.parts), 0, -1)
+    ]
+    roots = tuple(filter(is_available, dict.fromkeys((*known, *drives, *moved))))
+    labels = {
+        op_id: {op_id, *(folder_id(folder.name) for folder in folders)} - {""}
+        for op_id, folders in copies.items()
+    }
+    wanted = set[str]().union(*labels.values())
+    found = [folder for root in roots for folder in folders_named(root, wanted)]
+    ids = {folder: destination_id(folder) for folder in (*roots, *found)}
+    # Windows extracts NAME.zip as NAME/NAME, and approvers reply in the inner folder.
+    found += [inner for folder in found if _is_folder(inner := folder / folder.name)]
+    own = {
+        op_id: folders
+        for op_id, names in labels.items()
+        if (folders := tuple(folder for folder in found if folder_id(folder.name) in names))
+    }
+    return ReplyPlaces(roots, own, ids)
+
+
+def folders_named(root: Path, ids: Collection[str]) -> list[Path]:
+    """Return the operation folders in a root that have one of these IDs in their name."""
+    entries = list_folder(root).folders if ids else ()
+    return sorted(root / entry.name for entry in entries if folder_id(entry.name) in ids)
+
+
+def _is_folder(path: Path) -> bool:
+    return os.path.isdir(path) and not os.path.islink(path)  # noqa: PTH112, PTH114 - never raise

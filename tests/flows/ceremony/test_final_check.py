@@ -1,0 +1,318 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the final check, the places that it reads and the scope of a rejection."""
+
+import hashlib
+import shutil
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.ceremony import Executed
+from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.objections import acknowledge, rejected_by
+from approver_gui.flows.ceremony.operation_folders import (
+    dismiss_destination,
+    send_requests,
+    send_tokens,
+)
+from approver_gui.flows.ceremony.payload import of_bytes, payload_of
+from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.request_store import RequestState
+from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
+from approver_gui.flows.ceremony.sheets import write_token_files
+from approver_gui.flows.receipt import check_receipt
+from approver_gui.hsm.requests import Sign
+from approver_gui.hsm.types import Hash, Mechanism
+from approver_gui.journal import Journal
+from approver_gui.tokens.content import RejectionScope
+from tests.flows.ceremony.test_record import approval, current, deliver
+from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
+from tests.flows.cluster_harness import DOCUMENT, ecdsa
+from tests.ui.coordinator.test_objections import rejected
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    harness = ReviewHarness(tmp_path)
+    harness.log_in()
+    return harness
+
+
+def copy_request(coordinator, stored, name):
+    root = coordinator.new_folder(name)
+    return send_requests(coordinator.reviews, [stored], root, coordinator.journal)[0][0].parent
+
+
+def approved(coordinator, ceremony):
+    deliver(coordinator, *approval(ceremony, "user1"), *approval(ceremony, "user2"))
+    return current(coordinator, ceremony)
+
+
+def check(coordinator, ceremony, **options):
+    return FinalReader(None, **options).check(coordinator.flow, [ceremony])
+
+
+def put(folder, file, name=""):
+    folder.mkdir(exist_ok=True)
+    (folder / (name or file[0])).write_bytes(file[1])
+
+
+def block_after_rejection(coordinator):
+    roster = coordinator.keeper.roster
+    policy = replace(roster.policy, rejection_blocks=True)
+    coordinator.keeper.roster = replace(roster, policy=policy)
+
+
+@pytest.mark.parametrize(
+    ("place", "name"),
+    [
+        (".", ""),
+        ("..", ""),
+        ("{folder}", ""),
+        (".", "no.txt"),
+        (".", ".syncthing.r.user3.rejected.json.tmp"),
+    ],
+    ids=["folder", "top level", "extracted", "renamed", "complete with a temporary name"],
+)
+def test_rejection_in_the_first_of_two_destinations_stops_execution(coordinator, place, name):
+    stored = coordinator.create()
+    first = copy_request(coordinator, stored, "first")
+    copy_request(coordinator, stored, "second")
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    put(first / place.format(folder=first.name), rejection_of(stored.request, "user3"), name)
+    with pytest.raises(RefusedError, match="user3 rejected this operation: wrong account"):
+        coordinator.flow.execute(ceremony.id)
+    assert coordinator.asked_for(Sign) == 0
+
+
+def test_unread_rejection_of_a_withdrawn_request_stops_the_next_one(coordinator):
+    old = coordinator.create()
+    (path,) = coordinator.reviews.write([old], coordinator.new_folder("flat"))
+    put(path.parent, rejection_of(old.request, "user3"))
+    coordinator.reviews.withdraw([old])
+    ceremony = approved(coordinator, coordinator.request())
+    assert rejected_by(check(coordinator, ceremony).ceremonies) == "user3"
+
+
+def test_rejection_on_a_drive_is_found_under_another_mount_point(coordinator):
+    stored = coordinator.create()
+    folder = copy_request(coordinator, stored, "usb")
+    put(folder, rejection_of(stored.request, "user3"))
+    moved = folder.parent.rename(coordinator.folder / "usb1")
+    findings = check(coordinator, coordinator.issue(stored), drives=lambda: [moved])
+    assert (rejected_by(findings.ceremonies), findings.warnings) == ("user3", ())
+
+
+@pytest.mark.parametrize(("payload", "names"), [(DOCUMENT, "user3"), (b"other", "")])
+def test_rejection_of_another_coordinators_request_applies_to_the_same_payload(
+    coordinator, payload, names
+):
+    journal = Journal(coordinator.new_folder("colleague") / "journal.jsonl", coordinator.clock)
+    store = RequestStore(journal.path.with_name("requests"))
+    reviews = ReviewRequests(store, journal, coordinator.clock)
+    (stored,) = reviews.create(coordinator.flow, [coordinator.a_signing(ecdsa(payload))])
+    shared = coordinator.new_folder("shared")
+    folder = send_requests(reviews, [stored], shared, journal)[0][0].parent
+    put(folder, rejection_of(stored.request, "user3"))
+    (folder / "r.user1.rejected.json").write_bytes(b"{")
+    findings = check(coordinator, coordinator.request(), watched=[shared])
+    assert (rejected_by(findings.ceremonies), bool(findings.unreadable)) == (names, bool(names))
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "r.user3.rejected.json",
+        ".syncthing.r.user3.rejected.json.tmp",
+        "~syncthing~r.user3.rejected.json.tmp",
+        "r.user3.rejected.json.nextcloud",
+        ".r.user3.rejected.json.icloud",
+        ".r.user3.rejected.json.Xy12Ab",
+        "r.user3.rejected (conflicted copy).JSON",
+    ],
+)
+def test_unreadable_file_named_like_a_rejection_blocks_if_rejections_do(coordinator, name):
+    block_after_rejection(coordinator)
+    stored = coordinator.create()
+    folder = copy_request(coordinator, stored, "shared")
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    (folder / name).write_bytes(rejection_of(stored.request, "user3")[1][:300])
+    assert check(coordinator, ceremony).unreadable == (folder / name,)
+    with pytest.raises(RefusedError, match="may be a rejection"):
+        coordinator.flow.execute(ceremony.id)
+    (folder / name).unlink()
+    coordinator.flow.execute(ceremony.id)
+    assert isinstance(coordinator.stage_of(ceremony), Executed)
+
+
+@pytest.mark.parametrize(
+    "name", ["._r.user3.rejected.json", "payments.rejected.csv", "rejected.json", ".DS_Store"]
+)
+def test_ordinary_file_is_not_taken_for_a_rejection(coordinator, name):
+    stored = coordinator.create()
+    (copy_request(coordinator, stored, "shared") / name).write_bytes(b"\0\5\x16\7")
+    assert check(coordinator, coordinator.issue(stored)).warnings == ()
+
+
+def test_leftover_temporary_file_of_a_complete_rejection_is_not_reported(coordinator):
+    stored = coordinator.create()
+    folder = copy_request(coordinator, stored, "shared")
+    put(folder, file := rejection_of(stored.request, "user3"))
+    (folder / f".syncthing.{file[0]}.tmp").write_bytes(file[1][:50])
+    findings = check(coordinator, coordinator.issue(stored))
+    assert (rejected_by(findings.ceremonies), findings.warnings) == ("user3", ())
+
+
+def test_absent_destination_needs_a_confirmation_but_does_not_block(coordinator):
+    stored = coordinator.create()
+    shutil.rmtree(copy_request(coordinator, stored, "blue").parent)
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    (warning,) = check(coordinator, ceremony).warnings
+    assert str(warning).startswith("blue, to which this operation was copied")
+    with pytest.raises(RefusedError, match="is not connected"):
+        coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([], warnings=()))
+    coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([], warnings=[warning]))
+    assert isinstance(coordinator.stage_of(ceremony), Executed)
+
+
+def test_absent_destination_is_not_named_after_a_reply_or_a_dismissal(coordinator):
+    stored = coordinator.create()
+    shutil.rmtree(copy_request(coordinator, stored, "blue").parent)
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    (blue,) = index_of(coordinator.journal).destinations(stored.operation_id)
+    assert check(coordinator, ceremony, names={blue.id: ["other.json"]}).absent == (blue,)
+    assert check(coordinator, ceremony, names={blue.id: ["user2.signed.json"]}).absent == ()
+    dismiss_destination(blue, [stored.operation_id], coordinator.journal)
+    assert check(coordinator, ceremony).absent == ()
+
+
+def test_absent_destination_is_not_named_if_everyone_has_replied(coordinator):
+    stored = coordinator.create()
+    shutil.rmtree(copy_request(coordinator, stored, "blue").parent)
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    deliver(coordinator, *approval(ceremony, "user3"))
+    assert check(coordinator, ceremony).absent == ()
+
+
+def test_two_drives_with_one_mount_point_are_two_destinations(coordinator):
+    stored = coordinator.create()
+    copy_request(coordinator, stored, "usb").parent.rename(coordinator.folder / "away")
+    copy_request(coordinator, stored, "usb")
+    first, _second = index_of(coordinator.journal).destinations(stored.operation_id)
+    assert check(coordinator, coordinator.issue(stored)).absent == (first,)
+
+
+def test_flat_folder_that_returns_under_another_mount_point_is_one_destination(coordinator):
+    ceremony, usb = coordinator.request(), coordinator.new_folder("usb")
+    write_token_files(ceremony.original, usb, coordinator.journal, ceremony.id)
+    moved = usb.rename(coordinator.folder / "usb1")
+    assert len(check(coordinator, ceremony).absent) == 1
+    write_token_files(ceremony.original, moved, coordinator.journal, ceremony.id)
+    assert check(coordinator, ceremony).absent == ()
+
+
+# --- A new token replaces the void one ---
+
+
+def json_files(folder):
+    return sorted(path.name.partition("-")[2] or path.name for path in folder.glob("*.json"))
+
+
+@pytest.mark.parametrize("how", ["cancelled", "crash"])
+def test_new_token_replaces_the_void_one_and_its_signed_copies(coordinator, how):
+    root, first = coordinator.new_folder("usb"), coordinator.request()
+    folder = send_tokens([first], root, coordinator.journal, with_payloads=False)[0].path.parent
+    for file in approval(first, "user1"):
+        put(folder, file)
+    if how == "cancelled":
+        coordinator.flow.forget(first.id)
+    else:
+        coordinator.flow = coordinator.new_flow()
+        coordinator.log_in()
+    send_tokens([coordinator.request()], root, coordinator.journal, with_payloads=False)
+    assert json_files(folder) == ["token-2.json", "token-2.sheet.json"]
+
+
+def test_new_token_leaves_a_live_token_and_a_rejection_with_its_sheet(coordinator):
+    root, journal = coordinator.new_folder("usb"), coordinator.journal
+    first = coordinator.request()
+    folder = send_tokens([first], root, journal, with_payloads=False)[0].path.parent
+    put(folder, rejected(first.token, "user3"))
+    send_tokens([coordinator.request()], root, journal, with_payloads=False)
+    coordinator.flow.forget(first.id)
+    send_tokens([coordinator.request()], root, journal, with_payloads=False)
+    assert json_files(folder) == [
+        *("token-1.sheet.json", "token-2.json", "token-2.sheet.json"),
+        *("token-3.json", "token-3.sheet.json", "user3.rejected.json"),
+    ]
+
+
+# --- The scope of a rejection ---
+
+
+def variant(coordinator, change):
+    """Return another operation in which the same key signs the same document."""
+    source, options = of_bytes("renamed.json", DOCUMENT), {}
+    if change == "requester":
+        coordinator.flow.close()
+        coordinator.log_in("user2")
+    elif change == "digest":
+        source, options = of_bytes("d", hashlib.sha256(DOCUMENT).digest()), {"is_digest": True}
+    digester = Hash.SHA384 if change == "hash" else Hash.SHA256
+    return coordinator.a_signing(payload_of(source, Mechanism.ECDSA, digester, **options))
+
+
+@pytest.mark.parametrize("change", ["requester", "hash", "digest"])
+def test_rejection_applies_to_whatever_makes_the_key_sign_the_same(coordinator, change):
+    stored = coordinator.create()
+    deliver(coordinator, rejection_of(stored.request, "user3"))
+    ceremony = coordinator.request(variant(coordinator, change))
+    assert rejected_by([ceremony]) == "user3"
+    deliver(coordinator, *approval(ceremony, "user3"))
+    assert rejected_by([current(coordinator, ceremony), coordinator.request()]) == ""
+
+
+def test_receipt_links_an_overridden_rejection_of_another_hash_function(coordinator):
+    deliver(coordinator, rejected(coordinator.request().token, "user3"))
+    ceremony = approved(coordinator, coordinator.request(variant(coordinator, "hash")))
+    coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([ceremony], "Checked"))
+    receipt = receipt_of(current(coordinator, ceremony))
+    checked = check_receipt(receipt, coordinator.keeper.roster, need=2)
+    assert [name for name, _reason in checked.rejections] == ["user3"]
+    assert rejected_by([coordinator.request()]) == ""
+
+
+@pytest.mark.parametrize(
+    ("other", "overlaps"),
+    [
+        (RejectionScope("a"), True),
+        (RejectionScope("b"), False),
+        (RejectionScope("b", "0x1", "f1", frozenset({"d2", "d3"})), True),
+        (RejectionScope("b", "0x1", "f1", frozenset({"d3"})), False),
+        (RejectionScope("b", "0x1", "", frozenset({"d1"})), True),
+        (RejectionScope("b", "0x2", "", frozenset({"d1"})), False),
+        (RejectionScope("b", "0x2", "f1", frozenset({"d1"})), True),
+        (RejectionScope("b", "0x1", "f2", frozenset({"d1"})), False),
+    ],
+)
+def test_scopes_overlap_for_the_same_content_or_the_same_key_and_digest(other, overlaps):
+    scope = RejectionScope("a", "0x1", "f1", frozenset({"d1", "d2"}))
+    assert (scope.overlaps(other), other.overlaps(scope)) == (overlaps, overlaps)
+    assert RejectionScope.from_facts("a", scope.facts()["scope"]) == scope
+
+
+# --- After a crash ---
+
+
+def test_closed_requests_payload_is_kept_only_while_its_execution_is_running(coordinator):
+    stored, store = coordinator.create(), coordinator.store
+    with store.executing(stored):
+        store.change(stored, lambda it: replace(it, state=RequestState.EXECUTED))
+        coordinator.reviews.start_up()
+        assert store.payload_path(stored).exists()
+    coordinator.reviews.start_up()
+    assert not store.payload_path(stored).exists()

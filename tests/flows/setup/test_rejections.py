@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a signed rejection stops the set-up's tokens like any other."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.objections import acknowledge
+from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.flows.setup.stops import ApprovalsStop, FinishedStop
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.operation_file import parse_operation
+from tests.flows.setup.runs import Run
+from tests.hsm.approvers import approved_sheet
+from tests.ui.coordinator.test_objections import REASON, rejected
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+
+@pytest.fixture
+def run(tmp_path):
+    run = Run(tmp_path)
+    yield run
+    run.runner.close()
+
+
+def reject(run, stop, name, size=None):
+    file_name, data = rejected(parse(stop.token.saved.path.read_bytes()), name)
+    (run.drive / file_name).write_bytes(data[:size])
+    return run.drive / file_name
+
+
+def names_of(stop):
+    return [user.username for user in stop.approvers]
+
+
+def test_rejected_test_signature_waits_until_it_is_executed_with_a_reason(run):
+    stop = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
+    *others, objector = names_of(stop)
+    reject(run, stop, objector)
+    shown = run.runner.poll().stop
+    assert [*map(str, shown.rejections)] == [f"{objector} rejected this operation: {REASON}"]
+    run.sign(stop, *others[:2])
+    findings = run.runner.poll().stop.findings
+    run.runner.execute_anyway(acknowledge(findings.ceremonies, "", warnings=()))
+    assert run.runner.run().stop.findings
+    assert "execution_begun" not in run.site.acts()
+    run.runner.execute_anyway(acknowledge(findings.ceremonies, "Checked", warnings=()))
+    assert isinstance(run.runner.run().stop, FinishedStop)
+
+
+def test_rejection_ends_when_its_user_approves_a_new_token(run):
+    first = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
+    other, *_rest, objector = names_of(first)
+    run.runner.add_files([reject(run, first, objector)])
+    run.runner.replace_token()
+    second = run.until(ApprovalsStop).stop
+    assert second.rejections
+    sheet = parse_operation(second.token.saved.beside[0][1])
+    (run.drive / "signed.sheet.json").write_bytes(approved_sheet(sheet, objector))
+    run.sign(second, other, objector)
+    assert isinstance(run.runner.poll().stop, FinishedStop)
+
+
+def test_rejection_stops_the_admin_quorum_change(tmp_path):
+    run = Run(tmp_path, ("admin2", "admin3"))
+    stop = run.until(ApprovalsStop, step=SetupStep.QUORUM).stop
+    *others, objector = names_of(stop)
+    reject(run, stop, objector)
+    run.sign(stop, *others[:2])
+    assert run.runner.poll().stop.findings
+    assert "execution_begun" not in run.site.acts()
+    run.runner.close()
+
+
+def test_incomplete_rejection_keeps_the_token_waiting_until_it_is_removed(run):
+    stop = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
+    path = reject(run, stop, names_of(stop)[-1], size=200)
+    run.sign(stop, *names_of(stop)[:2])
+    assert run.runner.poll().stop.findings.unreadable == (path,)
+    path.unlink()
+    assert isinstance(run.runner.poll().stop, FinishedStop)
+
+
+@pytest.mark.parametrize(
+    ("blocks", "reason", "runs"),
+    [(True, "", False), (True, "Checked", True), (False, "", True)],
+)
+def test_script_reports_a_rejection_and_stops_as_execute_does(run, blocks, reason, runs):
+    run.restart(rejection_blocks=blocks)
+    stop = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
+    run.runner.options = replace(run.runner.options, is_scripted=True, override_reason=reason)
+    reject(run, stop, names_of(stop)[-1])
+    run.sign(stop, *names_of(stop)[:2])
+    files = tuple((path.name, path.read_bytes()) for path in run.drive.iterdir())
+    if runs:
+        can_run, (message,) = run.runner.findings_for_script(files)
+        assert (can_run, REASON in str(message), run.runner.advance()) == (True, True, None)
+    else:
+        with pytest.raises(RefusedError, match=REASON):
+            run.runner.findings_for_script(files)
+    assert ("execution_done" in run.site.acts()) is runs
