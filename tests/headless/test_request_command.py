@@ -406,4 +406,4 @@ def test_execute_names_an_absent_folder_and_continues(tmp_path):
     terminal.stick = terminal.stick.rename(tmp_path / "other")
     options = ("--request", request, "--out", terminal.out)
     ended = terminal.run(*options, meanwhile=[terminal.hand_in("user2", "user3")])
-    assert (ended.code, "WARNING: stick, to which this operation" in ended.err) == (DONE, True)
+    assert (ended.code, "WARNING: A drive or folder named stick" in ended.err) == (DONE, True)

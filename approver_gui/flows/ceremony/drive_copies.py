@@ -10,7 +10,7 @@ from approver_gui.flows.ceremony.operation_folders import FoundFolders
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.flows.ceremony.request_groups import RequestGroup
 from approver_gui.flows.exchange.places import Destination
-from approver_gui.text import Sentence, local_time, say
+from approver_gui.text import Sentence, say
 
 FolderGroup = Sequence[Ceremony]  # the ceremonies that share a folder
 DueCopy = tuple[str, bool]  # an automatic copy: the ceremony ID, and whether it is the receipt
@@ -156,6 +156,7 @@ class DriveCopies:
             return HandOverState()
         absent, unsaved = without_receipt(group, found), self._unsaved(group)
         name = self._name(absent[-1], found) if absent else ""
+        label = self._name_of(absent[-1].root) if absent else ""
         if unsaved:
             # An operation that has a folder still needs its receipt there.
             is_shown = all(ceremony.id in self.shown for ceremony in unsaved)
@@ -166,7 +167,7 @@ class DriveCopies:
                 is_due=not is_shown,
                 needs_receipt=True,
                 has_several_receipts=len(unsaved) > 1,
-                absent=name,
+                absent=label,
             )
         folder = self.receipts[executed[0].id]
         message = self.receipts_message(folder, len(executed))
@@ -175,15 +176,14 @@ class DriveCopies:
             message = _JOINED.put(first=message, second=connect.put(drive=name))
         drive = self._name_of(folder.parent)
         return HandOverState(
-            message=message, is_due=bool(absent), receipt_drive=drive, absent=name
+            message=message, is_due=bool(absent), receipt_drive=drive, absent=label
         )
 
-    def _name(self, absent: Destination, found: FoundFolders) -> str:
-        """Return a destination's name, and a time if another drive has its path now."""
+    def _name(self, absent: Destination, found: FoundFolders) -> Sentence | str:
+        """Return a destination's name, and say so if another drive has its path now."""
         name = self._name_of(absent.root)
-        if absent.root in found.places.roots:
-            return f"{name} ({local_time(absent.copied_at)})"
-        return name
+        is_taken = absent.root in found.places.roots
+        return say("the other drive named {drive}").put(drive=name) if is_taken else name
 
     def receipts_message(self, folder: Path, receipts: int) -> Sentence:
         message = say(

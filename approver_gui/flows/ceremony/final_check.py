@@ -75,8 +75,9 @@ class FinalFindings:
     def warnings(self) -> tuple[Sentence, ...]:
         """A message for each finding other than a rejection or an unread file."""
         absent = say(
-            "{drive}, to which this operation was copied at {time}, is not connected. No reply"
-            " to this token was read from it, so it may contain a rejection."
+            "A drive or folder named {drive} received this operation at {time}, but is not"
+            " connected. No reply to this token was read from it, so it may contain a"
+            " rejection."
         )
         transactions = dict.fromkeys(transaction_of(c.operation) for c in self.ceremonies)
         findings = (f for it in transactions if it for f in it.review.findings)

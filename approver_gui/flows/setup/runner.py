@@ -499,8 +499,7 @@ class SetupRunner(ClusterStage):
         approved = tuple(vote.voter.username for vote in tally.votes)
         step = SetupStep.QUORUM if isinstance(pending, UserQuorumChange) else SetupStep.REHEARSE
         findings = self._open_findings(token.final_check(self._ports.drives), pending)
-        rejections = tuple(map(rejection_words, pending.ceremony.verified_rejections))
-        users = self.approvers(step)
+        users, rejections = self.approvers(step), pending.ceremony.verified_rejections
         return ApprovalsStop(step, users, approved, tally, token.view(), rejections, findings)
 
     def _open_findings(

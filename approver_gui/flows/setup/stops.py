@@ -26,6 +26,7 @@ from approver_gui.signing.checks import Finding
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, first_words
 from approver_gui.tokens.approval_count import ApprovalCount
+from approver_gui.tokens.rejection import RejectionFile
 
 # --- Stops in any stage ---
 
@@ -284,7 +285,7 @@ class ApprovalsStop:
     approved: tuple[str, ...]  # user names
     tally: ApprovalCount
     token: OpenToken
-    rejections: tuple[Sentence, ...] = ()
+    rejections: tuple[RejectionFile, ...] = ()
     # Set if there are enough approvals, but the final check has findings. ``execute_anyway`` or
     # ``replace_token`` continues.
     findings: FinalFindings | None = None

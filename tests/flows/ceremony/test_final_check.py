@@ -172,7 +172,7 @@ def test_absent_destination_needs_a_confirmation_but_does_not_block(coordinator)
     shutil.rmtree(copy_request(coordinator, stored, "blue").parent)
     ceremony = approved(coordinator, coordinator.issue(stored))
     (warning,) = check(coordinator, ceremony).warnings
-    assert str(warning).startswith("blue, to which this operation was copied")
+    assert str(warning).startswith("A drive or folder named blue received this operation")
     with pytest.raises(RefusedError, match="is not connected"):
         coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([], warnings=()))
     coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([], warnings=[warning]))

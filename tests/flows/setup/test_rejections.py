@@ -40,7 +40,7 @@ def test_rejected_test_signature_waits_until_it_is_executed_with_a_reason(run):
     *others, objector = names_of(stop)
     reject(run, stop, objector)
     shown = run.runner.poll().stop
-    assert [*map(str, shown.rejections)] == [f"{objector} rejected this operation: {REASON}"]
+    assert [file.rejection.username for file in shown.rejections] == [objector]
     run.sign(stop, *others[:2])
     findings = run.runner.poll().stop.findings
     run.runner.execute_anyway(acknowledge(findings.ceremonies, "", warnings=()))

@@ -56,7 +56,9 @@ def test_token_and_receipt_reach_both_drives(drives):
     window, page, ceremony = drives.window, drives.window.page, drives.request_token()
     token, receipt = (f"{ceremony.operation_id}{end}.json" for end in ("-token-1", ".receipt"))
     assert token in names_in(drives.folder)
-    assert "to copy the token" in told(page.view.whereabouts)
+    assert "Connect the other drive named stick to copy the token" in told(
+        page.view.whereabouts
+    )
     drives.connect("a")
     assert token in names_in(drives.folder)
     assert "Connect" not in told(page.view.whereabouts)

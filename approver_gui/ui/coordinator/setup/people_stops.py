@@ -9,7 +9,7 @@ from typing import TypeVar
 from PySide6.QtWidgets import QLayout, QMenu, QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
-from approver_gui.flows.ceremony.objections import Acknowledgement
+from approver_gui.flows.ceremony.objections import Acknowledgement, rejection_words
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
 from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.flows.files import drive_name
@@ -500,11 +500,14 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
             tr("Approvals: {count} of {needed}").format(count=count, needed=needed)
         )
         self._segments.show_count(count, needed)
-        states = {True: ("good", tr("Approved")), False: ("waiting", tr("Waiting"))}
+        states = dict.fromkeys(stop.approved, ("good", tr("Approved")))
+        for file in stop.rejections:
+            states[file.rejection.username.lower()] = "stop", tr("Rejected")
+        waiting = "waiting", tr("Waiting")
         self._people.show_lines(
             [
                 ApproverLine(
-                    user.username, *states[user.username in stop.approved], role_name(user.role)
+                    user.username, *states.get(user.username, waiting), role_name(user.role)
                 )
                 for user in stop.approvers
             ]
@@ -519,7 +522,9 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
             obstacle = stop.findings.obstacle()
             messages += (*stop.findings.warnings, *([obstacle.hint] if obstacle else []))
         self.findings.tell("\n".join(dict.fromkeys(map(translate, messages))))
-        self.rejections.tell("\n".join(map(translate, stop.rejections)))
+        self.rejections.tell(
+            "\n".join(translate(rejection_words(it)) for it in stop.rejections)
+        )
         self._anyway_row.setVisible(bool(stop.findings and not stop.findings.obstacle()))
         self.findings.link_checks(item.check_id for item in bad)
         if stop.token.is_expired:

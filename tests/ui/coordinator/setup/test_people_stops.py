@@ -18,6 +18,7 @@ from approver_gui.text import say
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.dialogs import SecretField
+from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
 from tests.flows.cluster_harness import after
@@ -25,6 +26,7 @@ from tests.flows.setup.harness import USERS, WISHES
 from tests.hsm.approvers import approved, key_of
 from tests.journeys.test_accessibility import unheard
 from tests.ui.coordinator.setup.stage import SetupStage
+from tests.ui.coordinator.test_objections import REASON, rejected
 from tests.ui.findings import told
 from tests.ui.layout_checks import layout_problems
 
@@ -193,6 +195,22 @@ def test_approvals_of_expired_token_are_not_shown(approving):
     assert "Approved" not in told(approving.view)
     approving.press("Request a new token")
     assert approving.view.caption.text() == "Approvals: 0 of 2"
+
+
+def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
+    name, data = rejected(parse(approving.stop.token.saved.path.read_bytes()), "user1")
+    (approving.stick / name).write_bytes(data)
+    approving.approve("user2")
+    approving.approve("user3")
+    assert f"user1 rejected this operation: {REASON}" in told(approving.view)
+    assert approving.view.act_words() == "Request a new token"
+    assert "Rejected" in told(approving.view)
+    approving.click(button_of(approving, "Execute anyway..."))
+    dialog = approving.page.findChild(ConfirmExecutionDialog)
+    assert not dialog.primary.isEnabled()
+    dialog.reason.setText("Checked by telephone")
+    approving.click(dialog.primary)
+    assert isinstance(approving.stop, stops.FinishedStop)
 
 
 def test_file_chooser_closes_when_reply_is_found(visiting):
