@@ -72,6 +72,7 @@ class Handout:
     is_token: bool
     step: int
     until: datetime
+    made_at: datetime
 
     def __repr__(self) -> str:
         return f"{'token' if self.is_token else 'request'} {self.step} for {self.file}"
@@ -177,7 +178,8 @@ class ApproverModel:
         memory = self.memory[token.file]
         if token not in memory.receipts:
             memory.receipts.append(token)
-            memory.is_waiting &= token in memory.approvals  # then the acceptance is newer
+            is_earlier = any(token.made_at < it.made_at for it in memory.reviews(now)[-1:])
+            memory.is_waiting &= is_earlier or token in memory.approvals  # a late receipt
             memory.is_settled |= bool(memory.reviews(now)) and not memory.is_doubtful
             memory.is_doubtful |= bool(memory.acceptances) and not memory.is_settled
 

@@ -174,7 +174,7 @@ class Operations(RuleBasedStateMachine):
         file, running = pick(self.files, file), pick(self.coordinator.instances, instance)
         step = self.next_step()
         (stored,) = running.reviews.create(running.flow, [self.operation(file)], "Suppliers")
-        request = Handout(file, False, step, stored.sheet.valid_until)
+        request = Handout(file, False, step, stored.sheet.valid_until, self.clock())
         self.requests[request] = stored
         self.handouts[request] = {file_name(stored): unsigned_file(stored)}
         self.sign_each(request, accepted_by, instance)
@@ -203,7 +203,7 @@ class Operations(RuleBasedStateMachine):
 
     def hand_out_token(self, running, file: PaymentFile, request: Handout | None) -> Handout:
         ceremony = running.flow.state.ceremonies[-1]
-        token = Handout(file, True, self.next_step(), ceremony.deadline.at)
+        token = Handout(file, True, self.next_step(), ceremony.deadline.at, self.clock())
         sheet = sheets.attached_files(ceremony, with_payload=False).sheet
         name = f"token{token.step}"
         self.handouts[token] = {f"{name}.json": ceremony.original, f"{name}.sheet.json": sheet}

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """An approver's signed replies, which are stored until they are saved or shown as a QR code.
 
-The journal decides which replies are still due (``InboxReminder.UNSENT``). ``replies/`` has their
-files, in one record for each reply that is named after the seal of its journal entry.
+The journal decides which replies are still due (``InboxReminder.UNSENT``). ``replies/`` has
+their files, in one record for each reply that is named after the seal of its journal entry.
 """
 
 import hashlib

@@ -90,7 +90,7 @@ class DecisionSteps:
         self.results: tuple[TokenSigned | TokenSaved, ...] = ()  # of the latest signing
         self.rejections: list[tuple[TokenOpened, bytes]] = []  # with their QR code content
         self._notice: Callable[[], None] | None = None  # reports the latest rejection
-        self._asked: ApproveDialog | SignAllDialog | None = None
+        self._asked: ApproveDialog | SignAllDialog | RejectDialog | None = None
 
     # --- Unsaved work ---
 
@@ -233,7 +233,7 @@ class DecisionSteps:
             self._asked = None
 
     def follow_lock(self) -> None:
-        if self._asked:
+        if self._asked and self._asked.signer:
             self._asked.signer.take_unlocked(self.own_keys().unlocked)
         if self._page.confirming:
             self._page.render_state()
@@ -379,9 +379,11 @@ class DecisionSteps:
 
         if isinstance(opened, TokenOpened):
             keys = self.own_keys()
-            RejectDialog(
+            self._asked = RejectDialog(
                 opened, self._reject, self._parent, keys=keys if keys.cards else None
-            ).open()
+            )
+            self._asked.finished.connect(partial(self._on_answered, self._asked))
+            self._asked.open()
 
     def _reject(self, dialog: "RejectDialog", reason: str) -> None:
 
@@ -391,7 +393,12 @@ class DecisionSteps:
 
         def reject() -> tuple[SignedRejection | None, bytes]:
             signed = self._flow.record_rejection(
-                opened, reason, decision.key_name, username=decision.username, passphrase=secret
+                opened,
+                reason,
+                decision.key_name,
+                username=decision.username,
+                passphrase=secret,
+                must_sign=bool(decision.username),
             )
             with suppress(ApproverError):  # the file can still be returned
                 return signed, pack_files({signed.path.name: signed.data}) if signed else b""
@@ -414,7 +421,11 @@ class DecisionSteps:
             else:
                 self._page.open_next()
 
-        self._run(reject, rejected, dialog.fail)
+        def failed(error: ApproverError) -> None:
+            self._context.look_at_lock()
+            dialog.fail(error)
+
+        self._run(reject, rejected, failed)
 
     def ask_to_withdraw(self, review: AcceptedRequest) -> None:
         from approver_gui.ui.approver.approve_dialogs import WithdrawAcceptanceDialog

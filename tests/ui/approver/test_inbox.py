@@ -19,7 +19,7 @@ from approver_gui.ui.approver.inbox_dialogs import OperationDialog, ReplyCodeDia
 from approver_gui.ui.approver.inbox_view import MAX_ROWS
 from tests.builders import a_login_token, a_registration_token
 from tests.flows.approving.receipts import a_receipt, write_request
-from tests.keys.stand_ins import PASSPHRASE
+from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.approver.requests import confirm, poll, send_operation, send_request, send_token
 from tests.ui.findings import told
 
@@ -380,6 +380,8 @@ def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(
     assert not dialog.primary.isEnabled()
     assert "coordinator will then not be told" in told(dialog)
     dialog.passphrase.setText(PASSPHRASE)
+    assert (dialog.primary.isEnabled(), dialog.unsigned.isEnabled()) == (True, False)
+    dialog.passphrase.clear()
     inbox.click(dialog.unsigned)
     assert (states(inbox), list(inbox.stick.glob("*rejected*"))) == (
         ["Tell the coordinator"],
@@ -430,3 +432,18 @@ def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(i
     assert states(inbox) == ["To confirm"]
     assert "Your stored reply was saved" in told(inbox.page.trouble)
     assert len(list(folder.glob("*.signed.request.json"))) == 1
+
+
+def test_rejection_is_not_left_unsigned_if_the_key_locks_while_the_dialog_is_open(inbox):
+    inbox.take(send_request(inbox, "a"))
+    inbox.context.approving.unlock("user1", secret())
+    inbox.context.look_at_lock()
+    dialog = inbox.ask_to_reject()
+    dialog.reason.setText("Nobody told me")
+    inbox.context.approving.lock()
+    inbox.click(dialog.primary)
+    assert "token_rejected" not in inbox.acts()
+    assert dialog.passphrase.isEnabled()
+    dialog.passphrase.setText(PASSPHRASE)
+    inbox.click(dialog.primary)
+    assert len(list(inbox.stick.glob("*.rejected.json"))) == 1
