@@ -76,7 +76,7 @@ class DriveCopies:
         self.sent: dict[str, Path] = {}  # folders by ceremony ID or request group ID
         self.receipts: dict[str, Path] = {}  # folders by ceremony ID
         self.shown: set[str] = set()  # the ceremonies whose receipts were shown as QR codes
-        # The copies by folder and destination ID. Each is tried once whenever these appear.
+        # The copies by folder and destination ID. Each is tried once while it is missing.
         self.tried: set[tuple[Path, str, DueCopy]] = set()
 
     def _unsaved(self, group: FolderGroup) -> list[Ceremony]:
@@ -106,17 +106,16 @@ class DriveCopies:
         """Yield each folder with its group and due copies, which then count as tried."""
         if not (found.present or self.tried):
             return
-        ids = found.places.ids
-        present = {(f, ids.get(f, "")) for folders in found.present.values() for f in folders}
-        self.tried = {copy for copy in self.tried if copy[:2] in present}
+        missing = set[tuple[Path, str, DueCopy]]()
         for target_id, group in folder_groups(state):
-            for folder in _folders(group, found) if target_id not in state.stepping else ():
-                copies = {
-                    (folder, ids.get(folder, ""), it) for it in _due(group, folder, found)
-                }
-                if due := copies - self.tried:
+            for folder in _folders(group, found):
+                key = found.places.ids.get(folder, "")
+                copies = {(folder, key, copy) for copy in _due(group, folder, found)}
+                missing |= copies
+                if target_id not in state.stepping and (due := copies - self.tried):
                     self.tried |= due
                     yield folder, target_id, group, {copy[2] for copy in due}
+        self.tried &= missing
 
     def retry(self, folder: Path) -> None:
         """Make a folder's copies due again, because it was removed before they were written."""
@@ -212,12 +211,10 @@ def _due(group: FolderGroup, folder: Path, found: FoundFolders) -> Iterator[DueC
     # A batch's file that has never been copied needs its payload, and so a click.
     live = [ceremony for ceremony in group if ceremony.is_live]
     for ceremony in live if all(c.operation_id in found.last for c in live) else ():
-        destination = found.destination(ceremony.operation_id, folder)
-        if destination is None or ceremony.id not in destination.tokens:
+        if not found.has_copy(folder, ceremony, is_receipt=False):
             yield ceremony.id, False
     for ceremony in with_receipts(group):
-        destination = found.destination(ceremony.operation_id, folder)
-        if destination is None or ceremony.id not in destination.receipts:
+        if not found.has_copy(folder, ceremony, is_receipt=True):
             yield ceremony.id, True
 
 

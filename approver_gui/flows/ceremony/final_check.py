@@ -6,6 +6,7 @@ reports the following, and ``CoordinateFlow.execute`` acts on the same result:
 
 - the rejections that apply
 - files that may be a rejection, because they are named like one and cannot be read
+- rejections of this operation that do not verify, for example after a typing error in the name
 - destinations that are not connected and from which no reply was read
 - the stops of a transaction
 """
@@ -21,7 +22,11 @@ from typing import Protocol
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
 from approver_gui.flows.ceremony.objections import Acknowledgement
-from approver_gui.flows.ceremony.rejection_store import RejectionOutcome, RejectionStore
+from approver_gui.flows.ceremony.rejection_store import (
+    RejectionOutcome,
+    RejectionStore,
+    rejection_id,
+)
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
 from approver_gui.flows.exchange.operation_names import folder_id
@@ -70,6 +75,7 @@ class FinalFindings:
     unread: RefusedError | None = None  # set while a watched folder has files to be read
     unreadable: tuple[Path, ...] = ()  # the files that may be a rejection
     absent: tuple[Destination, ...] = ()
+    unverified: tuple[RejectionFile, ...] = ()
 
     @property
     def warnings(self) -> tuple[Sentence, ...]:
@@ -84,6 +90,7 @@ class FinalFindings:
         stops = [finding.words for finding in findings if finding.verdict is Verdict.STOP]
         return (
             *map(unreadable_words, self.unreadable),
+            *map(_unverified_words, self.unverified),
             *(absent.put(drive=drive_name(d.root), time=d.copied_at) for d in self.absent),
             *(say("The transaction has a stop: {why}").put(why=s) for s in stops[:MAX_NAMED]),
         )
@@ -144,6 +151,7 @@ class FinalReader:
         self._is_importing, self._drives, self._names = is_importing, drives, names or {}
         self._other_files: set[tuple[str, int, int, int]] = set()  # path and status
         self._recorded: set[RejectionFile] = set()
+        self._unverified: list[RejectionFile] = []  # those in the scopes that were last read
 
     def read(self, flow: _Session) -> None:
         """Check all active ceremonies. Raises RefusedError if there is an obstacle."""
@@ -172,7 +180,13 @@ class FinalReader:
             for destination in places.absent(index.destinations(ceremony.operation_id))
             if not _has_reply(ceremony, self._names.get(destination.id, ()))
         }
-        return FinalFindings(current, unread, unreadable, tuple(absent.values()))
+        return FinalFindings(
+            current,
+            unread,
+            unreadable,
+            tuple(absent.values()),
+            tuple(dict.fromkeys(self._unverified)),
+        )
 
     def _places(self, store: RejectionStore, sheets: Iterable[OperationRequest]) -> ReplyPlaces:
         """List the places in which there can be a rejection that applies to these sheets."""
@@ -196,17 +210,41 @@ class FinalReader:
         places = places or self._places(store, sheets)
         scopes = [store.index.scope_of(rejection_scope(sheet)) for sheet in sheets]
         files, unreadable = self._read(places, scopes)
+        self._unverified = []
         for file, listing in files:
             if file in self._recorded:
                 continue
             outcome = store.add_returned(file, roster)
+            record = store.index.record_of(file.rejection.token.hex())
+            is_relevant = any(
+                map(store.index.scope_of(RejectionScope(record.key)).overlaps, scopes)
+            )
             if outcome is RejectionOutcome.UNRELATED:
                 for rejected in _statements(listing, scopes):
                     if rejected.digest == file.rejection.token:
                         outcome = store.add_returned(file, roster, rejected)
+                        is_relevant = True
             if outcome in (RejectionOutcome.ADDED, RejectionOutcome.KNOWN):
                 self._recorded.add(file)
+            elif is_relevant and all(it.id != rejection_id(file) for it in record.rejections):
+                self._unverified.append(file)
         return unreadable
+
+    def late_rejections(
+        self, store: RejectionStore, load_roster: Callable[[], Roster], places: ReplyPlaces
+    ) -> list[Sentence]:
+        """Record the rejections in some places, and describe those that missed an execution."""
+        for folder in places.folders:
+            for file in self._rejections_in(list_folder(folder), is_complete=True)[0]:
+                if file not in self._recorded:
+                    store.add_returned(file, load_roster())
+                    self._recorded.add(file)
+        message = say("{name} rejected operation {id}, which has been executed: {reason}")
+        return [
+            message.put(name=rejection.username, id=op_id, reason=rejection.reason)
+            for op_id in places.own
+            for rejection in store.index.late_rejections(op_id)
+        ]
 
     def find(
         self, ids: Iterable[str], sheets: Sequence[OperationRequest]
@@ -224,13 +262,13 @@ class FinalReader:
         self, places: ReplyPlaces, scopes: Sequence[RejectionScope]
     ) -> tuple[list[tuple[RejectionFile, FolderListing]], tuple[Path, ...]]:
         rejections, unreadable, complete = [], list[Path](), places.folders
-        for folder in (*complete, *places.other_folders(self._watched)):
+        for folder in (*complete, *places.other_folders()):
             listing = list_folder(folder)
             files, damaged = self._rejections_in(listing, is_complete=folder in complete)
             rejections += [(file, listing) for file in files]
-            # A damaged file in the folder of an unrelated operation is about that operation.
-            is_other = folder not in complete and folder_id(folder.name)
-            if damaged and (not is_other or any(_statements(listing, scopes))):
+            # Elsewhere, a damaged file is probably about an unrelated operation.
+            is_near = folder.parent in self._watched and not folder_id(folder.name)
+            if damaged and (folder in complete or is_near or any(_statements(listing, scopes))):
                 unreadable += damaged
         return rejections, tuple(unreadable)
 
@@ -293,9 +331,22 @@ def _has_reply(ceremony: Ceremony, names: Collection[str]) -> bool:
     return waiting <= rejected or any(name in names for name in replies)
 
 
+def _unverified_words(file: RejectionFile) -> Sentence:
+    message = say(
+        "A rejection claims to be from {name}, but was not signed with a key registered for"
+        " that user. Its reason: {reason}"
+    )
+    return message.put(name=file.rejection.username, reason=file.rejection.reason)
+
+
 def unreadable_words(path: Path) -> Sentence:
     message = say("{files} may be a rejection, but the file is damaged or incomplete.")
     return message.put(files=str(path))
+
+
+def late_rejection_error(message: Sentence) -> RefusedError:
+    hint = say("Do not use the result until you have talked to this approver.")
+    return RefusedError(say("A rejection arrived after the execution"), message, hint)
 
 
 def damaged_rejection_error(paths: Sequence[Path]) -> RefusedError:

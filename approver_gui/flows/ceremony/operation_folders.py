@@ -29,6 +29,7 @@ from approver_gui.flows.ceremony.sheets import (
     write_token_files,
 )
 from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.exchange.operation_names import (
     drive_folder,
     folder_id,
@@ -214,11 +215,27 @@ class FoundFolders:
     last: Mapping[str, Path]  # the folder that each operation was last copied to
     destinations: Mapping[str, tuple[Destination, ...]] = field(default_factory=dict)
     places: ReplyPlaces = field(default_factory=ReplyPlaces)  # also for related operations
+    names: Mapping[Path, Collection[str]] = field(default_factory=dict)  # in present folders
 
-    def destination(self, op_id: str, folder: Path) -> Destination | None:
-        """Return the destination that a present folder is, or None if it is a new one."""
-        key = self.places.ids.get(folder, "")
-        return next((d for d in self.destinations.get(op_id, ()) if d.id == key), None)
+    def has_copy(
+        self, folder: Path, ceremony: Ceremony | WaitingReceipt, *, is_receipt: bool
+    ) -> bool:
+        """Return whether a present folder has received a token or receipt, and still has it.
+
+        The journal is not enough, because a file manager copies a folder together with its ID.
+        """
+        op_id, key = ceremony.operation_id, self.places.ids.get(folder, "")
+        if isinstance(ceremony, WaitingReceipt):
+            ceremony_id, name = ceremony.ceremony, receipt_name(op_id, ceremony.part)
+        elif is_receipt:
+            ceremony_id, name = ceremony.id, receipt_name(op_id, _part(ceremony))
+        else:
+            ceremony_id = ceremony.id
+            name = token_name(op_id, ceremony.token_number, _part(ceremony))
+        return name in self.names.get(folder, ()) and any(
+            it.id == key and ceremony_id in (it.receipts if is_receipt else it.tokens)
+            for it in self.destinations.get(op_id, ())
+        )
 
 
 def find_folders(
@@ -238,7 +255,8 @@ def find_folders(
         for op_id in ids
         if op_id in places.own
     }
+    folders = dict.fromkeys(folder for own in present.values() for folder in own)
+    names = {folder: {entry.name for entry in list_folder(folder).files} for folder in folders}
     if root and root not in places.roots:  # It may be connected under another mount point.
-        folders = (folder for own in present.values() for folder in own)
         root = next((f.parent for f in folders if any(map(f.is_relative_to, drives))), None)
-    return FoundFolders(root, present, last, destinations, places)
+    return FoundFolders(root, present, last, destinations, places, names)

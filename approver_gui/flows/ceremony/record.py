@@ -220,6 +220,18 @@ class CoordinatorIndex:
         """Return an operation's ID, and those of the other operations in its scope."""
         return {op_id} | self.ids_in(RejectionScope(self._contents.get(op_id, "")))
 
+    def late_rejections(self, op_id: str) -> list[RecordedRejection]:
+        """Return the rejections of an operation that arrived only after its execution."""
+        record = self._own(self._contents.get(op_id, ""))
+        tokens = [token for token in record.tokens if token.operation_id == op_id]
+        digests = {digest for token in tokens for digest in (token.digest, token.request)}
+        ends = [token.ended.number for token in tokens if token.ended and token.is_executed]
+        return [
+            rejection
+            for rejection in record.rejections
+            if rejection.rejected in digests and ends and rejection.added.number > max(ends)
+        ]
+
     def destinations(self, op_id: str) -> tuple[Destination, ...]:
         """Return an operation's destinations. The one that it was last copied to is last."""
         return tuple(self._destinations.get(op_id, {}).values())

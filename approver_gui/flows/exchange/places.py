@@ -99,19 +99,17 @@ class ReplyPlaces:
         own = (folder for folders in self.own.values() for folder in folders)
         return tuple(dict.fromkeys((*self.roots, *own)))
 
-    def other_folders(self, watched: Collection[Path]) -> Iterator[Path]:
+    def other_folders(self) -> Iterator[Path]:
         """Yield the folders in which only the files named like a rejection are read.
 
-        These are the folders of other operations, and the other subfolders of ``watched``.
+        These are the roots' other subfolders, such as those of other operations.
         """
         known = set(self.folders)
         for root in self.roots:
             listing = list_folder(root)
-            inner = [folder for folder, _time in listing.operation_folders()]
-            if root in watched:
-                entries = (*listing.folders, *listing.links)
-                names = sorted(entry.name for entry in entries if not folder_id(entry.name))
-                inner += (root / name for name in names[:_MOST_SUBFOLDERS])
+            names = sorted(entry.name for entry in (*listing.folders, *listing.links))
+            others = [name for name in names if not folder_id(name)][:_MOST_SUBFOLDERS]
+            inner = (root / name for name in (*filter(folder_id, names), *others))
             yield from (folder for folder in inner if folder not in known)
 
     def file_names(self, watches: Iterable[FolderContent]) -> dict[str, set[str]]:

@@ -24,6 +24,7 @@ from approver_gui.flows.ceremony.drive_copies import (
     with_receipts,
     without_receipt,
 )
+from approver_gui.flows.ceremony.final_check import FinalReader, late_rejection_error
 from approver_gui.flows.ceremony.operation_folders import (
     WaitingReceipt,
     WrittenFiles,
@@ -49,6 +50,7 @@ from approver_gui.ui.coordinator.ceremony_dialogs import (
     ShowCodeDialog,
 )
 from approver_gui.ui.coordinator.ceremony_model import CeremonyModel, PagePart
+from approver_gui.ui.coordinator.context import alert_user
 from approver_gui.ui.coordinator.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
 from approver_gui.ui.coordinator.request_actions import OpenRequests
@@ -69,6 +71,9 @@ class HandOver(PagePart):
         self._listed: set[str] | None = None  # the executed ceremonies on the page
         self._unlisted: dict[str, list[WaitingReceipt]] = {}  # by operation ID
         self._tried_unlisted: set[tuple[str, Path, str]] = set()  # see ``DriveCopies.tried``
+        self._executed: set[str] = set()  # the IDs of the executed operations that are followed
+        self._late_reader, self._late = FinalReader(None), set[str]()
+        watch.looked.connect(self._read_late_rejections)
         watch.looked.connect(self._write_due_files)
         watch.looked.connect(self._write_unlisted_receipts)
 
@@ -81,8 +86,9 @@ class HandOver(PagePart):
         shown = {c.operation_id for c in with_receipts(selected_group(self._state)[1])}
         self._read_unlisted_receipts()
         unsaved |= self._unlisted.keys()
-        self._watch.follow(live, shown | unsaved)
-        self._watch.turn(on=bool(live or unsaved))
+        self._executed = shown | unsaved
+        self._watch.follow(live, self._executed)
+        self._watch.turn(on=bool(live or self._executed))
         self._write_due_files()
 
     def _read_unlisted_receipts(self) -> None:
@@ -107,6 +113,22 @@ class HandOver(PagePart):
         if before is None or before - listed:
             job = partial(waiting_receipts, store, self._context.journal)
             self._context.worker.run(job, take, ignore)  # The next action reports the error.
+
+    def _read_late_rejections(self) -> None:
+        """Warn of a rejection that was on its way while its operation was executed."""
+        context, places = self._context, self._watch.found.places
+
+        def report(messages: Sequence[Sentence]) -> None:
+            for message in messages:
+                if str(message) not in self._late:
+                    self._late.add(str(message))
+                    self._model.fail(late_rejection_error(message))
+                    alert_user(self._page, translate(message))
+
+        if not self._executed.isdisjoint(places.own):
+            store, load_roster = context.reviews.rejections, context.keeper.load
+            job = partial(self._late_reader.late_rejections, store, load_roster, places)
+            context.worker.run(job, report, ignore)  # The next action reports the error.
 
     def receipt_folder(self) -> Path | None:
         return self._copies.receipt_folder(self._state)
@@ -239,8 +261,7 @@ class HandOver(PagePart):
             (op_id, folder, found.places.ids[folder])
             for op_id, receipts in self._unlisted.items()
             for folder in found.present.get(op_id, ())
-            if not (destination := found.destination(op_id, folder))
-            or any(receipt.ceremony not in destination.receipts for receipt in receipts)
+            if not all(found.has_copy(folder, it, is_receipt=True) for it in receipts)
         }
         for op_id, folder, _id in sorted(due - self._tried_unlisted):
             job = partial(write_receipts, self._unlisted[op_id], folder, context.journal)

@@ -73,10 +73,18 @@ def block_after_rejection(coordinator):
         (".", ""),
         ("..", ""),
         ("{folder}", ""),
+        ("../{folder} (conflicted copy)", ""),
         (".", "no.txt"),
         (".", ".syncthing.r.user3.rejected.json.tmp"),
     ],
-    ids=["folder", "top level", "extracted", "renamed", "complete with a temporary name"],
+    ids=[
+        "folder",
+        "top level",
+        "extracted",
+        "copy",
+        "renamed",
+        "complete with a temporary name",
+    ],
 )
 def test_rejection_in_the_first_of_two_destinations_stops_execution(coordinator, place, name):
     stored = coordinator.create()
@@ -165,6 +173,20 @@ def test_leftover_temporary_file_of_a_complete_rejection_is_not_reported(coordin
     (folder / f".syncthing.{file[0]}.tmp").write_bytes(file[1][:50])
     findings = check(coordinator, coordinator.issue(stored))
     assert (rejected_by(findings.ceremonies), findings.warnings) == ("user3", ())
+
+
+@pytest.mark.parametrize(("payload", "count"), [(DOCUMENT, 1), (b"other", 0)])
+def test_rejection_with_a_mistyped_name_is_a_warning_for_its_operation(
+    coordinator, payload, count
+):
+    stored = coordinator.create()
+    folder = copy_request(coordinator, stored, "shared")
+    put(folder, rejection_of(stored.request, "usr3", signer="user3"))
+    ceremony = coordinator.request(coordinator.a_signing(ecdsa(payload)))
+    findings = check(coordinator, ceremony, watched=[folder.parent])
+    assert [("from usr3" in str(it), str(it)[-13:]) for it in findings.warnings] == [
+        (True, "wrong account")
+    ] * count
 
 
 def test_absent_destination_needs_a_confirmation_but_does_not_block(coordinator):

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for an operation with several drives and folders in the coordinator's window."""
 
+import shutil
+
 import pytest
 
 from approver_gui.flows.ceremony.ceremony import SignedOut, VoidReason
@@ -82,6 +84,31 @@ def test_receipt_reaches_the_second_drive_after_a_restart(drives):
     drives.connect("a")
     saved = drives.folder / f"{ceremony.operation_id}.receipt.json"
     assert saved.read_bytes() == store.receipt(ceremony.id)
+
+
+def test_rejection_on_a_drive_that_returns_after_the_execution_is_reported(drives):
+    window = drives.window
+    approve(window, drives.folder, drives.request_token())
+    window.press(window.page.view.act)
+    name, data = rejected(drives.stored, "user1", "user1")
+    (drives.mount.with_name("a") / drives.folder.name / name).write_bytes(data)
+    assert window.page.board.trouble is None
+    drives.connect("a")
+    assert "which has been executed: Wrong account" in told(window.page.trouble)
+    assert "rejection_added" in window.stage.acts()
+
+
+def test_folder_that_was_copied_with_its_id_receives_the_token_and_receipt(drives):
+    window, clone = drives.window, drives.mount.with_name("c")
+    shutil.copytree(drives.mount, clone)
+    approve(window, drives.folder, drives.request_token())
+    drives.connect("c")
+    assert len([*drives.folder.glob("*-token-1.json")]) == 1
+    drives.connect("b")
+    window.press(window.page.view.act)
+    poll(window)
+    drives.connect("c")
+    assert len([*drives.folder.glob("*.receipt.json")]) == 1
 
 
 def test_removed_drive_needs_no_confirmation_if_it_returned_an_approval(coordinator_ui):
