@@ -33,7 +33,7 @@ def write_files(files: Files, folder: Path) -> None:
 
 
 @cache
-def _key_file(name: str) -> Files:
+def key_file(name: str) -> Files:
     with TemporaryDirectory() as folder:
         store = KeyStore(Path(folder), no_keyring, Clock(), QUICK)
         store.import_pem(name, pem_of(key_of(name)), None, secret(), Protection.PASSPHRASE_ONLY)
@@ -59,7 +59,7 @@ class ApproverComputer:
         self._places, self._clock = AppFolders.under(self.home), clock
         self._drives.mkdir()
         self._places.keys_folder.mkdir(0o700, parents=True)
-        write_files(_key_file(name), self._places.keys_folder)
+        write_files(key_file(name), self._places.keys_folder)
         self._store = PreloadedKeyStore(self._places.keys_folder, no_keyring, clock, QUICK)
         self.restart()
 

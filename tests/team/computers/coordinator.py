@@ -1,0 +1,492 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The embedded cluster, and a coordinator's window, commands and set-up."""
+
+import shutil
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cache
+from itertools import count
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from approver_gui import settings
+from approver_gui.cluster.certificates import Root, certificates_of, fingerprint
+from approver_gui.coins.secp256k1 import public_key_of
+from approver_gui.flows.ceremony import operations
+from approver_gui.flows.ceremony.batch import Batch, BatchFile
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.objections import acknowledge
+from approver_gui.flows.ceremony.payload import of_data
+from approver_gui.flows.ceremony.request_store import RequestStore
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.ceremony.transactions import transaction_operations
+from approver_gui.flows.cluster_connection import Embedded
+from approver_gui.flows.cluster_identity import ClusterPurpose, ClusterRecognition, Colour
+from approver_gui.flows.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.setup.flow import SetupPorts
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.flows.setup.runner import SetupRunner
+from approver_gui.flows.setup.stops import ApprovalsStop, FinishedStop, PasswordStop
+from approver_gui.headless import execute_command, request_command, setup_command
+from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.hsm import requests
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.types import Hash, Mechanism, Role
+from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.sealed import AUTHORITY
+from approver_gui.keys.store import KeyStore, no_keyring
+from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls.worker import ignore
+from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from tests.coins.wallet import bitcoin_payment
+from tests.flows.operation_computers import PreloadedKeyStore, key_file, write_files
+from tests.flows.setup.harness import ToolSession
+from tests.hsm.embedded.owned import quick_foundry
+from tests.keys.stand_ins import PASSPHRASE, QUICK, Clock
+from tests.payloads.real_life import iban
+from tests.team.computers.front_ends import (
+    CHECKED,
+    RELEASED_AT,
+    SCANS,
+    Home,
+    PageWindow,
+    RunningCommand,
+    text_of,
+)
+from tests.team.ledger import APPROVERS, REQUESTERS, Job, Subject, SubjectKind
+from tests.team.places import token_digest
+
+FILE_KEY, COIN_KEY = "release-key", "treasury"
+_CLUSTER_FILE = "team.cluster"
+_PLAN = """\
+version = 1
+rehearse = {rehearse}
+[cluster]
+plane = "embedded"
+connect = "embedded:{cluster}"
+[authority]
+name = "issuing"
+common_name = "Team issuing CA"
+[registrations]
+folder = "{folder}"
+[rules]
+rejection_blocks = {blocks}
+[key]
+owner = "user1"
+label = "release-key"
+kind = "ec-secp256r1"
+share_with = ["user2", "user3", "user4"]
+manage = 2
+use = 2
+[quorum]
+declined = "One admin is enough for a test"
+"""
+
+
+# --- The cluster ---
+
+
+class TeamCluster:
+    """The embedded cluster. ``on_sign`` receives the digest of each token that is used."""
+
+    def __init__(self, folder: Path, clock: Clock, on_sign: Callable[[str], None]) -> None:
+        self.path, self.clock, self._on_sign = folder / _CLUSTER_FILE, clock, on_sign
+
+    def session(self, _connection: object = None) -> ToolSession:
+        on_sign = self._on_sign
+
+        class ObservedSession(ToolSession):
+            def ask(self, request):
+                answer = super().ask(request)
+                if isinstance(request, requests.Sign):
+                    on_sign(token_digest(request.approval))
+                return answer
+
+        keys = ClusterKeys(QUICK)
+        return ObservedSession(Cluster.open(self.path, clock=self.clock, safe=keys))
+
+
+@dataclass(frozen=True)
+class Installation:
+    """A cluster that is set up except for its test signature, and its coordinator's home."""
+
+    folder: TemporaryDirectory
+    rejection_blocks: bool
+    coin_key: bytes  # the public key, as PEM
+
+    def copy_to(self, folder: Path) -> None:
+        for path in Path(self.folder.name).glob(f"{_CLUSTER_FILE}*"):
+            (shutil.copytree if path.is_dir() else shutil.copy)(path, folder / path.name)
+        for name in REQUESTERS:
+            shutil.copytree(Path(self.folder.name, "north"), folder / name)
+
+
+@cache
+def installation(*, rejection_blocks: bool) -> Installation:
+    temporary, clock = TemporaryDirectory(), Clock()
+    folder, installed = Path(temporary.name), Installation(temporary, rejection_blocks, b"")
+    cluster = TeamCluster(folder, clock, print)
+    Cluster.create(cluster.path, clock=clock, foundry=quick_foundry)
+    computer = CoordinatorComputer(Home(folder / "north", clock, tuple), cluster, installed)
+    keys = computer.places.keys_folder
+    keys.mkdir(0o700, parents=True)
+    for name in APPROVERS:
+        write_files(key_file(name), keys)
+    command = computer.run_set_up(folder / "registrations", is_installing=True)
+    assert command.code == ExitCode.DONE, command.output
+    shutil.rmtree(keys)
+    shutil.rmtree(computer.desk)
+    session = cluster.session()
+    session.ask(requests.LogIn("user1", Role.CRYPTO_USER, Secret(PASSPHRASE)))
+    kind = operations.KeyKind.K256
+    session.ask(
+        operations.request(
+            operations.NewKeyConfig("user1", COIN_KEY, kind, APPROVERS[1:], 2, 2)
+        )
+    )
+    session.close()
+    window = computer.window
+    public_key = window.context.flow.export_public_key(computer.key_name(COIN_KEY))
+    computer.shut_down()
+    return replace(installed, coin_key=public_key)
+
+
+def _payment_file(name: str) -> bytes:
+    number = sum(name.encode())
+    return f"name;iban;amount;reference\nPayee {number};{iban(number)};120.00;{name}\n".encode()
+
+
+# --- The coordinators ---
+
+
+class CoordinatorComputer:
+    """A coordinator's home, with a window that opens when it is first used, and commands."""
+
+    def __init__(self, home: Home, cluster: TeamCluster, installed: Installation) -> None:
+        self._home, self._cluster, self._installed = home, cluster, installed
+        self.places, self._user = home.places, REQUESTERS[home.folder.name]
+        self.desk = home.folder.with_suffix(".desk")  # payloads, results and copies of requests
+        self.desk.mkdir()
+        self._numbers, self._window = count(1), None
+
+    def _recognition(self) -> ClusterRecognition:
+        return ClusterRecognition(self.places, self._home.clock)
+
+    def _payloads(self, subject: Subject) -> list[Path]:
+        folder = self.desk / f"payloads-{next(self._numbers)}"
+        folder.mkdir()
+        if subject.kind is SubjectKind.TRANSACTION:
+            point = public_key_of(self._installed.coin_key)
+            data = bitcoin_payment(point, 2, version=2 * subject.is_variant)
+            write_files({subject.payloads[0]: data}, folder)
+        else:
+            write_files({name: _payment_file(name) for name in subject.payloads}, folder)
+        return sorted(folder.iterdir())
+
+    def shut_down(self) -> None:
+        if window := self._window:
+            self._window = None
+            window.context.do(CoordinateFlow.close)
+            window.settle()
+            window.close()
+
+    # --- The window ---
+
+    @property
+    def has_window(self) -> bool:
+        return self._window is not None
+
+    @property
+    def window(self) -> PageWindow:
+        if self._window is None:
+            recognition = self._recognition()
+            context = CoordinatorContext(
+                places=self.places,
+                settings=settings.load(self.places.settings_file).settings,
+                journal=recognition.journal,
+                keeper=recognition.keeper,
+                meeting=recognition,
+                made=SignatureStore(self.places.signatures_folder),
+                clock=self._home.clock,
+                open_hsm=self._cluster.session,
+                drives=self._home.drives,
+            )
+            context.connection = Embedded(self._cluster.path)
+            context.reviews.start_up()
+            page = CeremonyPage(context, self._home.drives)
+            self._window = PageWindow(context, page, lambda: page.replies.importer.is_adding)
+            self._do(CoordinateFlow.open_session)
+            self._do(lambda flow: flow.log_in(self._user, Role.CRYPTO_USER, Secret(PASSPHRASE)))
+        return self._window
+
+    def _do(self, step: Callable[[CoordinateFlow], object], *done: Callable) -> None:
+        self.window.context.do(step, *done)
+        self.window.settle()
+
+    def key_name(self, label: str) -> operations.KeyName:
+        keys = self.window.context.state.survey.keys
+        (key,) = (key for key in keys if (key.label, key.key_class) == (label, "private-key"))
+        return operations.KeyName(key.reference, label)
+
+    def _batch(self, job: Job) -> Batch:
+        """Return what the New operation page builds from its form."""
+        paths, items = self._payloads(job.subject), []
+        hash_function = Hash.SHA384 if job.subject.is_variant else Hash.SHA256
+        for path in paths:
+            payload = of_data(path.name, path.read_bytes(), Mechanism.ECDSA, hash_function)
+            if job.subject.kind is SubjectKind.TRANSACTION:
+                key, public_key = self.key_name(COIN_KEY), self._installed.coin_key
+                wanted = transaction_operations(key, payload.source, "bitcoin", public_key)
+            else:
+                wanted = [operations.SignPayload(self.key_name(FILE_KEY), payload)]
+            items += (BatchFile(path, operation) for operation in wanted)
+        return Batch("", tuple(items), reason=job.reason)
+
+    def _select(self, job: Job) -> bool:
+        """Select a job's live tokens, or else its request. Returns whether either is listed."""
+        page = self.window.page
+        page.requests.reload()  # as after a login, because a command may have created it
+        self.window.settle()
+        live = [c for c in page.board.live if c.sheet.sheet.reason == job.reason]
+        ids = [batch.id for batch in page.board.batches if live and batch.among(live)]
+        ids += [ceremony.id for ceremony in live]
+        groups = page.requests.groups.values()
+        ids += [group.id for group in groups if group.requests[0].sheet.reason == job.reason]
+        if ids:
+            page.show_ceremony(ids[0])
+            self.window.settle()
+        return bool(ids)
+
+    def create_request(self, job: Job) -> None:
+        wanted, window = [item.wish for item in self._batch(job).items], self.window
+        create, select = window.context.reviews.create, window.page.review.select_created
+        self._do(lambda flow: create(flow, wanted, job.reason), select)
+
+    def issue_token(self, job: Job) -> None:
+        window, page = self.window, self.window.page
+        earlier_error = page.board.trouble
+        if job.has_request:
+            assert self._select(job), f"{job} is not listed"
+            assert window.click(page.request_view.act), text_of(page.request_view)
+            if window.dialog:
+                window.confirm()
+        elif len((batch := self._batch(job)).items) > 1:
+            page.execution.batches.add(batch)
+        else:
+            self._do(lambda flow: flow.request(batch.items[0].wish, job.reason))
+        window.settle()
+        assert page.board.trouble in (None, earlier_error), text_of(page.trouble)
+
+    def copy_to(self, job: Job, root: Path) -> None:
+        """Copy a job's request or tokens to a drive or folder, and watch it."""
+        assert self._select(job), f"{job} is not listed"
+        self.window.page.watch.choose(root)
+        self.window.poll()
+        self.window.page.hand_over.copy()
+        self.window.settle()
+        assert self.window.page.board.trouble is None, text_of(self.window.page.trouble)
+
+    def poll(self) -> None:
+        self.window.poll(SCANS)
+
+    def add_files(self, job: Job, files: dict[str, bytes]) -> bool:
+        """Drop files on a job's page. Returns whether the job is listed."""
+        if is_listed := self._select(job):
+            self.window.page.take_files(list(files.items()))
+            self.window.settle()
+        return is_listed
+
+    def execute(self, job: Job, shown: list[str], *, overrides: bool) -> bool:
+        """Click the button that signs, and return whether it was available.
+
+        Each question and error is added to ``shown`` when it appears. If ``overrides`` is true,
+        the coordinator confirms every question, and tries again after an error.
+        """
+        window, page = self.window, self.window.page
+        views = {SubjectKind.FILE: "view", SubjectKind.TRANSACTION: "transaction_view"}
+        view = views.get(job.subject.kind)
+        button = getattr(page, view).act if view else page.batch_view.bar.act
+        for attempt in range(2):
+            if not (self._select(job) and window.click(button)):
+                return bool(attempt)
+            while window.dialog:
+                shown.append(text_of(window.dialog))
+                window.confirm() if overrides else window.dismiss()
+            if page.board.trouble is None:
+                break
+            shown.append(text_of(page.trouble))
+        return True
+
+    def page_text(self) -> str:
+        return text_of(self.window.page)
+
+    def rename_cluster(self, name: str) -> None:
+        recognition = self.window.context.meeting
+        self._do(lambda _flow: recognition.name(name, Colour.GREY, ClusterPurpose.REHEARSAL))
+        self.shut_down()
+
+    # --- Commands ---
+
+    def _in_session(self, run: Callable[..., int], *argv: object) -> RunningCommand:
+        def start(terminal, arguments, pause):
+            recognition = self._recognition()
+            recognition.approach(Embedded(self._cluster.path))
+            context = execute_command.ExecuteContext(
+                self._cluster.session,
+                recognition.journal,
+                self._home.clock,
+                self.places.roster_file,
+                pause,
+                meeting=recognition,
+                made=SignatureStore(self.places.signatures_folder),
+                requests=RequestStore.of(self.places),
+                drives=self._home.drives,
+            )
+            return run(terminal, arguments, context)
+
+        login = "--connect", f"embedded:{self._cluster.path}", "--as", self._user
+        return RunningCommand(start, *argv, *login, "--role", "crypto-user")
+
+    def _options(self, job: Job) -> tuple[object, ...]:
+        paths, kind = self._payloads(job.subject), job.subject.kind
+        if kind is SubjectKind.TRANSACTION:
+            what = "--key", COIN_KEY, "--sign-transaction", paths[0], "--network", "bitcoin"
+        else:
+            path = paths[0].parent if kind is SubjectKind.BATCH else paths[0]
+            hash_name = "sha384" if job.subject.is_variant else "sha256"
+            what = "--key", FILE_KEY, "--sign", path, "--hash", hash_name
+        return (*what, "--reason", job.reason)
+
+    def _request_path(self, files: Sequence[bytes]) -> Path:
+        folder = self.desk / f"requests-{next(self._numbers)}"
+        folder.mkdir()
+        write_files({f"{at}.request.json": data for at, data in enumerate(files)}, folder)
+        return folder if len(files) > 1 else next(folder.iterdir())
+
+    def run_request_create(self, job: Job, root: Path) -> None:
+        argv = "request", "create", *self._options(job), "--out", root
+        command = self._in_session(request_command.create, *argv)
+        assert command.code == ExitCode.DONE, command.output
+
+    def run_request_status(self, request_files: Sequence[bytes], watched: Path) -> str:
+        path = self._request_path(request_files)
+        ended = self._home.run("request", "status", path, "--watch", watched)
+        assert ended.code in (ExitCode.DONE, ExitCode.TOO_FEW), ended.err
+        return ended.err + ended.out
+
+    def run_execute(
+        self, job: Job, request_files: Sequence[bytes], root: Path, *, overrides: bool
+    ) -> RunningCommand:
+        number, kind = next(self._numbers), job.subject.kind
+        out, token = self.desk / f"result-{number}", root
+        if kind is SubjectKind.BATCH:
+            out.mkdir()
+        elif kind is SubjectKind.FILE:
+            token = root / f"{self._user}-token-{number}.json"
+        what = ("--request", self._request_path(request_files)) if request_files else ()
+        argv = ["execute", *(what or self._options(job)), "--with-payload", "--out", out]
+        argv += ["--out-token", token, "--watch", root]
+        argv += ["--override-reason", CHECKED] * overrides
+        return self._in_session(execute_command.run, *argv)
+
+    def results(self) -> Iterator[bytes]:
+        """Yield the receipts that the commands have saved next to their results."""
+        return (path.read_bytes() for path in sorted(self.desk.rglob("*receipt*.json")))
+
+    # --- The set-up ---
+
+    def _plan(self, root: Path, *, is_installing: bool = False) -> Path:
+        """Write the plan. After the installation, only its test signature remains."""
+        plan = self.desk / "plan.toml"
+        text = _PLAN.format(
+            rehearse=str(not is_installing).lower(),
+            cluster=self._cluster.path,
+            folder=root,
+            blocks=str(self._installed.rejection_blocks).lower(),
+        )
+        for name in APPROVERS:
+            text += f'[[users]]\nname = "{name}"\nrole = "crypto-user"\n'
+            text += f'key = "{name}"\n' * is_installing
+        plan.write_text(text + _roots(self._cluster))
+        return plan
+
+    def _set_up_ports(self) -> SetupPorts:
+        clock = self._home.clock
+        return SetupPorts(
+            places=self.places,
+            clock=clock,
+            open_hsm=self._cluster.session,
+            store=lambda folder: KeyStore(folder, no_keyring, clock, QUICK, AUTHORITY),
+            aws=None,
+            released_at=RELEASED_AT,
+            drives=self._home.drives,
+        )
+
+    def run_set_up(
+        self, root: Path, *, overrides: bool = False, is_installing: bool = False
+    ) -> RunningCommand:
+        def start(terminal, arguments, pause):
+            keys = self.places.keys_folder
+            store = PreloadedKeyStore(keys, no_keyring, self._home.clock, QUICK)
+            context = setup_command.SetupContext(self._set_up_ports(), store, pause)
+            return setup_command.run(terminal, arguments, context)
+
+        argv = ["cluster", "setup", "--plan", self._plan(root, is_installing=is_installing)]
+        return RunningCommand(start, *argv, *["--override-reason", CHECKED] * overrides)
+
+    def open_set_up(self, root: Path, *, overrides: bool) -> "RunningSetUp":
+        runner = SetupRunner(open_plan(self._plan(root)), self._set_up_ports(), ignore)
+        return RunningSetUp(runner, self.desk, overrides=overrides)
+
+
+class RunningSetUp:
+    """The flow behind the Set-up page, with the interface of a ``RunningCommand``.
+
+    ``output`` has the messages that the page would have shown.
+    """
+
+    def __init__(self, runner: SetupRunner, desk: Path, *, overrides: bool) -> None:
+        self._runner, self._desk, self._overrides = runner, desk, overrides
+        self.output, self.code = "", None
+        self._answer(runner.run().stop)
+
+    def _answer(self, stop: object) -> None:
+        runner = self._runner
+        if isinstance(stop, PasswordStop):
+            runner.give_password(Secret(PASSPHRASE))
+            self._answer(runner.run().stop)
+        elif isinstance(stop, FinishedStop):
+            self.interrupt()
+        else:
+            assert isinstance(stop, ApprovalsStop), stop
+            warnings = stop.findings.warnings if stop.findings else ()
+            self.output += "".join(f"{words}\n" for words in (*stop.rejections, *warnings))
+            if self._overrides and stop.findings and not stop.findings.obstacle():
+                ceremonies = stop.findings.ceremonies
+                runner.execute_anyway(acknowledge(ceremonies, CHECKED, warnings=warnings))
+                self._answer(runner.run().stop)
+
+    def poll(self) -> None:
+        if self.code is None:
+            self._answer(self._runner.poll().stop)
+
+    def add_files(self, files: dict[str, bytes]) -> None:
+        write_files(files, self._desk)
+        self._runner.add_files([self._desk / name for name in files])
+
+    def interrupt(self) -> None:
+        self._runner.close()
+        self.code = ExitCode.DONE
+
+
+def _roots(cluster: TeamCluster) -> str:
+    """Return the part of a plan that pins the cluster's root certificates."""
+    plane = EmbeddedPlane(cluster.path, cluster.clock)
+    (described,) = plane.clusters()
+    chain = certificates_of(described.certificates, *plane.roots(described.cluster_id).values())
+    return "".join(
+        f'[[roots]]\nroot = "{root.value}"\n'
+        f'fingerprint = "{fingerprint(chain.root(root)).hex()}"\n'
+        for root in Root
+    )
