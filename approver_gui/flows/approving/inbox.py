@@ -439,6 +439,10 @@ class _InboxBuilder:
             return replace(
                 row, file=replace(file, step=NextStep.CONFIRM), deadline=file.expires
             )
+        record = self._records.of(file.content)
+        for last in record.rejections[-1:]:
+            if all(approval.number < last.number for approval in record.approvals):
+                return replace(row, note=InboxNote.REJECTED, at=last.at, deadline=file.expires)
         note = InboxNote.REGISTRATION if file.is_registration else InboxNote.NEW
         return replace(row, note=note, deadline=file.expires)
 

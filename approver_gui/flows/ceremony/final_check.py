@@ -177,7 +177,7 @@ class FinalReader:
         absent = {
             destination.id: destination
             for ceremony in current
-            for destination in places.absent(index.destinations(ceremony.operation_id))
+            for destination in places.absent(index.open_destinations(ceremony.operation_id))
             if not _has_reply(ceremony, self._names.get(destination.id, ()))
         }
         return FinalFindings(

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.hsm.executor_protocol import NO_OVERRIDE
 from approver_gui.journal import Fact
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.rejection import RejectionFile
@@ -68,10 +69,11 @@ def require_acknowledged(ceremony: Ceremony, acknowledged: Acknowledgement | Non
             or file not in acknowledged.rejections
             or (needs_reason and not acknowledged.reason.strip())
         ):
+            hint = say("Nothing was executed. To execute anyway, try again and give a reason.")
             raise RefusedError(
                 say("An approver rejected this operation"),
                 rejection_words(file),
-                say("Nothing was executed. To execute anyway, try again and give a reason."),
+                NO_OVERRIDE if ceremony.who.is_executor else hint,
             )
     if acknowledged is None:
         return ""

@@ -220,6 +220,22 @@ class CoordinatorIndex:
         """Return an operation's ID, and those of the other operations in its scope."""
         return {op_id} | self.ids_in(RejectionScope(self._contents.get(op_id, "")))
 
+    def open_destinations(self, op_id: str) -> list[Destination]:
+        """Return the destinations from which a rejection of an operation can still arrive.
+
+        They include those of its scope's other operations since the last execution.
+        """
+        related = self._related(RejectionScope(self._contents.get(op_id, "")))
+        tokens = [token for content in related for token in self._own(content).tokens]
+        executed = [token for token in tokens if token.is_executed]
+        last = max((token.ended.at for token in executed if token.ended), default=None)
+        others = self.related_ids(op_id) - {op_id, *(token.operation_id for token in executed)}
+        earlier = (it for other in sorted(others) for it in self.destinations(other))
+        return [
+            *(it for it in earlier if not last or it.copied_at > last),
+            *self.destinations(op_id),
+        ]
+
     def late_rejections(self, op_id: str) -> list[RecordedRejection]:
         """Return the rejections of an operation that arrived only after its execution."""
         record = self._own(self._contents.get(op_id, ""))

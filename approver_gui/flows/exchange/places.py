@@ -113,16 +113,11 @@ class ReplyPlaces:
             yield from (folder for folder in inner if folder not in known)
 
     def file_names(self, watches: Iterable[FolderContent]) -> dict[str, set[str]]:
-        """Return the names of each connected destination's files, by destination ID.
-
-        Those at the top level of its drive are included.
-        """
-        seen = {watch.folder: watch.seen for watch in watches}
-        names: dict[str, set[str]] = {}
-        for folder, key in self.ids.items():
-            for place in {folder, drive_folder(folder), folder / folder.name} & seen.keys():
-                names.setdefault(key, set()).update(seen[place])
-        return names
+        """Return the names of the files on each connected destination's drive, by its ID."""
+        names: dict[Path, set[str]] = {}
+        for watch in watches:
+            names.setdefault(drive_folder(drive_folder(watch.folder)), set()).update(watch.seen)
+        return {key: names.get(drive_folder(folder), set()) for folder, key in self.ids.items()}
 
     def absent(self, destinations: Iterable[Destination]) -> tuple[Destination, ...]:
         """Return the destinations that are neither connected nor dismissed."""

@@ -483,6 +483,8 @@ class DecisionSteps:
                 what = tr("You rejected {file}.")
                 more = tr("Return your signed reason to the coordinator. It is saved {place}.")
                 more = more.format(place=place_of(signed.path, self._context.drives()))
+                if signed.path.is_relative_to(self._context.places.received_folder):
+                    more = tr("Show the coordinator the QR code of your rejection.")
             # Omit the details if the next file is shown, to save space.
             is_list = isinstance(page.state, NoToken)
             problem = translate(signed.problem) if signed and signed.problem else ""

@@ -204,6 +204,12 @@ def test_unsigned_rejection_is_a_reminder_until_a_signed_one_follows(approver):
     assert approver.notes() == [("DONE", "REJECTED")]
 
 
+def test_token_of_a_rejected_request_is_listed_with_that_rejection(approver):
+    approver.reject(approver.request())
+    approver.token()
+    assert ("REVIEW", "REJECTED") in approver.notes(approver.stick)
+
+
 def test_every_failure_after_signing_is_reported(approver):
     for name in ("replies", "reviewed", "history"):
         approver.journal.path.with_name(name).write_text("not a folder")

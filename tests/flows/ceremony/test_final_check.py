@@ -220,6 +220,16 @@ def test_absent_destination_is_not_named_if_everyone_has_replied(coordinator):
     assert check(coordinator, ceremony).absent == ()
 
 
+def test_absent_destination_of_a_withdrawn_request_is_named_until_an_execution(coordinator):
+    old = coordinator.create()
+    shutil.rmtree(copy_request(coordinator, old, "blue").parent)
+    coordinator.reviews.withdraw([old])
+    ceremony = approved(coordinator, coordinator.issue(coordinator.create()))
+    assert [it.root.name for it in check(coordinator, ceremony).absent] == ["blue"]
+    coordinator.flow.execute(ceremony.id)
+    assert check(coordinator, coordinator.request()).absent == ()
+
+
 def test_two_drives_with_one_mount_point_are_two_destinations(coordinator):
     stored = coordinator.create()
     copy_request(coordinator, stored, "usb").parent.rename(coordinator.folder / "away")
