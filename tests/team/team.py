@@ -121,7 +121,7 @@ class Team:
             Drive(name, "USB" if shares_mount else name.upper(), folder / "media")
             for name in ("red", "blue")
         ]
-        self.ledger = Ledger((*self.drives, self.shared))
+        self.ledger = Ledger((self.shared, *self.drives))
         installed = installation(rejection_blocks=rejection_blocks)
         installed.copy_to(folder)
         cluster = TeamCluster(folder, self.clock, self._on_sign)

@@ -41,7 +41,7 @@ BATCH = Subject(SubjectKind.BATCH, ("fees.csv", "rent.csv"))
 PAYOUT = Subject(SubjectKind.TRANSACTION, ("payout.psbt",))
 SET_UP = Subject(SubjectKind.SET_UP, ("the test signature",))
 VARIANTS = [Subject(it.kind, it.payloads, is_variant=True) for it in (RENT, PAYOUT)]
-RED, BLUE, SHARED = range(3)
+SHARED, RED, BLUE = range(3)
 
 
 def weighted(*pairs):
@@ -64,9 +64,9 @@ fates = weighted(
     (Fate.DELETED, 1),
     *((f, 1) for f in Fate),
 )
-destinations = st.sampled_from(
-    [(RED, BLUE), (RED, SHARED), (SHARED, BLUE), (BLUE, RED), (RED,), (SHARED,)]
-)
+DESTINATIONS = [(SHARED, BLUE), (RED, BLUE), (RED, SHARED), (BLUE, RED), (SHARED,), (RED,)]
+destinations = st.sampled_from(DESTINATIONS)
+token_destinations = st.sampled_from(DESTINATIONS[::-1])  # By default, not the request's.
 connected = st.sampled_from([(RED, BLUE), (BLUE, RED), (BLUE,), (RED,), ()])
 quorums = st.sampled_from([APPROVERS[:2], APPROVERS[1:3]])
 
@@ -102,7 +102,7 @@ class Round:
 rounds = st.builds(
     Round,
     front_ends,
-    destinations,
+    token_destinations,
     quorums,
     weighted((FrontEnd.FLOW, 2), (FrontEnd.WINDOW, 1)),
     decisions | st.none(),
