@@ -368,3 +368,16 @@ def test_set_up_reports_a_rejection_that_is_not_in_its_folder(tmp_path, front_en
         team.execute(job, overrides=True)
 
     assert team.counts[Invariant.REJECTION_IS_REPORTED.name] == 1
+
+
+def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
+    with closing(Team(tmp_path, rejection_blocks=False, shares_mount=True)) as team:
+        job, (red, blue) = team.new_job("north", RENT, has_request=True), team.drives
+        team.send_request(job, FrontEnd.COMMAND, [red])
+        team.reply("user4", *team.ledger.latest(job), rejects=True, fate=Fate.UNSAVED)
+        team.restart("user4")
+        team.look("user4", [blue])
+        assert not team.ledger.replies[0].has_left
+        team.look("user4", [red])
+
+        assert "Objection" in team.ask_status(job, red)
