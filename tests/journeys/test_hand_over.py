@@ -108,7 +108,8 @@ class PaymentJourney:
         person.read(f"^Operation {self.operation_id}$")
         person.read(f"saved (on the USB drive|in the folder).*{self.place.name}")
         person.click("Done")
-        person.read("^Reply ready to return$" if self._is_drive else f"^{state}$")
+        hint = "^Needs you\n(.*\n)*.*return it to the coordinator\n" if self._is_drive else ""
+        person.read(f"{hint}(.* left\n)?{state}$")
 
     def complete(self) -> None:
         """Collect the reviews and approvals, sign, and wait for each approver's match."""
@@ -143,7 +144,7 @@ def payment(qtbot, tmp_path, approver) -> Iterator[PaymentJourney]:
 
 FILES = {
     *("key-usage-suppliers-ID", "suppliers.xml", "ID.request.json", "ID.receipt.json"),
-    *("ID-token-1.json", "ID-token-1.sheet.json"),
+    *("ID-token-1.json", "ID-token-1.sheet.json", ".destination"),
     *(f"ID.{name}.signed.request.json" for name in APPROVERS),
     *(f"ID-token-1.{name}.signed{kind}.json" for name in APPROVERS for kind in ("", ".sheet")),
 }

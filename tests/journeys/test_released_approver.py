@@ -209,7 +209,7 @@ def test_inbox_lists_each_operation_in_its_state(computer, drive):
         "transaction-token-approved.psbt": "Done",
     }
     assert {name: states.get(name) for name in expected} == expected
-    assert len(rows) == len(states)
+    assert len(rows) == len({row.row.operation_id for row in rows})
     assert "not listed" not in user.text
 
 

@@ -131,7 +131,7 @@ class InboxRow:
 
     @property
     def needs_approver(self) -> bool:
-        return self.state not in (InboxState.RECEIPT, InboxState.DONE)
+        return bool(self.reply) or self.state not in (InboxState.RECEIPT, InboxState.DONE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -234,7 +234,7 @@ def _position(row: InboxRow) -> tuple[object, ...]:
         row.note is not InboxNote.MISMATCH,
         row.state is InboxState.DONE,
         row.acceptance is not None,
-        row.deadline is not None and row.state is InboxState.REPLY,
+        row.deadline is not None and bool(row.reply),
         row.deadline or _NEVER,
         time if row.note is InboxNote.OPEN else -time,
         str(row.file.path) if row.file else "",

@@ -7,6 +7,7 @@ without a window.
 
 import base64
 import hashlib
+import shutil
 from dataclasses import replace
 from pathlib import Path
 
@@ -233,7 +234,8 @@ def test_next_approver_gets_a_stop_verdict_if_the_payload_is_swapped_on_the_driv
 def test_missing_signed_sheet_is_requested_by_file_name(strict, approver):
     strict.ask_to_sign()
     token = strict.hand_out()
-    strict.page.watch.choose(None)  # otherwise the watcher would find the sheets
+    # The approvers use a copy, because the window would find the sheets in its own folder.
+    token = shutil.copytree(token.parent, strict.stage.folder / "mail") / token.name
     signed = [approve(approver(name), name, token) for name in ("user2", "user3")]
     strict.add(*signed)
     assert_not_executable(strict, "M24")

@@ -5,6 +5,7 @@ The cluster is set up through the coordinator's window.
 """
 
 import hashlib
+import shutil
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -65,6 +66,8 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     token = write_token_files(
         ceremony.original, coordinator.stick, context.journal, ceremony.id, together=files
     ).path
+    # The approvers use a copy, because the window would find the sheets in its own folder.
+    token = shutil.copytree(token.parent, coordinator.folder / "mail") / token.name
 
     payload = replace(
         request.payload, sha256=hashlib.sha256(REVIEWED).digest(), size=len(REVIEWED)
