@@ -215,10 +215,11 @@ class RequestList(QWidget):
         self._arrange(may_hold=may_hold)
 
     def _parts(self) -> tuple[list[InboxRow], ...]:
+        earlier = [row for row in self.listed if not row.needs_approver]
         return (
             [row for row in self.listed if row.needs_approver],
-            [row for row in self.listed if row.state is InboxState.RECEIPT],
-            [row for row in self.listed if row.state is InboxState.DONE],
+            [row for row in earlier if row.state is InboxState.RECEIPT],
+            [row for row in earlier if row.state is InboxState.DONE],
         )
 
     def _show_more(self, index: int) -> None:
