@@ -77,9 +77,12 @@ def test_registration_token_has_no_signed_rejection(reject, laid):
 
 def test_journal_pending_lists_a_rejection_without_a_signature(reject, keyed):
     reject()
-    assert "need you" not in keyed.run("journal", "pending").out
+    before = keyed.run("journal", "pending")
+    assert "need you" not in before.err
     journal = Journal(AppFolders.under(keyed.home).journal_file, lambda: NOW)
     journal.record(Act.TOKEN_REJECTED, digests=("a" * 64,), has_reply=False)
-    assert "tell the coordinator yourself" in keyed.run("journal", "pending").out
+    after = keyed.run("journal", "pending")
+    assert "tell the coordinator yourself" in after.err
+    assert after.out == before.out
     (reminder,) = json.loads(keyed.run("journal", "pending", "--json").out)["reminders"]
     assert (reminder["kind"], reminder["digest"]) == ("unsigned", "a" * 64)
