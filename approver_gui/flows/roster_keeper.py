@@ -70,12 +70,15 @@ class PolicyMemory:
         self._journal = journal
 
     def last(self, cluster: SheetCluster) -> SeenPolicy | None:
-        policies = []
-        for entry in self._journal.find(Act.RULES_SEEN):
+        policies: list[SeenPolicy] = []
+        for entry in self._journal.find(Act.RULES_SEEN, Act.POLICY_RESET):
             whose = SheetCluster("", entry.text("cluster"), entry.texts("hsms"))
             number, digest = entry.amount("rules_number"), entry.text("rules_sha256")
             if is_same_cluster(whose, cluster):
-                policies.append(SeenPolicy(whose, number, digest, entry.at))
+                if entry.act == Act.POLICY_RESET:
+                    policies.clear()
+                if number:
+                    policies.append(SeenPolicy(whose, number, digest, entry.at))
         return max(policies, key=lambda policy: policy.number, default=None)
 
     def whose(self, file: bytes) -> SheetCluster | None:
@@ -99,16 +102,7 @@ class PolicyMemory:
         from it (P8), or belongs to another cluster (P9).
         """
         step = roster.steps[-1] if roster.steps else None
-        if step and cluster and not is_same_cluster(step.change.cluster, cluster):
-            message = say(
-                "The roster contains the approval policy of {theirs}, but this cluster is"
-                " {ours} (P9)."
-            )
-            raise RefusedError(
-                say("This roster belongs to another cluster"),
-                message.put(theirs=named(step.change.cluster), ours=named(cluster)),
-                say("Nothing was changed. Use this cluster's roster."),
-            )
+        _require_cluster(roster, cluster)
         whose = cluster or (step.change.cluster if step else None)
         if whose is None:
             return None
@@ -128,6 +122,20 @@ class PolicyMemory:
                 say("The roster has a different approval policy"), message, last, number
             )
         return step if is_later else None
+
+
+def _require_cluster(roster: Roster, cluster: SheetCluster | None) -> None:
+    step = roster.steps[-1] if roster.steps else None
+    if step and cluster and not is_same_cluster(step.change.cluster, cluster):
+        message = say(
+            "The roster contains the approval policy of {theirs}, but this cluster is"
+            " {ours} (P9)."
+        )
+        raise RefusedError(
+            say("This roster belongs to another cluster"),
+            message.put(theirs=named(step.change.cluster), ours=named(cluster)),
+            say("Nothing was changed. Use this cluster's roster."),
+        )
 
 
 def policy_facts(step: PolicyStep) -> dict[str, Fact]:
@@ -249,16 +257,20 @@ class FileRosterKeeper:
         """
         self._keep(roster, named, Act.ROSTER_CHANGED, {})
 
-    def review(self, path: Path) -> Changes:
+    def review(self, path: Path, *, resets_policy: bool = False) -> Changes:
         """Return the changes that importing another roster file would cause.
 
         A plain JSON object that maps user names to PEM file paths adds keys and removes no
-        users.
+        users. With ``resets_policy``, the policy need not be derived from the current one, and
+        the result is for :meth:`reset_policy`.
         """
         old = self.stored()
         read = parse(read_file(path, MAX_FILE_BYTES))
         if isinstance(read, Roster):
-            self._require_policy(old, read)
+            if resets_policy:
+                _require_cluster(read, self.cluster)
+            else:
+                self._require_policy(old, read)
             return changes(old, _without_proofs(read, old))
         return changes(old, _with_keys(old, keys_at(path.parent, read)))
 
@@ -270,23 +282,38 @@ class FileRosterKeeper:
         self._keep(proposed.new, named, Act.ROSTER_IMPORTED, {"file": str(source)})
         return proposed.new
 
+    def reset_policy(
+        self, proposed: Changes, named: Collection[str], source: Path, reason: str
+    ) -> Roster:
+        """Like :meth:`take`, but start the policy history again, and record the reason."""
+        self._keep(proposed.new, named, Act.ROSTER_IMPORTED, {"file": str(source)}, reason)
+        return proposed.new
+
     def export(self, path: Path) -> None:
         """Write the stored roster to a new file."""
         write_and_record(path, dump(self.load()), self._journal, Act.ROSTER_EXPORTED)
 
     def _keep(
-        self, roster: Roster, named: Collection[str], event: Act, facts: Mapping[str, Fact]
+        self,
+        roster: Roster,
+        named: Collection[str],
+        event: Act,
+        facts: Mapping[str, Fact],
+        reset_reason: str | None = None,
     ) -> None:
         data = dump(roster)
         with changing(self.path):
             now, old = self._read()
             if now != self._loaded:
                 raise self.changed_meanwhile()
-            if data == now:
+            if data == now and reset_reason is None:
                 return
             proposed = changes(old, roster)
             accept(proposed, named)
-            self._require_policy(old, roster)
+            if reset_reason is None:
+                self._require_policy(old, roster)
+            else:
+                self._record_reset(roster, reset_reason)
             proven = {(member.ident, member.proven_at) for member in old.members}
             proving = (member for member in roster.members if member.proven_at)
             facts = {
@@ -318,6 +345,13 @@ class FileRosterKeeper:
             say("{path} was modified after it was read.").put(path=str(self.path)),
             say("Reload the roster, check what changed, and repeat your change."),
         )
+
+    def _record_reset(self, roster: Roster, reason: str) -> None:
+        _require_cluster(roster, self.cluster)
+        facts = policy_facts(roster.steps[-1]) if roster.steps else {}
+        if self.cluster:
+            facts |= {"cluster": self.cluster.known_as, "hsms": self.cluster.hsms}
+        self._journal.record(Act.POLICY_RESET, **facts, reason=reason)
 
     def _require_policy(self, old: Roster, new: Roster) -> None:
         self._memory.check(new, self.cluster)

@@ -202,3 +202,19 @@ def test_required_person_cannot_be_impersonated_by_renaming_another_user(
     )
     warning = str(next(policy_warnings(coordinator.keeper.load(), has_cluster=True)))
     assert warning.startswith("The approval policy can no longer be changed: Person user3 must")
+
+
+def test_reset_starts_the_policy_history_again_and_records_why(coordinator, tmp_path):
+    coordinator.change(STRICTER)
+    earlier = coordinator.lay(coordinator.change(STRICT, "user1", "user2", "user3"))
+    other, keeper = PolicyEnv(tmp_path / "other"), coordinator.keeper
+    fresh = other.change(STRICT)
+    with pytest.raises(RefusedError, match="P9"):
+        PolicyEnv(tmp_path / "there", TEST).keeper.review(other.path, resets_policy=True)
+    keeper.reset_policy(keeper.review(other.path, resets_policy=True), (), other.path, "Lost")
+    assert keeper.load() == fresh
+    assert [entry.text("reason") for entry in coordinator.journal.find("policy_reset")] == [
+        "Lost"
+    ]
+    with pytest.raises(RefusedError, match="P8"):
+        keeper.review(earlier)
