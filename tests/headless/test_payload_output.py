@@ -8,7 +8,15 @@ import pytest
 from approver_gui.headless.payload_output import MAX_CHANGES, MAX_ROWS, MAX_VALUE_CHARACTERS
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from tests.builders import a_file
-from tests.flows.approving.operation import PAYLOAD, USER, a_sheet, key_token, lay, lay_payload
+from tests.flows.approving.operation import (
+    PAYLOAD,
+    USER,
+    WITH_RSA,
+    a_sheet,
+    key_token,
+    lay,
+    lay_payload,
+)
 from tests.headless.codes import DONE, FILE
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.numbered import numbered_payments
@@ -32,7 +40,7 @@ def inspect(console, tmp_path):
 @pytest.fixture
 def token_without_payload(tmp_path) -> Path:
     (folder := tmp_path / "request").mkdir()
-    return lay(folder, payload=None)
+    return lay(folder, sheet=a_sheet(key_token(), arguments=WITH_RSA), payload=None)
 
 
 def test_extra_fields_of_a_payment_are_shown_under_its_row(inspect):
@@ -192,3 +200,12 @@ def test_inspect_names_the_approved_certificate_that_a_crl_revokes(keyed, tmp_pa
     output = " ".join(keyed.run("inspect", revoking).out.split())
     assert "Revoke pay.example.com (CRL of Root: 1 revoked;" in output
     assert "1 certificate revoked by Root" in output
+
+
+def test_description_of_a_missing_payload_is_marked_as_unverified(
+    console, token_without_payload
+):
+    output = console.run("inspect", token_without_payload).out
+    assert f"unverified: salaries.csv ({len(PAYLOAD)} bytes)" in output
+    assert "unverified: the file itself" in output
+    assert "cover the payload itself" not in output

@@ -19,7 +19,7 @@ def marks(values, size):
     arguments = tuple(zip(ARGUMENTS["sign"], values, strict=True))
     sheet = a_sheet(token, bytes(size), arguments=arguments)
     findings = (
-        *check_operation(sheet, PayloadFacts.ABSENT),
+        *check_operation(sheet, PayloadFacts.HASHED),
         *check_sheet(sheet, token, sheet.made_at, PayloadFacts.SAME),
     )
     return [finding.mark for finding in findings if finding.check_id == "S5"]

@@ -98,7 +98,12 @@ def overview(enclosed: AttachedSheet) -> OperationOverview:
         reason = say("The file is missing")
         if enclosed.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
             reason = say("The supplied file does not match")
-        if isinstance(claimed := payload_title(sheet.payload.name), Sentence):
+        if enclosed.seen.is_unverified:
+            kicker = say("Sign a digest \u00b7 unverified name: {name}").put(
+                name=sheet.payload.name
+            )
+            size = say("unverified size: {size}").put(size=size)
+        elif isinstance(claimed := payload_title(sheet.payload.name), Sentence):
             kicker = claimed
         return OperationOverview(
             kicker, CONTENT_NOT_SHOWN, _PAIR.put(first=reason, second=size)

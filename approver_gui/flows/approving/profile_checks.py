@@ -11,7 +11,7 @@ from approver_gui.flows.approving.record import values_of
 from approver_gui.flows.approving.record_checks import asked_facts
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
 from approver_gui.flows.setup_test_file import is_setup_test
-from approver_gui.payloads.formats import Purpose, purpose_of
+from approver_gui.payloads.formats import OPAQUE, Purpose, format_of_family, purpose_of
 from approver_gui.payloads.preview import urgent
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop
 from approver_gui.signing.token_file import ServiceToken
@@ -131,13 +131,22 @@ def _unexpected(names: Sequence[str], profiles: Sequence[KeyProfile]) -> tuple[s
 
 def _check_purpose(attached: AttachedSheet, profile: KeyProfile) -> Iterator[Finding]:
     expected, actual = profile.purpose, purpose_of_operation(attached)
+    is_bare = actual is None and attached.seen.is_unverified
+    if is_bare:
+        actual = format_of_family(OPAQUE).purpose
     if expected is None or actual is None or expected in (Purpose.ANY, actual):
         return
     kind = attached.picture.kind if attached.picture else PURPOSE_LABELS[actual]
     message = say(
         "Your profile says that this key is for {purpose}, but this file is not: {kind}. Ask"
         " why this key was chosen. If the key has several purposes, change its profile."
-    ).put(purpose=PURPOSE_LABELS[expected], kind=kind)
+    )
+    if is_bare:
+        message = say(
+            "Your profile says that this key is for {purpose}, but without the payload this is"
+            " a bare digest, which could be of anything. Get the file before you approve."
+        )
+    message = message.put(purpose=PURPOSE_LABELS[expected], kind=kind)
     subject = say("the key is for {purpose}").put(purpose=PURPOSE_LABELS[expected])
     message = urgent(message, say("Wrong purpose"), subject)
     yield Finding(

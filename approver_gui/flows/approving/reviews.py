@@ -51,6 +51,7 @@ _HISTORY_CHECKS = ("S10", "X13", "K4", "K5")
 """The checks that leave out an operation's own history, so they repeat for each token."""
 _ASKED_EVERY_TIME = ("T13", "T15", REPEAT, "V4", "V5")
 """The checks of the approver's own earlier decisions, which a review does not settle."""
+_NOT_HERE = (PayloadFacts.ABSENT, PayloadFacts.HASHED)
 
 # --- The compared content ---
 
@@ -218,6 +219,26 @@ def check_reviews(
     return replace(result, findings=findings, is_repeat=bool(repeats), approved=approved)
 
 
+def with_reviewed_payload(
+    related: RelatedFiles, review: AcceptedRequest | None
+) -> RelatedFiles:
+    """Mark a token's missing payload as hashed for as long as a review that had it applies.
+
+    The same object is returned if nothing has changed, so that the window does not redraw it.
+    """
+    attached = related.enclosed
+    if attached is None or attached.seen not in _NOT_HERE:
+        return related
+    had_file = review is not None and "payload_kind" in review.entry.facts
+    is_hashed = had_file and isinstance(related.token, ServiceToken)
+    seen = PayloadFacts.HASHED if is_hashed else PayloadFacts.ABSENT
+    return (
+        related
+        if seen is attached.seen
+        else replace(related, enclosed=replace(attached, seen=seen))
+    )
+
+
 def _review_of_request(
     review: AcceptedRequest | None, replaceable: tuple[AcceptedRequest, ...]
 ) -> ReviewResult:
@@ -313,7 +334,7 @@ def _check_same_checks_ran(
     )
     if payload is None or payload.size > MAX_DRAWN_BYTES:  # The content was never checked.
         return
-    if "payload_kind" in facts and attached.seen is PayloadFacts.ABSENT:
+    if "payload_kind" in facts and attached.seen in _NOT_HERE:
         message = say(
             "The payload {name} is no longer on this computer, so the checks from your review"
             " could not run again. Ask the coordinator for it."

@@ -241,7 +241,8 @@ class OperationView(TurningRow):
             return
         sheet = enclosed.file.sheet
         note = tr("your signature covers these fields")
-        self.sheet.show_facts(note, facts_of(operation_statements(sheet)))
+        statements = operation_statements(sheet, is_unverified=enclosed.seen.is_unverified)
+        self.sheet.show_facts(note, facts_of(statements))
         note = tr("unverified: not confirmed by the token or the file")
         self.told.show_facts(note, facts_of(requester_statements(sheet)))
 

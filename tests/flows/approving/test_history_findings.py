@@ -141,14 +141,11 @@ def test_note_is_shown_if_the_request_folder_has_too_many_files(approver, limit)
         (32, {"sent_as": "digest"}, False),
     ],
 )
-def test_double_hashing_is_a_warning_even_if_the_payload_is_missing(
-    approver, size, changes, warns
-):
+def test_double_hashing_is_a_warning(approver, size, changes, warns):
     request = Request(
         bytes(size),
         "data.bin",
         sheet={"arguments": tuple((dict(WAY) | changes).items())},
-        tampered=lambda folder: (folder / "data.bin").unlink(),
     )
     assert bool(texts(request.opened(approver), "X14", "doubt")) is warns
 

@@ -27,9 +27,9 @@ from tests.flows.approving.operation import (
     FEBRUARY,
     HONEST,
     LIES,
-    MARCH,
     NO_FILE,
     SALARIES,
+    WITH_RSA,
     Request,
     alone,
     february,
@@ -101,7 +101,7 @@ def test_key_history_is_kept_when_the_journal_is_archived(approver):
     assert list(against(open_next(approver, march(key=SheetKey("0x220d", "test-key"))))) == [
         "S12"
     ]
-    for missing in (replace(MARCH, tampered=NO_FILE), alone()):
+    for missing in (replace(march(arguments=WITH_RSA), tampered=NO_FILE), alone()):
         opened = open_next(approver, missing)
         assert list(against(opened)) == ["S13"]
         assert "S3" not in [

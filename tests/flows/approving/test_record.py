@@ -141,7 +141,7 @@ def test_only_one_of_two_instances_signs_if_both_approve_an_operation_at_once(ap
 
 def test_edit_of_the_same_size_right_after_an_approval_prevents_the_next_signature(approver):
     first, second = open_token(approver, b"A\n"), open_token(approver, b"B\n")
-    approver.approve(first)
+    approver.approve(first, ACKNOWLEDGED)
     with approver.journal.path.open("r+b") as file:
         file.seek(file.read().index(b"user9"))
         file.write(b"user8")

@@ -7,13 +7,13 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.flow import UnseenConsent, is_content_unseen
 from approver_gui.journal import Act
 from tests.flows.approving.operation import PAYLOAD, lay, lay_payload
-from tests.flows.harness import USER1
+from tests.flows.harness import ACKNOWLEDGED
 from tests.keys.stand_ins import secret
 
 
 def approve(approver, opened, unseen: UnseenConsent) -> dict[str, object]:
     """Approve a token and return the journal's facts about the decision."""
-    approver.flow.approve(opened, USER1, secret(), keep_unlocked=False, unseen=unseen)
+    approver.flow.approve(opened, ACKNOWLEDGED, secret(), keep_unlocked=False, unseen=unseen)
     return [entry for entry in approver.entries() if entry.act == Act.APPROVAL_DECIDED][
         -1
     ].facts

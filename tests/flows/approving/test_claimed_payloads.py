@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a payload is a bare digest until the approver's computer has hashed it."""
+
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.flows.approving.overview import overview
+from approver_gui.payloads.formats import Purpose
+from approver_gui.payloads.preview import MAX_DRAWN_BYTES
+from approver_gui.tokens.mechanisms import AS_DATA, LARGE_AS_DIGEST
+from approver_gui.tokens.sheet import SheetPayload
+from tests.flows.approving.operation import WAY
+from tests.flows.approving.test_profiles import set_profile
+from tests.flows.approving.test_reviews import accept, marks, open_token, send_request, warnings
+from tests.flows.harness import ACKNOWLEDGED
+from tests.keys.stand_ins import secret
+
+# The signing hash of the example in EIP-155.
+PAYMENT = bytes.fromhex("daf5a779ae972f972197303d7b574746c7ef83eadac0f2791ad23db92e4c8e53")
+LARGE = bytes(MAX_DRAWN_BYTES + 1)
+
+
+def claims(size=20_480_000, sent_as=LARGE_AS_DIGEST, mechanism="ecdsa"):
+    arguments = {**dict(WAY), "mechanism": mechanism, "sent_as": sent_as}
+    payload = SheetPayload("audit.pdf", size, PAYMENT)
+    return {"payload": payload, "arguments": tuple(arguments.items())}
+
+
+def open_request(approver, **changes):
+    """Open a request that arrives without its payload."""
+    path = send_request(approver, **changes)
+    next(file for file in path.parent.iterdir() if file != path).unlink()
+    return approver.flow.open(path)
+
+
+@pytest.mark.parametrize("opening", [open_token, open_request])
+@pytest.mark.parametrize("sent_as", [AS_DATA, LARGE_AS_DIGEST])
+@pytest.mark.parametrize("size", [0, 32, 500, 20_480_000])
+def test_no_claim_makes_a_digest_look_like_a_file(approver, opening, sent_as, size):
+    set_profile(approver, purpose=Purpose.TRANSACTIONS)
+    opened = opening(approver, **claims(size, sent_as))
+    assert warnings(opened) == {"S10", "X14"}
+    assert marks(opened, "S5") == ["note"]
+
+
+@pytest.mark.parametrize("purpose", Purpose)
+def test_bare_digest_fits_only_a_key_for_releases_or_any_purpose(approver, purpose):
+    set_profile(approver, purpose=purpose)
+    opened = open_token(approver, **claims(mechanism="rsa-pkcs"))
+    assert warnings(opened) == (
+        set() if purpose in (Purpose.RELEASES, Purpose.ANY) else {"S10"}
+    )
+
+
+def test_name_and_size_are_shown_as_claims(approver):
+    opened = open_token(approver, **claims(500))
+    summary = overview(opened.enclosed)
+    assert str(summary.kicker).endswith("unverified name: audit.pdf")
+    assert str(summary.detail).endswith("unverified size: 500 bytes")
+    assert "(unverified name: audit.pdf)" in str(opened.window_question)
+
+
+def test_large_file_raises_no_warning_once_it_is_located(approver):
+    set_profile(approver, purpose=Purpose.RELEASES)
+    (copy := approver.folder / "copy").write_bytes(LARGE)
+    missing = open_token(approver, LARGE)
+    located = approver.flow.locate_payload(missing, copy)
+    assert (warnings(missing), warnings(located)) == ({"X14"}, set())
+    assert marks(located, "S5") == ["good"]
+
+
+def test_large_file_counts_as_hashed_only_while_its_review_applies(approver):
+    accept(approver, LARGE, life=timedelta(minutes=2))
+    opened = open_token(approver, LARGE)
+    assert (warnings(opened), marks(opened, "X14"), marks(opened, "S5")) == (
+        set(),
+        [],
+        ["good"],
+    )
+    assert opened.is_confirmation
+    approver.clock.move(minutes=3)
+    assert "X14" in warnings(approver.flow.refresh(opened))
+
+
+def test_review_without_the_file_does_not_verify_it(approver):
+    request = open_request(approver, **claims())
+    approver.flow.approve(request, ACKNOWLEDGED, secret(), keep_unlocked=False)
+    opened = open_token(approver, **claims())
+    assert (marks(opened, "X14"), marks(opened, "S5")) == (["note"], ["note"])
