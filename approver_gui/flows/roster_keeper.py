@@ -15,21 +15,26 @@
    policy exists, so the journal records the latest one seen. A roster with an older policy has
    been rolled back and is refused everywhere. An unnumbered policy from an earlier version is
    still accepted. Archiving the journal resets this history, and the journal records that.
+
+6. A change is judged by the policy in effect here. Anyone can write a change, so its account
+   of the previous policy counts only if it matches the journal or the stored roster.
 """
 
+import json
 import os
 from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
-from approver_gui.errors import ApproverError, KeyStoreError, RefusedError
+from approver_gui.errors import ApproverError, JournalError, KeyStoreError, RefusedError
 from approver_gui.files import write_atomically
 from approver_gui.flows.files import changing, read_file, write_and_record
-from approver_gui.journal import Act, Fact, Journal
+from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.policy import PolicyStep, fault_of
+from approver_gui.keys.policy import PolicyStep, fault_of, votes
 from approver_gui.keys.roster import (
     MAX_FILE_BYTES,
     Changes,
@@ -40,12 +45,13 @@ from approver_gui.keys.roster import (
     changes,
     dump,
     parse,
+    people_of,
+    present_terms,
 )
 from approver_gui.signing import rsa_key
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.policy import is_same_cluster, named
+from approver_gui.tokens.policy import QuorumPolicy, is_same_cluster, named, terms_fields
 from approver_gui.tokens.sheet import SheetCluster
-from approver_gui.tokens.voters import Policy
 
 # --- The latest policy of each cluster seen on this computer ---
 
@@ -58,6 +64,8 @@ class SeenPolicy:
     number: int
     digest: str  # SHA-256 of the change that created it, in hex
     at: datetime
+    # SHA-256 of its rules, quorum and approvers, in hex; empty if an earlier version saw it
+    terms_digest: str = ""
 
 
 class PolicyMemory:
@@ -70,16 +78,22 @@ class PolicyMemory:
         self._journal = journal
 
     def last(self, cluster: SheetCluster) -> SeenPolicy | None:
-        policies: list[SeenPolicy] = []
+        last: SeenPolicy | None = None
         for entry in self._journal.find(Act.RULES_SEEN, Act.POLICY_RESET):
-            whose = SheetCluster("", entry.text("cluster"), entry.texts("hsms"))
+            whose = _cluster_in(entry)
             number, digest = entry.amount("rules_number"), entry.text("rules_sha256")
-            if is_same_cluster(whose, cluster):
-                if entry.act == Act.POLICY_RESET:
-                    policies.clear()
-                if number:
-                    policies.append(SeenPolicy(whose, number, digest, entry.at))
-        return max(policies, key=lambda policy: policy.number, default=None)
+            seen = SeenPolicy(whose, number, digest, entry.at, entry.text("terms_sha256"))
+            if last and entry.text("old_sha256") == last.digest:
+                last = seen
+            elif not is_same_cluster(whose, cluster):
+                continue
+            elif last is None or entry.act == Act.POLICY_RESET:
+                last = seen if number else None
+            # Earlier versions did not record the predecessor. Any other policy was not compared
+            # with this cluster's, for example because it names only a new HSM.
+            elif not seen.terms_digest and number > last.number:
+                last = seen
+        return last
 
     def whose(self, file: bytes) -> SheetCluster | None:
         """Return the cluster that a roster file was saved for on this computer, or None."""
@@ -87,33 +101,50 @@ class PolicyMemory:
         names = [name for entry in kept if (name := entry.text("cluster"))]
         return SheetCluster("", names[-1]) if names else None
 
-    def require_latest(self, roster: Roster, cluster: SheetCluster | None) -> None:
+    def require_latest(
+        self, roster: Roster, cluster: SheetCluster | None, stored: Roster | None = None
+    ) -> None:
         """Refuse an outdated policy as :meth:`check` does, and record a newer one."""
-        step = self.check(roster, cluster)
+        step, last = self._compare(roster, cluster, stored)
         if step:
-            self._journal.record(Act.RULES_SEEN, **policy_facts(step))
+            self._record(step, last)
+        elif last and not last.terms_digest:
+            with suppress(JournalError):  # completing an earlier version's entry can wait
+                self._record(roster.steps[-1], last)
 
-    def check(self, roster: Roster, cluster: SheetCluster | None) -> PolicyStep | None:
+    def check(
+        self, roster: Roster, cluster: SheetCluster | None, stored: Roster | None = None
+    ) -> PolicyStep | None:
         """Check a roster's policy against the latest one that the journal records.
 
         Returns the change that created the policy if it is not yet recorded, otherwise None.
+        ``stored`` is the roster being replaced, which supplies the terms of the recorded policy
+        if the journal lacks them.
 
         Raises RefusedError if the policy is older than the latest one seen (P7), is not derived
         from it (P8), or belongs to another cluster (P9).
         """
+        return self._compare(roster, cluster, stored)[0]
+
+    def _record(self, step: PolicyStep, last: SeenPolicy | None) -> None:
+        previous = last.digest if last else ""
+        self._journal.record(Act.RULES_SEEN, **_seen_facts(step), old_sha256=previous)
+
+    def _compare(
+        self, roster: Roster, cluster: SheetCluster | None, stored: Roster | None
+    ) -> tuple[PolicyStep | None, SeenPolicy | None]:
         step = roster.steps[-1] if roster.steps else None
         _require_cluster(roster, cluster)
         whose = cluster or (step.change.cluster if step else None)
-        if whose is None:
-            return None
-        last, number = self.last(whose), roster.policy_number
+        last, number = self.last(whose) if whose else None, roster.policy_number
         if last is None:
-            return step
+            return step, None
+        for held in stored.steps if stored else ():
+            if held.digest.hex() == last.digest:
+                last = replace(last, terms_digest=_terms_digest(held.change.after))
         if number < last.number:
             raise _older(last, number)
-        is_later = number > last.number
-        is_same = not step or step.digest.hex() == last.digest
-        if not (_continues_from(roster, last) if is_later else is_same):
+        if not _continues_from(roster, last.number, last.digest, last.terms_digest):
             message = say(
                 "This roster has approval policy number {number}, which is not derived from"
                 " number {known}, the policy in effect on this computer on {date} (P8)."
@@ -121,7 +152,11 @@ class PolicyMemory:
             raise _not_latest(
                 say("The roster has a different approval policy"), message, last, number
             )
-        return step if is_later else None
+        return step if number > last.number else None, last
+
+
+def _cluster_in(entry: Entry) -> SheetCluster:
+    return SheetCluster("", entry.text("cluster"), entry.texts("hsms"))
 
 
 def _require_cluster(roster: Roster, cluster: SheetCluster | None) -> None:
@@ -148,14 +183,26 @@ def policy_facts(step: PolicyStep) -> dict[str, Fact]:
     }
 
 
-def _continues_from(roster: Roster, last: SeenPolicy) -> bool:
-    """Return whether a roster's policy is derived from the policy ``last``.
+def _seen_facts(step: PolicyStep) -> dict[str, Fact]:
+    return {**policy_facts(step), "terms_sha256": _terms_digest(step.change.after)}
 
-    This is the case if its policy history includes ``last`` or starts directly after it.
+
+def _terms_digest(terms: QuorumPolicy) -> str:
+    return _hex(json.dumps(terms_fields(terms), sort_keys=True).encode())
+
+
+def _continues_from(roster: Roster, number: int, digest: str, terms_digest: str) -> bool:
+    """Return whether a roster's verified history leads on from a known policy.
+
+    It must include that policy, or start directly after it. In the second case, the first
+    change was verified against its own ``before``, which must therefore be the known terms.
     """
+    if not roster.steps:
+        return False
     first = roster.steps[0].change
-    follows = first.number == last.number + 1 and first.present.hex() == last.digest
-    return follows or any(step.digest.hex() == last.digest for step in roster.steps)
+    claimed = (first.number - 1, first.present.hex(), _terms_digest(first.before))
+    is_included = any(step.digest.hex() == digest for step in roster.steps)
+    return is_included or claimed == (number, digest, terms_digest)
 
 
 def _not_latest(
@@ -199,15 +246,24 @@ def require_lawful(old: Roster, new: Roster) -> None:
 
 
 def _derives_from(old: Roster, new: Roster) -> bool:
+    terms = present_terms(old)
     if old.steps:
-        last = old.steps[-1].digest
-        return any(last in (step.digest, step.change.present) for step in new.steps)
-    if old.policy == Policy():
+        digest = old.steps[-1].digest.hex()
+        return _continues_from(new, old.policy_number, digest, _terms_digest(terms))
+    if terms.is_free:
         return True
-    # A policy from an earlier version has no number. The first change either numbers it or
-    # replaces it.
-    first = new.steps[0].change if new.steps else None
-    return first is not None and old.policy in (first.before.policy, first.after.policy)
+    if not new.steps:
+        return False
+    # A policy from an earlier version has no number. Numbering it needs no approvals, so that
+    # step cannot vouch for anyone: the next one is counted with the stored roster's keys.
+    first, *later = new.steps
+    numbered = first.change.after
+    if first.change.before.is_free and numbered.policy == old.policy:
+        if not later:
+            reviewed = {*terms.people, *people_of(new)}
+            return numbered.to_change >= terms.to_change and reviewed >= {*numbered.people}
+        first = later[0]
+    return not votes(first.token, first.keys, terms).missing
 
 
 def _refused(detail: Sentence) -> RefusedError:
@@ -223,12 +279,15 @@ class FileRosterKeeper:
 
     Several instances may share the file. Use each from one thread. Every method can raise
     RosterError, FileAccessError or JournalError.
+
+    ``is_only`` means that the journal serves no other roster, so its policy cannot be escaped
+    by naming another cluster in the file.
     """
 
     cluster: SheetCluster | None = None  # the cluster that the roster belongs to, once known
 
-    def __init__(self, path: Path, journal: Journal) -> None:
-        self.path = path
+    def __init__(self, path: Path, journal: Journal, *, is_only: bool = False) -> None:
+        self.path, self._is_only = path, is_only
         self._memory = PolicyMemory(journal)
         self._journal = journal
         self._loaded: bytes | None = None
@@ -237,7 +296,7 @@ class FileRosterKeeper:
         """Return the roster. Raises RefusedError if its policy is outdated."""
         roster = self.stored()
         if self._loaded is not None:
-            self._memory.require_latest(roster, self.cluster)
+            self._memory.require_latest(roster, self.cluster or self._recorded_cluster())
         return roster
 
     def stored(self) -> Roster:
@@ -334,7 +393,7 @@ class FileRosterKeeper:
             self._journal.record(Act.ROSTER_CHANGE_DECIDED, **facts)
             write_atomically(self.path, data, replace=True)
             self._loaded = data
-            self._memory.require_latest(roster, self.cluster)
+            self._memory.require_latest(roster, self.cluster, old)
             for key_facts in _key_changes(old, roster):
                 self._journal.record(Act.KEY_CHANGED, **key_facts)
             self._journal.record(event, **facts)
@@ -346,15 +405,21 @@ class FileRosterKeeper:
             say("Reload the roster, check what changed, and repeat your change."),
         )
 
+    def _recorded_cluster(self) -> SheetCluster | None:
+        entries = self._journal.find(Act.RULES_SEEN, Act.POLICY_RESET) if self._is_only else ()
+        return (
+            _cluster_in(entries[-1]) if entries and entries[-1].text("rules_sha256") else None
+        )
+
     def _record_reset(self, roster: Roster, reason: str) -> None:
         _require_cluster(roster, self.cluster)
-        facts = policy_facts(roster.steps[-1]) if roster.steps else {}
+        facts = _seen_facts(roster.steps[-1]) if roster.steps else {}
         if self.cluster:
             facts |= {"cluster": self.cluster.known_as, "hsms": self.cluster.hsms}
         self._journal.record(Act.POLICY_RESET, **facts, reason=reason)
 
     def _require_policy(self, old: Roster, new: Roster) -> None:
-        self._memory.check(new, self.cluster)
+        self._memory.check(new, self.cluster, old)
         # otherwise there is no one who could approve a change
         if self.cluster or old.steps or new.steps:
             require_lawful(old, new)

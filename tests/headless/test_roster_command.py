@@ -286,3 +286,11 @@ def test_roster_file_given_as_an_option_is_read_only(tmp_path):
     (tmp_path / "user1.pem").write_bytes(b"no key")
     with pytest.raises(FileAccessError, match=r"user1\.pem"):
         read_roster(path)
+
+
+def test_show_warns_only_if_the_policy_history_was_cut(strict):
+    assert strict.policy("adopt", *strict.asked_and_signed("--need", "2")).code == DONE
+    assert strict.policy("show").err == ""
+    strict.roster_file.write_bytes(dump(replace(strict.kept, steps=strict.kept.steps[1:])))
+    ended = strict.policy("show")
+    assert (ended.code, "(P12)" in ended.err) == (DONE, True)
