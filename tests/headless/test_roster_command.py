@@ -291,6 +291,8 @@ def test_roster_file_given_as_an_option_is_read_only(tmp_path):
 def test_show_warns_only_if_the_policy_history_was_cut(strict):
     assert strict.policy("adopt", *strict.asked_and_signed("--need", "2")).code == DONE
     assert strict.policy("show").err == ""
-    strict.roster_file.write_bytes(dump(replace(strict.kept, steps=strict.kept.steps[1:])))
+    content = json.loads(strict.roster_file.read_bytes())
+    del content["policy_changes"][0]
+    strict.roster_file.write_text(json.dumps(content))
     ended = strict.policy("show")
     assert (ended.code, "(P12)" in ended.err) == (DONE, True)
