@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The ``executor init`` and ``executor update`` commands.
+"""The ``executor init``, ``executor update`` and ``executor archive-journal`` commands.
 
 Standard output is appended to ``authorized_keys``, so it contains only that line.
 """
@@ -15,6 +15,7 @@ from approver_gui.errors import ApproverError, FileAccessError, RefusedError, Us
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.cluster_connection import Connection, Local, ViaExecutor
 from approver_gui.flows.executor import authorized_keys
+from approver_gui.flows.executor.archiving import archive_journal
 from approver_gui.flows.executor.folder import ExecutorConfig, ExecutorFolder
 from approver_gui.flows.executor.installation import Installation, InstallationRequest
 from approver_gui.flows.executor.locking import RESUME
@@ -30,6 +31,8 @@ from approver_gui.signing.checks import is_hsm_name
 from approver_gui.signing.messages import Secret
 from approver_gui.text import safe_text, say
 
+_NAME_RULE = say("The coordinator's name must have 1 to 31 letters, digits or underscores.")
+
 
 @dataclass(frozen=True, slots=True)
 class InstallationContext:
@@ -44,18 +47,33 @@ class InstallationContext:
 
 
 def run(terminal: Terminal, arguments: Namespace, context: InstallationContext) -> ExitCode:
-    with Installation(ExecutorFolder(context.places, context.journal)) as installation:
+    folder = ExecutorFolder(context.places, context.journal)
+    if not (arguments.act == "init" and arguments.dry_run):
+        folder.remove_leftovers()
+    with Installation(folder) as installation:
         command = _InstallationCommand(terminal, arguments, context, installation)
         try:
             if arguments.act == "init":
                 command.init()
-            else:
+            elif arguments.act == "update":
                 command.update()
+            else:
+                command.archive_journal(folder)
         except ApproverError:  # also if, for example, the cluster is unreachable
             for failure in installation.failures:
                 terminal.remark(f"Stop: {failure}")
             raise
     return ExitCode.DONE
+
+
+def _required_reason(text: str) -> str:
+    if not text.strip():
+        raise UsageError(
+            say("The reason is missing"),
+            say("The journal records why this was done."),
+            say("Run the command again with a reason."),
+        )
+    return text.strip()
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,20 +103,26 @@ class _InstallationCommand:
                 say("--connect must reach the cluster directly, not through an executor.")
             )
             installation.require_passed()
+        coordinator = (arguments.coordinator or "").lower() if line else ""
+        request = InstallationRequest(
+            config,
+            True,
+            arguments.roster,
+            frozenset(),
+            coordinator,
+            arguments.dry_run,
+            self._non_approvers(),
+        )
         if installation.is_initialised:
             installation.check_pinned(arguments.roster)
-            installation.require_passed()
+            installation.admit(request)
+            self._show_warnings()
             self.terminal.remark(
                 "The executor is already initialised. The cluster was not contacted, and"
-                " nothing was changed. To lock another user, run 'executor update'."
+                " no user was locked. To lock another user, run 'executor update'."
             )
         else:
-            coordinator = (arguments.coordinator or "").lower()
-            self._install(
-                InstallationRequest(
-                    config, True, arguments.roster, frozenset(), coordinator, arguments.dry_run
-                )
-            )
+            self._install(request)
         if arguments.dry_run:
             self.terminal.remark("Dry run: nothing was changed.")
         elif line:
@@ -109,21 +133,64 @@ class _InstallationCommand:
             )
 
     def update(self) -> None:
-        arguments, config = self.arguments, self.installation.config
-        if not (arguments.roster or arguments.lock):
+        arguments, reason = self.arguments, self.arguments.reset_policy
+        if reason is not None and not arguments.roster:
+            raise UsageError(
+                say("The roster is missing"),
+                say("--reset-policy needs the roster with the new policy."),
+                say("Specify it with --roster."),
+            )
+        if not (arguments.roster or arguments.lock or arguments.not_an_approver):
             raise UsageError(
                 say("Nothing to update"),
-                say("Neither --roster nor --lock was specified."),
+                say("None of --roster, --lock and --not-an-approver was specified."),
                 say("Specify at least one of them."),
             )
+        reason = "" if reason is None else _required_reason(reason)
+        lock = frozenset(name.lower() for name in arguments.lock or ())
+        self._install(
+            InstallationRequest(
+                self._finished_config(),
+                False,
+                arguments.roster,
+                lock,
+                non_approvers=self._non_approvers(),
+                reset_reason=reason,
+            )
+        )
+
+    def archive_journal(self, folder: ExecutorFolder) -> None:
+        reason = _required_reason(self.arguments.reason)
+        if self.installation.config is None:  # An unfinished init also needs its journal.
+            self._finished_config()
+        result = archive_journal(folder, reason, self.context.clock)
+        self.installation.warnings += result.warnings
+        self._show_warnings()
+        if result.archive:
+            self.terminal.remark(safe_text(f"Archived the journal as {result.archive}."))
+        self.terminal.remark(
+            f"Started a new journal. Rejections that apply: {result.standing}."
+        )
+
+    def _show_warnings(self) -> None:
+        for warning in self.installation.warnings:
+            self.terminal.remark(f"Warning: {warning}")
+
+    def _non_approvers(self) -> frozenset[str]:
+        names = self.arguments.not_an_approver or ()
+        if not all(map(is_hsm_name, names)):
+            self.installation.failures.append(_NAME_RULE)
+        return frozenset(name.lower() for name in names)
+
+    def _finished_config(self) -> ExecutorConfig:
+        config = self.installation.config
         if config is None or not self.installation.is_initialised:
             raise RefusedError(
                 say("The executor is not initialised"),
                 say("executor init has not finished in this data folder."),
                 say("Check --home, or run executor init."),
             )
-        lock = frozenset(name.lower() for name in arguments.lock or ())
-        self._install(InstallationRequest(config, False, arguments.roster, lock))
+        return config
 
     def _authorized_line(self) -> str:
         """Return the coordinator's line, or "" if none was requested or a check failed."""
@@ -132,12 +199,10 @@ class _InstallationCommand:
         if (name is None) != (path is None):
             failures.append(say("--coordinator and --ssh-key must be specified together."))
         if name is not None and not is_hsm_name(name):
-            failures.append(
-                say("The coordinator's name must have 1 to 31 letters, digits or underscores.")
-            )
+            failures.append(_NAME_RULE)
         try:
             key = authorized_keys.read_ssh_key(path) if path else ""
-            if key and name:
+            if key and name and is_hsm_name(name):
                 command = authorized_keys.serve_command(context.places, name, context.environ)
                 encoding = self.terminal.out.encoding or "utf-8"
                 return authorized_keys.authorized_line(command, key, encoding)
@@ -164,8 +229,7 @@ class _InstallationCommand:
             terminal.remark(f"Locked by the interrupted run: {', '.join(map(safe_text, done))}")
         if not tests_all and set(users) - {request.config.username}:
             terminal.remark("The other users' passwords were not checked.")
-        for warning in installation.warnings:
-            terminal.remark(f"Warning: {warning}")
+        self._show_warnings()
         installation.require_passed()
         if request.is_dry_run:
             return

@@ -5,6 +5,7 @@ import sys
 from collections.abc import Callable, Mapping
 from datetime import datetime
 
+from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster_connection import Connection
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
@@ -34,6 +35,10 @@ def run(
         terminal.show(line.decode("ascii").removesuffix("\n"))
         terminal.flush()
 
+    try:
+        folder.remove_leftovers()
+    except FileAccessError as error:
+        terminal.explain(error)
     ports = ServingPorts(
         open_hsm, clock, read_line, send, terminal.explain, environ, stops.whole
     )

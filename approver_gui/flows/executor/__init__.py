@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The executor: it runs next to cloudhsm-cli and signs only what an approved sheet describes.
 
-``locking`` installs it, ``serving`` runs a session, and ``signing`` contains checks E2 to E6.
+``installation`` installs it, ``serving`` runs a session, and ``readiness`` and ``signing``
+contain checks E2 to E6.
 """

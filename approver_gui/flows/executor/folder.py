@@ -3,15 +3,19 @@
 
 import os
 import stat
+from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
+from typing import Annotated
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.files import TEMPORARY_PREFIX, TEMPORARY_SUFFIX, write_atomically
 from approver_gui.flows.cluster_state import ClusterState
-from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.files import changing, read_file, writing
 from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.hsm.types import Service
 from approver_gui.incoming import records
+from approver_gui.incoming.records import Form, Omitted
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
@@ -21,6 +25,13 @@ FORMAT = "approver-gui/executor-config/1"
 CONFIG, PASSWORD = "executor.json", "password"
 _MAX_FILE_BYTES = 1024 * 1024
 _NOTHING_DONE = say("Nothing was executed.")
+_OptionalNames = Annotated[
+    frozenset[str],
+    Omitted(),
+    Form(
+        lambda names: records.read(frozenset[str], names or []), lambda it: sorted(it) or None
+    ),
+]
 
 
 class ExecutorRefusalError(RefusedError):
@@ -39,6 +50,13 @@ class ExecutorConfig:
     connect: str  # the connection to the cluster, in ``cluster_connection`` format
     username: str  # the owner of the keys
     locked: frozenset[str] = frozenset()  # the users whose passwords have been replaced
+    coordinators: _OptionalNames = frozenset()
+    # the coordinators who are declared not to be approvers
+    non_approvers: _OptionalNames = frozenset()
+    # whether each user had a registered key when they were locked
+    registered: Annotated[Mapping[str, bool] | None, Omitted()] = None
+    # each user's last pinned key, which is remembered if the user leaves the roster
+    fingerprints: Annotated[Mapping[str, str] | None, Omitted()] = None
 
 
 class ExecutorFolder:
@@ -82,9 +100,24 @@ class ExecutorFolder:
 
     def write(self, name: str, data: bytes) -> None:
         """Create or replace a private file, atomically and durably."""
-        with writing(self.path / name):
-            make_private_folder(self.path)
+        with changing(self.keeper.path), writing(self.path / name):
             write_atomically(self.path / name, data, replace=True)
+
+    def remove_leftovers(self) -> None:
+        """Remove the temporary files of killed writers. One may contain a password.
+
+        A live writer holds the lock of the roster or of the journal while it has such a file.
+        """
+        pattern = f"{TEMPORARY_PREFIX}*{TEMPORARY_SUFFIX}"
+        if any(self.path.glob(pattern)):
+            with changing(self.keeper.path):
+                for path in self.path.glob(pattern):
+                    with writing(path):
+                        path.unlink(missing_ok=True)
+        for path in self.journal.path.parent.glob(pattern):  # It has other writers too.
+            with suppress(FileAccessError), changing(self.journal.path):
+                if read_file(path, _MAX_FILE_BYTES).startswith(b'{"act":'):
+                    path.unlink()
 
 
 def require_admin_quorum(state: ClusterState) -> None:

@@ -22,6 +22,7 @@ from approver_gui.flows.cluster_state import (
     roster_with_cluster,
     users_with_key,
 )
+from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import (
     PASSWORD,
     ExecutorConfig,
@@ -29,7 +30,7 @@ from approver_gui.flows.executor.folder import (
     require_admin_quorum,
 )
 from approver_gui.flows.executor.locking import RESUME, UserLocker, key_lost
-from approver_gui.flows.executor.signing import key_fault
+from approver_gui.flows.executor.readiness import key_fault
 from approver_gui.flows.files import writing
 from approver_gui.flows.people.roster import read_roster
 from approver_gui.flows.setup.login import Login, log_in, log_out
@@ -37,7 +38,8 @@ from approver_gui.hsm.answers import Key
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.requests import ListTokens
-from approver_gui.hsm.types import KeyClass, Role, Service
+from approver_gui.hsm.types import KeyClass, Role
+from approver_gui.journal import Act
 from approver_gui.keys.roster import Changes, Roster, people_of
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
@@ -59,6 +61,8 @@ class InstallationRequest:
     lock: frozenset[str] = frozenset()
     coordinator: str = ""
     is_dry_run: bool = False
+    non_approvers: frozenset[str] = frozenset()  # coordinators, in addition to the stored ones
+    reset_reason: str = ""  # if set, the roster's policy need not follow the pinned one
 
 
 class Installation:
@@ -110,6 +114,14 @@ class Installation:
             )
             self.failures.append(message.put(pinned=str(keeper.path)))
 
+    def admit(self, request: InstallationRequest) -> None:
+        """Check and store a coordinator after ``init`` has finished, without the cluster."""
+        config = _with_coordinators(request)
+        self._check_coordinator(request, config, self._folder.keeper.stored())
+        self.require_passed()
+        if config != self.config and not request.is_dry_run:
+            self._folder.save_config(config)
+
     def check_cluster(
         self, request: InstallationRequest, hsm: HsmSession, passwords: Passwords, now: datetime
     ) -> None:
@@ -126,7 +138,14 @@ class Installation:
             require_admin_quorum(self._state)
         except RefusedError as error:
             self._problems.append(error.detail)
-        roster = self._check_roster()
+        earlier = readiness.fingerprints(self._folder.keeper.stored())
+        self._roster = roster = self._check_roster()
+        config = _with_coordinators(request)
+        config = replace(config, fingerprints={**earlier, **(config.fingerprints or {})})
+        unlocked = readiness.no_longer_locked(config, roster, self._state)
+        config = replace(config, locked=config.locked - unlocked)
+        self._request = request = replace(request, config=config)
+        self._check_coordinator(request, config, roster)
         progress, lock = self._locker.progress, request.lock
         if request.is_init or lock:
             is_resumed = lock == progress.requested
@@ -142,6 +161,8 @@ class Installation:
         if keys is not None:
             self._state = replace(self._state, keys=keys)
             self._check_keys(roster)
+        if unlocked - self.to_lock:
+            self.warnings.append(readiness.lock_lost(unlocked - self.to_lock))
         registered = registered_users(self._state.users)
         existing = {user.username for user in self._state.users}
         lost = (progress.registered & progress.remaining & existing) - registered
@@ -192,7 +213,7 @@ class Installation:
         if path is None:
             return roster
         try:
-            self.changes = keeper.review(path)
+            self.changes = keeper.review(path, resets_policy=bool(self._request.reset_reason))
             roster = self.changes.new
         except RefusedError as error:
             self.failures.append(error.detail)
@@ -209,6 +230,26 @@ class Installation:
             )
         return roster
 
+    def _check_coordinator(
+        self, request: InstallationRequest, config: ExecutorConfig, roster: Roster
+    ) -> None:
+        """Check the coordinator to admit or, in an update, all who are known."""
+        self._coordinators = {request.coordinator} - {""}
+        if not request.is_init:  # Version 0.3.0 recorded coordinators only in the journal.
+            sessions = self._journal.find(Act.SESSION_OPENED)
+            names = {entry.text("coordinator") for entry in sessions}
+            self._coordinators = (names | config.coordinators) - {""}
+        is_required = request.is_init and roster.policy.excludes_requester
+        for name in sorted(self._coordinators | request.non_approvers):
+            users = readiness.users_of(name, config, roster)
+            if why := readiness.coordinator_fault(name, config, roster):
+                (self.failures if is_required else self.warnings).append(why)
+            elif (
+                name in request.non_approvers and users & readiness.fingerprints(roster).keys()
+            ):
+                message = say("{name} is an approver in the roster, as {users}.")
+                self.failures.append(message.put(name=name, users=tuple(sorted(users))))
+
     def _check_keys(self, roster: Roster) -> None:
         request, owner = self._request, self._request.config.username
         owned = [key for key in self._state.keys if key.use_quorum > 1 and owner in key.owners]
@@ -218,22 +259,21 @@ class Installation:
         if not any(map(_is_usable, owned)):
             message = say("{user} owns no key with a quorum that the executor can use.")
             self._problems.append(message.put(user=owner))
+        excluded = {"": frozenset[str]()}
+        for name in sorted(self._coordinators):
+            if users_of_name := readiness.excluded_users(name, request.config, roster):
+                excluded[name] = users_of_name
         roster = roster_with_cluster(roster, self._state)
-        excluded = (owner, request.coordinator) if roster.policy.excludes_requester else ()
-        able = (user for user in roster.members if user.key and user.username not in excluded)
-        roster = replace(roster, members=tuple(able))
         for key in self._state.keys:
-            needed = max(key.use_quorum, roster.policy.needed or 0)
-            count = roster.forecast(Service.KEY_USAGE, key.reference, needed).able
             if why := key_fault(key, request.config.locked | self.to_lock):
                 message = say("{why} The executor will refuse this key (E2).")
                 self.warnings.append(message.put(why=why))
-            elif count < needed:
-                message = say(
-                    "The roster cannot reach the quorum of {key}. Approvals required: {needed}."
-                    " Registered approvers with a key in the roster: {able}."
-                )
-                self._problems.append(message.put(key=_name(key), needed=needed, able=count))
+                continue
+            for name, names in excluded.items():
+                if why := readiness.quorum_fault(key, roster, owner, name, names):
+                    self._problems.append(why)
+                    if not name:  # It is the same for every coordinator.
+                        break
 
     def _check_account(self, name: str) -> bool:
         """Return whether a login can succeed, or else record why not."""
@@ -351,8 +391,15 @@ class Installation:
             self._exclude_others()
             if self._folder.config():
                 raise _busy()
-        if self.changes and request.roster:
-            self._folder.keeper.take(self.changes, set(confirmed), request.roster)
+        keeper, pinned = self._folder.keeper, readiness.fingerprints(self._roster)
+        if self.config and config != self.config:  # before a changed key can approve
+            self._folder.save_config(config)
+        if self.changes and request.roster and request.reset_reason:
+            keeper.reset_policy(
+                self.changes, set(confirmed), request.roster, request.reset_reason
+            )
+        elif self.changes and request.roster:
+            keeper.take(self.changes, set(confirmed), request.roster)
         if not (request.is_init or request.lock):
             return
         if locker.progress.changing not in self.to_lock:  # that user has been deleted
@@ -369,7 +416,17 @@ class Installation:
                 changing=changing,
             )
         )
-        config = replace(config, locked=config.locked - self.to_lock)
+        known = config.fingerprints or {}
+        kept = {n: key for n, key in known.items() if n not in self.to_lock}
+        config = replace(
+            config,
+            locked=config.locked - self.to_lock,
+            registered={
+                **(config.registered or {}),
+                **{n: n in registered for n in sorted(self.to_lock)},
+            },
+            fingerprints=kept | pinned,
+        )
         self._folder.save_config(config)
         with closing(connect()) as hsm:
             for login in locker.in_order(self._logins, config.username):
@@ -384,6 +441,15 @@ class Installation:
             except BlockingIOError as error:
                 raise _busy() from error
         self._is_exclusive = True
+
+
+def _with_coordinators(request: InstallationRequest) -> ExecutorConfig:
+    config, admitted = request.config, frozenset({request.coordinator} - {""})
+    return replace(
+        config,
+        coordinators=config.coordinators | admitted,
+        non_approvers=config.non_approvers | request.non_approvers,
+    )
 
 
 def _busy() -> RefusedError:

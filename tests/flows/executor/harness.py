@@ -139,6 +139,7 @@ class ExecutorHost:
         return [
             *("init", "--connect", self.connect, "--as", OWNER),
             *("--roster", roster or self.roster, *confirm),
+            *("--not-an-approver", COORDINATOR),
             *("--coordinator", COORDINATOR, "--ssh-key", self.ssh_key),
         ]
 

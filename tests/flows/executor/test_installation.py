@@ -239,11 +239,14 @@ def test_wrong_cluster_name_changes_nothing(host):
     assert_refused(host, ended)
 
 
-def test_finished_init_prints_the_line_again_without_any_change(executor):
-    before, executor.asked = everything_below(executor.home), []
+def test_finished_init_only_admits_another_coordinator(executor):
+    executor.asked = []
     ended = executor.run(*executor.init_arguments(), "--coordinator", "dave")
     assert (ended.code, executor.asked) == (DONE, [])
     assert "--coordinator dave" in ended.out
+    assert "dave is neither a person nor a user" in warnings(ended)[0]
+    before = everything_below(executor.home)
+    assert executor.init().code == DONE
     for other in (("--as", "user1"), ("--connect", "local:")):
         ended = executor.init(*other)
         assert (ended.code, ended.out) == (REFUSED, "")

@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: Apache-2.0
+"""``executor archive-journal``: start a new journal that keeps the rejections and the policy.
+
+The new journal is completed under another name and then replaces the old one, so neither a
+session nor an interruption can find it without them.
+"""
+
+import hashlib
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.files import make_backup_copy, sync_folder
+from approver_gui.flows.ceremony.record import RecordedRejection, index_of
+from approver_gui.flows.ceremony.rejection_store import RejectionStore
+from approver_gui.flows.executor.folder import ExecutorFolder
+from approver_gui.flows.files import changing, read_file
+from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.signing.token_file import MAX_FILE_BYTES
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.content import RejectionScope
+from approver_gui.tokens.rejection import parse_rejection
+
+
+@dataclass(frozen=True, slots=True)
+class ArchivedJournal:
+    """The result of archiving an executor's journal."""
+
+    archive: Path | None  # None if the journal was missing
+    standing: int  # the number of rejections that apply
+    warnings: tuple[Sentence, ...]
+
+
+def archive_journal(
+    folder: ExecutorFolder, reason: str, clock: Callable[[], datetime]
+) -> ArchivedJournal:
+    """Archive the journal, whether or not it is intact. The caller holds the folder's lock."""
+    old, archive = folder.journal, None
+    new = Journal(old.path.with_name(f"{old.path.name}.new"), clock)
+    with changing(old.path):  # This is the lock that the journal's writers take.
+        new.path.unlink(missing_ok=True)
+        index = index_of(old)
+        for entry in _entries_to_keep(old):
+            scope = index.scope_of(RejectionScope(entry.text("content"))).facts()
+            copied = {**entry.facts, **scope, "archived_entry": entry.number}
+            new.record(Act(entry.act), **copied)
+        warnings = [*_recover_rejections(new)]
+        try:  # This records the pinned policy again if its entry is damaged.
+            FileRosterKeeper(folder.keeper.path, new).load()
+        except ApproverError as error:
+            warnings.append(error.detail)
+        facts: dict[str, Fact] = {"reason": reason}
+        if old.path.exists():
+            with old.path.open("rb") as file:
+                facts["sha256"] = hashlib.file_digest(file, "sha256").hexdigest()
+            archive = make_backup_copy(old.path, "set-aside", clock())
+            facts["file"] = archive.name
+        new.record(Act.JOURNAL_ARCHIVED, **facts)
+        standing = len({it.id for it in _rejections(new) if it.approved is None})
+        new.path.replace(old.path)
+        sync_folder(old.path.parent)
+    return ArchivedJournal(archive, standing, tuple(warnings))
+
+
+def _rejections(journal: Journal) -> list[RecordedRejection]:
+    return [it for record in index_of(journal).records for it in record.rejections]
+
+
+def _entries_to_keep(journal: Journal) -> list[Entry]:
+    """Return the sealed entries about policies and rejections, and what ended these."""
+    ends = [it.approved for it in _rejections(journal) if it.approved]
+    seals, ceremonies = {end.seal for end in ends}, {end.text("ceremony") for end in ends}
+    always = (Act.RULES_SEEN, Act.POLICY_RESET, Act.REJECTION_ADDED)
+    return [
+        entry
+        for entry in journal.find(*always, Act.TOKEN_ISSUED, Act.FILES_ADDED)
+        if entry.act in always
+        or entry.seal in seals
+        or (entry.act == Act.TOKEN_ISSUED and entry.text("ceremony") in ceremonies)
+    ]
+
+
+def _recover_rejections(journal: Journal) -> Iterator[Sentence]:
+    """Record each stored rejection that has no entry, and yield a message about it."""
+    store, known = RejectionStore(journal), {it.id for it in _rejections(journal)}
+    for path in sorted(store.folder.glob("*.rejected.json")):
+        if path.name.partition(".")[0] in known:
+            continue
+        file = None
+        with suppress(FileAccessError, TokenFileError):
+            file = parse_rejection(read_file(path, MAX_FILE_BYTES))
+        rejected = store.rejected_files([file] if file else [])
+        if not (file and rejected):
+            message = say(
+                "The rejection in {path} cannot be recovered. Ask the approvers which"
+                " operations they rejected."
+            )
+            yield message.put(path=str(path))
+        elif store.add(file, rejected[0]):
+            message = say(
+                "The rejection by {user} ({reason}) was recovered from its file. It applies"
+                " even if it had ended, until that user approves a later token."
+            )
+            yield message.put(user=file.rejection.username, reason=file.rejection.reason)
