@@ -3,21 +3,28 @@
 
 from argparse import Namespace
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError
 from approver_gui.files import make_folder_like_parent
+from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.ceremony import (
     LoggedIn,
     RosterKeeper,
 )
 from approver_gui.flows.ceremony.checks import cautions
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.executor_rejections import (
+    OLD_EXECUTOR,
+    not_delivered,
+    undelivered,
+)
 from approver_gui.flows.ceremony.final_check import FinalReader, unreadable_words
 from approver_gui.flows.ceremony.operations import Operation
+from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.returned_files import add_replies
 from approver_gui.flows.ceremony.review_requests import (
     RequestState,
@@ -30,6 +37,7 @@ from approver_gui.flows.ceremony.review_requests import (
     with_replies,
 )
 from approver_gui.flows.ceremony.transactions import transaction_of
+from approver_gui.flows.cluster_connection import Connection, ViaExecutor
 from approver_gui.flows.cluster_identity import ClusterRecognition
 from approver_gui.flows.files import media, writing
 from approver_gui.flows.roster_keeper import PolicyMemory
@@ -49,10 +57,11 @@ from approver_gui.headless.roster_command import GivenRoster
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_comparison_words
 from approver_gui.headless.transaction_result import show_review
+from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import KEY_SERVICES
-from approver_gui.text import first_words, safe_text, say, utc
+from approver_gui.text import Sentence, first_words, safe_text, say, utc
 from approver_gui.tokens.statements import headline
 
 FORMAT = "approver-gui/request/1"
@@ -60,6 +69,7 @@ _NOT_STORED = say(
     "This request is not stored on this computer, so only the given files were checked. It may"
     " have been withdrawn, executed or rejected elsewhere."
 )
+_NOT_ACCEPTED = say("Check that the executor and this computer have the same roster.")
 
 
 def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) -> ExitCode:
@@ -76,7 +86,12 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
     password = context.password(terminal, arguments)
     keeper, reviews = choose_keeper(arguments.roster, options.role, context), context.reviews
     flow = CoordinateFlow(
-        context.connect, context.journal, context.clock, keeper, context.meeting
+        context.connect,
+        context.journal,
+        context.clock,
+        keeper,
+        context.meeting,
+        on_notice=terminal.warn,
     )
     try:
         flow.open_session()
@@ -129,6 +144,7 @@ def status(
     clock: Callable[[], datetime],
     *,
     drives: Callable[[], tuple[Path, ...]] = media,
+    open_hsm: Callable[[Connection], HsmSession] | None = None,
 ) -> ExitCode:
     """Verify the replies in a folder, and report whether enough approvers are ready.
 
@@ -172,6 +188,8 @@ def status(
     requests = _with_rejections(
         terminal, reader, reviews if is_stored else None, requests, roster
     )
+    if is_stored:
+        _send_rejections(terminal, recognition, keeper, clock, open_hsm)
     results = [(stored, review_status(stored, roster)) for stored in requests]
     is_ready = all(result.is_ready for _, result in results)
     code = ExitCode.DONE if is_ready else ExitCode.TOO_FEW
@@ -223,6 +241,8 @@ def withdraw(
     store: RequestStore,
     recognition: ClusterRecognition,
     clock: Callable[[], datetime],
+    *,
+    open_hsm: Callable[[Connection], HsmSession] | None = None,
 ) -> ExitCode:
     reviews = ReviewRequests(store, recognition.journal, clock)
     reviews.start_up()
@@ -232,7 +252,42 @@ def withdraw(
         if stored.state is RequestState.EXECUTED:
             reviews.require_open(stored)  # explains that it is too late
         terminal.show(f"Withdrawn: {headline(stored.sheet, None)}")
+    _send_rejections(terminal, recognition, recognition.keeper, clock, open_hsm)
     return ExitCode.DONE
+
+
+def _send_rejections(
+    terminal: Terminal,
+    recognition: ClusterRecognition,
+    keeper: RosterKeeper,
+    clock: Callable[[], datetime],
+    open_hsm: Callable[[Connection], HsmSession] | None,
+) -> None:
+    """Connect to the cluster's executor if it lacks a rejection. This needs no password."""
+    face, store = recognition.face, RejectionStore(recognition.journal)
+    connection = cluster_connection.parse(face.ways[0]) if face and face.ways else None
+    if not isinstance(connection, ViaExecutor) or not (due := undelivered(store, face)):
+        return
+    why = say("It is sent when this computer next connects to the executor.")
+    if open_hsm:
+        recognition.approach(connection)
+        connect = partial(open_hsm, connection)
+        flow = CoordinateFlow(connect, recognition.journal, clock, keeper, recognition)
+        try:
+            with closing(flow):
+                flow.open_session()
+                notices = flow.log_in("", Role.CRYPTO_USER, None).notices
+        except ApproverError as error:
+            why = Sentence("{cause} {next}").put(cause=error.detail, next=why)
+        else:
+            why = OLD_EXECUTOR if OLD_EXECUTOR in notices else _NOT_ACCEPTED
+    left = {rejection.id for rejection in undelivered(store, face)}
+    for rejection in due:
+        if rejection.id in left:
+            terminal.warn(not_delivered(rejection, why))
+        else:
+            name = safe_text(rejection.username)
+            terminal.remark(f"The executor has recorded {name}'s rejection.")
 
 
 def _requests(

@@ -3,12 +3,16 @@
 
 The executor sends a :class:`Greeting`, and then answers each :class:`ExecutorRequest` with
 ``{"answer": VALUE}`` or ``{"error": ...}``. ``executor.md`` describes the protocol.
+
+Version 0.3.0 refuses unknown fields. A response therefore has ``message`` or ``warning`` only
+after the coordinator has asked for the ``features``.
 """
 
 import base64
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Annotated, Any
@@ -18,7 +22,7 @@ from approver_gui.hsm import answers, requests
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Form, Most, Omitted, RecordError, Text, exactly
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, say, verbatim
 
 FORMAT = "approver-gui/executor/1"
 MAX_LINE_BYTES = 32 * 1024 * 1024  # including the line ending
@@ -26,6 +30,23 @@ MAX_FILE_BYTES = 1024 * 1024  # for a token or a sheet
 MAX_PAYLOAD_BYTES = 16 * 1024 * 1024
 MAX_REJECTIONS, MAX_REJECTION_BYTES = 16, 64 * 1024
 _MAX_SEPARATORS = 64  # A valid request has at most 21. Millions would take seconds to parse.
+_MAX_SHOWN = 2000  # characters of a message
+_PLACEHOLDER = re.compile(r"\{[a-z_]+\}")
+
+
+@dataclass(frozen=True, slots=True)
+class ExecutorFeatures:
+    """The answer to ``features``. Version 0.3.0 refuses that request."""
+
+    cluster_name: Annotated[str, Text(1024)]  # in the pinned roster; empty if unknown
+
+
+@dataclass(frozen=True, slots=True)
+class UnrecordedSignature(answers.Signature):
+    """A signature for which the executor could not write its receipt or journal entry."""
+
+    warning: Sentence
+
 
 QUERIES: Mapping[str, requests.AnyRequest] = {
     "hsms": requests.DescribeHsms(),
@@ -45,11 +66,16 @@ ANSWERS: Mapping[str, Any] = {
     "public-key": bytes,
     "token": bytes,
     "sign": answers.Signature,
+    "features": ExecutorFeatures,
+    "reject": bool,
+    "rejections": tuple[bytes, ...],
 }
 """The type of each request's answer."""
 _FIELDS: Mapping[str, set[str]] = {
     **{ask: {"key"} for ask in ("keys", "public-key", "token")},
     "sign": {"token", "sheet", "payload", "rejections"},
+    "reject": {"sheet", "rejections", "scope"},
+    "rejections": {"scope"},
 }
 
 
@@ -68,6 +94,9 @@ _File = Annotated[bytes, _base64(MAX_FILE_BYTES)]
 _Payload = Annotated[bytes, _base64(MAX_PAYLOAD_BYTES)]
 _Rejection = Annotated[bytes, _base64(MAX_REJECTION_BYTES)]
 _Rejections = Annotated[tuple[_Rejection, ...], Most(MAX_REJECTIONS)]
+_Scope = Annotated[
+    str, Text(256 * 1024, "0x[0-9a-f]{1,16} [0-9a-f]{0,64}(?: [0-9a-f]{2,256})*")
+]
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +109,7 @@ class ExecutorRequest:
     sheet: Annotated[_File | None, Omitted()] = field(default=None, repr=False)
     payload: Annotated[_Payload | None, Omitted()] = field(default=None, repr=False)
     rejections: Annotated[_Rejections | None, Omitted()] = field(default=None, repr=False)
+    scope: Annotated[_Scope | None, Omitted()] = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +136,44 @@ class ExecutorFailure:
     kind: FailureKind
     code: Annotated[str, Text(64)]  # a check ID, a code from ``hsm.refusals``, or empty
     text: str
+    # ``text`` as its template and values, so that it can be translated
+    message: Annotated[object, Form(lambda untrusted: untrusted), Omitted()] = None
+
+    @classmethod
+    def of(cls, kind: FailureKind, code: str, why: Sentence) -> "ExecutorFailure":
+        return cls(kind, code, str(why), _plain_message(why))
+
+    def words(self) -> Sentence:
+        """Return the message. It is translatable only if it matches ``text`` in English."""
+        with suppress(ValueError, LookupError, TypeError, RecursionError):
+            words = _read_message(self.message)
+            if isinstance(words, Sentence) and str(words) == self.text[:_MAX_SHOWN]:
+                return words
+        return verbatim(self.text[:_MAX_SHOWN])
+
+
+def _plain_message(value: object) -> object:
+    match value:
+        case Sentence():
+            values = {name: _plain_message(item) for name, item in value.values}
+            return {"template": value.template, "values": values}
+        case tuple():
+            return [_plain_message(item) for item in value]
+        case _:
+            return value if isinstance(value, int) else str(value)
+
+
+def _read_message(untrusted: object) -> object:
+    match untrusted:
+        case {"template": str() as template, "values": dict() as values}:
+            text = _PLACEHOLDER.sub("", template)
+            if "{" in text or not text.isprintable() or len(template) > _MAX_SHOWN:
+                raise ValueError("not a template")
+            return say(template).put(**{k: _read_message(v) for k, v in values.items()})
+        case list():
+            return tuple(map(_read_message, untrusted))
+        case _:
+            return untrusted
 
 
 def encode(value: object) -> bytes:
@@ -115,6 +183,10 @@ def encode(value: object) -> bytes:
 
 
 def encode_answer(ask: str, answer: object) -> bytes:
+    if isinstance(answer, UnrecordedSignature):
+        signature = answers.Signature(answer.key_reference, answer.signature)
+        warning = ExecutorFailure.of(FailureKind.UNKNOWN, "", answer.warning)
+        return _line({"answer": records.plain(signature), "warning": records.plain(warning)})
     return _line({"answer": records.write(ANSWERS[ask], answer)})
 
 
@@ -153,6 +225,10 @@ def read_response(ask: str | None, untrusted: bytes) -> object:
         return records.read(ExecutorFailure, response["error"])
     if ask is None:
         return records.read(Greeting, response)
+    if ask == "sign" and response.keys() == {"answer", "warning"}:
+        made = records.read(answers.Signature, response["answer"])
+        warning = records.read(ExecutorFailure, response["warning"]).words()
+        return UnrecordedSignature(made.key_reference, made.signature, warning)
     records.require_fields(response, {"answer"})
     return records.read(ANSWERS[ask], response["answer"])
 

@@ -22,6 +22,7 @@ from typing import IO, TypeVar, cast
 from approver_gui.errors import (
     ApproverError,
     HsmOutcomeUnknownError,
+    HsmRefusedError,
     HsmUnreachableError,
 )
 from approver_gui.hsm import executor_protocol as protocol
@@ -46,7 +47,7 @@ from approver_gui.text import Sentence, say, verbatim
 A = TypeVar("A")
 
 _CHUNK_BYTES = 256 * 1024
-_MAX_SHOWN = 2000  # characters of an executor's message, or bytes of other output
+_MAX_SHOWN = 2000  # bytes of output that is not a message
 _MAX_NOISE_BYTES = 64 * 1024  # printed by the host's login scripts before the greeting
 _GREETING = re.compile(rb'\{"(?:format|error)": ')
 _CLOSED = say("The session was closed on this computer.")
@@ -109,7 +110,7 @@ class ExecutorSession:
     def _answer(self, request: requests.AnyRequest) -> object:
         match request:
             case requests.LogIn(name, Role.CRYPTO_USER) if name.lower() in ("", self._username):
-                return ExecutorUser(self._username, Role.CRYPTO_USER.value)
+                return self._user()
             case requests.LogIn() | requests.LogInWithMfa():
                 why = say("This executor signs only as the crypto user {user}.")
                 raise executor_refusal("E1", why.put(user=self._username))
@@ -118,6 +119,16 @@ class ExecutorSession:
                 return None
             case _:
                 return self._exchange(_message_for(request))
+
+    def _user(self) -> ExecutorUser:
+        """Return the executor's user, and what its version can do."""
+        role = Role.CRYPTO_USER.value
+        try:
+            features = self._exchange(ExecutorRequest("features"))
+        except HsmRefusedError:
+            return ExecutorUser(self._username, role)
+        name = cast("protocol.ExecutorFeatures", features).cluster_name
+        return ExecutorUser(self._username, role, is_current=True, cluster_name=name)
 
     def _exchange(self, message: ExecutorRequest) -> object:
         until_s, is_sent = time.monotonic() + self._limits.command_s, False
@@ -133,7 +144,7 @@ class ExecutorSession:
             raise self._failure(why, is_unknown=is_sent and message.ask == "sign") from error
         if not isinstance(response, ExecutorFailure):
             return response
-        why = verbatim(response.text[:_MAX_SHOWN])
+        why = response.words()
         if response.kind is FailureKind.REFUSED:
             raise executor_refusal(response.code, why)
         is_unknown = response.kind is FailureKind.UNKNOWN and message.ask == "sign"
@@ -165,7 +176,11 @@ class ExecutorSession:
                 self._end(failure.detail)
                 raise failure from error
         if not isinstance(greeting, Greeting):
-            why = verbatim(cast("ExecutorFailure", greeting).text[:_MAX_SHOWN])
+            why = cast("ExecutorFailure", greeting).words()
+            with suppress(OSError, ValueError, WokenError):  # Version 0.3.0 sends one line.
+                line = self._read_line(time.monotonic() + self._limits.goodbye_s)
+                if isinstance(again := protocol.read_response(None, line), ExecutorFailure):
+                    why = again.words()
             self._end(why, self._limits.goodbye_s)
             raise HsmUnreachableError(say("The executor cannot start"), why, ON_THE_HOST)
         self._username = greeting.username.lower()
@@ -260,7 +275,7 @@ class ExecutorSession:
                 threading.Thread(target=process.wait, daemon=True).start()
 
 
-def _message_for(request: requests.AnyRequest) -> ExecutorRequest:
+def _message_for(request: requests.AnyRequest) -> ExecutorRequest:  # noqa: PLR0911
     """Return the message for a request. Raises HsmRefusedError if the protocol has none."""
     match request:
         case requests.ListKeys(None, None):
@@ -277,6 +292,10 @@ def _message_for(request: requests.AnyRequest) -> ExecutorRequest:
             rejections = evidence.rejections[: protocol.MAX_REJECTIONS]
             files = (token, evidence.sheet, evidence.payload, rejections or None)
             return ExecutorRequest("sign", None, *files)
+        case requests.SendRejection(file, statement, scope):
+            return ExecutorRequest("reject", sheet=statement, rejections=(file,), scope=scope)
+        case requests.ListRejections(scope):
+            return ExecutorRequest("rejections", scope=scope)
         case _ if request in protocol.QUERIES.values():
             return ExecutorRequest(next(a for a, q in protocol.QUERIES.items() if q == request))
         case _:

@@ -82,6 +82,14 @@ class RejectionScope:
         key, fingerprint = (*scope, "", "")[:2]
         return cls(content, key, fingerprint, frozenset(scope[2:]))
 
+    def to_text(self) -> str:
+        """Return the key, the fingerprint and the digests, as they are sent to an executor."""
+        return " ".join(self.facts().get("scope", ()))
+
+    @classmethod
+    def from_text(cls, text: str) -> "RejectionScope":
+        return cls.from_facts("", tuple(text.split(" ")))
+
     def joined(self, other: "RejectionScope") -> "RejectionScope":
         """Return the scope extended by that of another token or request for its content."""
         key, fingerprint = self.key or other.key, self.fingerprint or other.fingerprint

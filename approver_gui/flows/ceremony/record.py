@@ -80,8 +80,15 @@ class RecordedRejection:
     """A verified rejection of a request or token."""
 
     added: Entry
-    approved: Entry | None = None  # the same user's approval of a later token
+    # the same user's approval of a later token, or an executor's report that it has ended
+    approved: Entry | None = None
     overridden: Entry | None = None  # the execution that overrode it with a reason
+    is_delivered: bool = False  # whether an executor has recorded it
+
+    @property
+    def stands(self) -> bool:
+        """Whether the rejection applies to the next token."""
+        return self.approved is None and self.overridden is None
 
     @property
     def id(self) -> str:
@@ -150,7 +157,7 @@ class CoordinatorIndex:
         *(Act.EXECUTION_BEGUN, Act.EXECUTION_DONE, Act.EXECUTION_UNKNOWN),
         *(Act.EXECUTION_UNPROVEN, Act.RECEIPT_SAVED, Act.REJECTION_ADDED),
         *(Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT, Act.DESTINATION_DISMISSED),
-        Act.LOGGED_IN,
+        *(Act.LOGGED_IN, Act.REJECTION_SYNCED),
     )
 
     def __init__(self) -> None:
@@ -187,6 +194,14 @@ class CoordinatorIndex:
         """The rejections that still apply, but only to their content digest."""
         contents = sorted(self._rejected - self._scopes.keys())
         return tuple(it for content in contents for it in self._own(content).standing())
+
+    @property
+    def standing_rejections(self) -> tuple[RecordedRejection, ...]:
+        """The rejections of all operations that still apply."""
+        return tuple(it for key in sorted(self._rejected) for it in self._own(key).standing())
+
+    def has_rejection(self, scope: RejectionScope, rejection_id: str) -> bool:
+        return any(known.id == rejection_id for known in self.record_for(scope).rejections)
 
     def record(self, content: str) -> CoordinatorRecord:
         """Return the record for a content digest. It is empty if the content is new."""
@@ -300,6 +315,8 @@ class CoordinatorIndex:
             self._add_token(entry)
         elif entry.act == Act.REJECTION_ADDED:
             self._add_rejection(entry)
+        elif entry.act == Act.REJECTION_SYNCED:
+            self._sync_rejection(entry)
         elif entry.act in (Act.REVIEW_REPLY_ADDED, Act.REVIEW_WITHDRAWN):
             self._add_to_request(request, entry)
         else:
@@ -371,6 +388,17 @@ class CoordinatorIndex:
         if all(known.id != rejection.id for known in record.rejections):
             self._put(replace(record, rejections=(*record.rejections, rejection)))
 
+    def _sync_rejection(self, entry: Entry) -> None:
+        def synced(rejection: RecordedRejection) -> RecordedRejection:
+            if rejection.id != entry.text("rejection"):
+                return rejection
+            if entry.facts.get("stands"):
+                return RecordedRejection(rejection.added, is_delivered=True)
+            return replace(rejection, approved=rejection.approved or entry, is_delivered=True)
+
+        for record in map(self._own, self._rejected):
+            self._put(replace(record, rejections=tuple(map(synced, record.rejections))))
+
     def _add_to_request(self, digest: str, entry: Entry) -> None:
         def changed(request: RecordedRequest) -> RecordedRequest:
             if entry.act == Act.REVIEW_WITHDRAWN:
@@ -423,13 +451,15 @@ def _after(
     """Return a rejection, marked as ended if an entry about a token ends it.
 
     An approval is known to be later than a rejection only if its token was issued after the
-    rejection arrived. It is known to be for this content only if it covers the sheet.
+    rejection arrived. It is known to be for this content only if it covers the sheet. It need
+    not count towards the quorum, because every user in the roster can reject.
     """
     if entry.act == Act.EXECUTION_DONE and rejection.id in token.overridden:
         return replace(rejection, overridden=rejection.overridden or entry)
     if entry.act == Act.FILES_ADDED and rejection.added.number < token.issued.number:
         names = {*map(str.lower, entry.texts("approvers"))}
-        if rejection.username.lower() in names - {*map(str.lower, entry.texts("token_only"))}:
+        names -= {*map(str.lower, entry.texts("token_only"))}
+        if rejection.username.lower() in names.union(entry.texts("sheet_signers")):
             return replace(rejection, approved=rejection.approved or entry)
     return rejection
 

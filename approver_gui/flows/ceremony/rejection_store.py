@@ -29,7 +29,7 @@ from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.tokens import codec, operation_file, rejection, request_file
-from approver_gui.tokens.content import rejection_scope
+from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest, SheetSignature
@@ -98,11 +98,11 @@ class RejectionStore:
         For another computer's request or token, pass that file as ``rejected``.
         """
         digest = file.rejection.token.hex()
-        rejected = self._rejected_file(digest) or rejected
+        rejected = self.rejected_file(digest) or rejected
         if rejected is None:  # Version 0.2.0 stored only the token's request.
             tokens = self.index.record_of(digest).tokens
             request = next((token.request for token in tokens if token.digest == digest), "")
-            rejected = self._rejected_file(request) if request else None
+            rejected = self.rejected_file(request) if request else None
         if rejected is None:
             return RejectionOutcome.UNRELATED
         users = roster.signers(rejected.statement.sheet.service)
@@ -113,35 +113,49 @@ class RejectionStore:
 
     def add(self, file: RejectionFile, rejected: RejectedFile) -> bool:
         """Record a verified rejection, and return whether it is new."""
-        scope, name = rejection_scope(rejected.statement.sheet), rejection_id(file)
-        if not isinstance(file, _RebuiltRejection):
-            self._write(f"{name}.rejected.json", file.data)
-        if any(known.id == name for known in self.index.record_for(scope).rejections):
+        scope = rejection_scope(rejected.statement.sheet)
+        if self.index.has_rejection(scope, rejection_id(file)):
+            self._keep_signed(file)
             return False
-        self.keep(rejected)
-        digest = file.rejection.token
-        is_request = isinstance(rejected.statement, ReviewRequest) and digest == rejected.digest
+        self.record(file, scope, rejected)
+        return True
+
+    def record(
+        self, file: RejectionFile, scope: RejectionScope, rejected: RejectedFile | None = None
+    ) -> None:
+        """Record a new rejection in a scope, and store the rejected file if it is known."""
+        self._keep_signed(file)
+        digest, is_request = file.rejection.token, False
+        if rejected:
+            self.keep(rejected)
+            is_request = rejected.digest == digest and isinstance(
+                rejected.statement, ReviewRequest
+            )
         self._journal.record(
             Act.REJECTION_ADDED,
             content=scope.content,
-            rejection=name,
+            rejection=rejection_id(file),
             username=file.rejection.username,
             reason=file.rejection.reason,
             **{"review_request" if is_request else "token": digest.hex()},
             **scope.facts(),
         )
-        return True
+
+    def _keep_signed(self, file: RejectionFile) -> None:
+        if not isinstance(file, _RebuiltRejection):
+            self._write(f"{rejection_id(file)}.rejected.json", file.data)
 
     def record_for(self, sheet: OperationRequest) -> CoordinatorRecord:
-        """Return an operation's record, with all the rejections in its scope.
+        """Return an operation's record, with all the rejections in its scope."""
+        self.add_missing_scopes()
+        return self.index.record_for(rejection_scope(sheet))
 
-        Earlier versions recorded no scope, so it is added from the stored files first.
-        """
+    def add_missing_scopes(self) -> None:
+        """Record the scopes of earlier versions' rejections, from the stored files."""
         for old in self.index.unscoped_rejections:
-            rejected = self._rejected_file(old.rejected)
+            rejected = self.rejected_file(old.rejected)
             if rejected and (facts := rejection_scope(rejected.statement.sheet).facts()):
                 self._journal.record(Act.REJECTION_ADDED, **{**old.added.facts, **facts})
-        return self.index.record_for(rejection_scope(sheet))
 
     def standing(
         self,
@@ -156,7 +170,7 @@ class RejectionStore:
         """
         record = self.record_for(sheet)
         files = {rejection_id(file): file for file in known}
-        standing = [self._file(r, files.get(r.id)) for r in record.standing(ceremony_id)]
+        standing = [self.file(r, files.get(r.id)) for r in record.standing(ceremony_id)]
         recorded = {entry.id for entry in record.rejections}
         unrecorded = (file for name, file in files.items() if name not in recorded)
         return tuple(dict.fromkeys((*standing, *unrecorded)))
@@ -164,9 +178,11 @@ class RejectionStore:
     def rejected_files(self, rejections: Iterable[RejectionFile]) -> tuple[RejectedFile, ...]:
         """Return the stored requests and tokens that these rejections refer to."""
         digests = dict.fromkeys(file.rejection.token.hex() for file in rejections)
-        return tuple(filter(None, map(self._rejected_file, digests)))
+        return tuple(filter(None, map(self.rejected_file, digests)))
 
-    def _file(self, recorded: RecordedRejection, known: RejectionFile | None) -> RejectionFile:
+    def file(
+        self, recorded: RecordedRejection, known: RejectionFile | None = None
+    ) -> RejectionFile:
         """Return a rejection's signed file.
 
         A rejection still applies if its file is missing or damaged. It is then rebuilt from the
@@ -187,7 +203,8 @@ class RejectionStore:
         signed = rejection.signed_bytes(body), _NO_SIGNATURE.signature
         return _RebuiltRejection(facts, *signed, data, recorded.id)
 
-    def _rejected_file(self, digest: str) -> RejectedFile | None:
+    def rejected_file(self, digest: str) -> RejectedFile | None:
+        """Return the stored request or token that has a digest, given in hex."""
         file = None
         with suppress(FileAccessError, TokenFileError):
             file = RejectedFile(

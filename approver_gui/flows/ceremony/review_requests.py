@@ -223,6 +223,7 @@ class ReviewRequests:
             source = operation.payload.source if isinstance(operation, SignPayload) else None
             self.rejections.keep(RejectedFile(stored.request))
             self.store.add(stored, source)
+            flow.fetch_rejections(scope_of(operation, stored.sheet))
         return tuple(created)
 
     # --- Sending requests to approvers ---

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The parts of the coordinator's flow that differ if the session goes through an executor."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import replace
 
@@ -9,15 +10,24 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Logg
 from approver_gui.flows.ceremony.objections import blocked_words
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.rejection_store import rejection_id
 from approver_gui.flows.cluster_state import CanAsk
 from approver_gui.hsm import requests
-from approver_gui.hsm.answers import UserRef
-from approver_gui.hsm.executor_protocol import NO_OVERRIDE, ONLY_SIGNS, executor_refusal
+from approver_gui.hsm.answers import ExecutorUser, UserRef
+from approver_gui.hsm.executor_protocol import (
+    MAX_REJECTIONS,
+    NO_OVERRIDE,
+    ONLY_SIGNS,
+    executor_refusal,
+)
 from approver_gui.hsm.refusals import NEW_SESSION, SESSION_OVER
 from approver_gui.hsm.types import Hash, Mechanism
+from approver_gui.journal import Journal
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.operation_file import dump
 from approver_gui.tokens.rejection import RejectionFile
+from approver_gui.tokens.sheet import SheetCluster
 
 ENDS_TOKEN = ("E3", "E4")
 """The checks after which an executor no longer accepts the token."""
@@ -45,17 +55,47 @@ def require_offered(who: UserRef, operation: Operation) -> None:
         raise executor_refusal("E1", why.put(name=payload.name), hint)
 
 
+def is_other_name(cluster: SheetCluster, name: str) -> bool:
+    """Return whether a sheet gives its cluster another name than an executor's roster does.
+
+    An unnamed cluster is called by its ID, a serial number or the executor's ``user@host``.
+    """
+    given = cluster.name.casefold()
+    defaults = {it.casefold() for it in ("", cluster.ident, *cluster.hsms)}
+    is_unnamed = given in defaults or re.fullmatch(r"[\w.-]+@[\w.-]+", given)
+    return bool(name) and given != name.casefold() and not is_unnamed
+
+
+def other_name_words(cluster: SheetCluster, name: str) -> Sentence:
+    message = say("The sheet calls the cluster {given}, but the executor's roster has {name}.")
+    return message.put(given=cluster.name, name=name)
+
+
+def require_executors_name(who: UserRef, cluster: SheetCluster) -> None:
+    """Raise HsmRefusedError (E6) before approvals are collected for a request's other name."""
+    if isinstance(who, ExecutorUser) and is_other_name(cluster, who.cluster_name):
+        hint = say("No token was requested. Withdraw the request and create a new one.")
+        raise executor_refusal("E6", other_name_words(cluster, who.cluster_name), hint)
+
+
 def binding_rejections(
-    rejections: tuple[RejectionFile, ...], state: LoggedIn
+    rejections: tuple[RejectionFile, ...], state: LoggedIn, journal: Journal | None = None
 ) -> tuple[RejectionFile, ...]:
     """Return the rejections that apply in a session.
 
-    An executor has no override, so a rejection ends if its user has no key in the roster.
+    An executor has no override, so a rejection ends if its user has no key in the roster. For
+    those that the executor has recorded, its own roster decides.
     """
     if not state.who.is_executor:
         return rejections
     names = {user.username for user in state.roster.members if user.key}
-    return tuple(file for file in rejections if file.rejection.username.lower() in names)
+    standing = index_of(journal).standing_rejections if journal and rejections else ()
+    delivered = {rejection.id for rejection in standing if rejection.is_delivered}
+    return tuple(
+        file
+        for file in rejections
+        if file.rejection.username.lower() in names or rejection_id(file) in delivered
+    )
 
 
 def request_for(
@@ -86,9 +126,13 @@ def deliver_rejections(ask: CanAsk, ceremony: Ceremony) -> Sentence:
     try:
         ask(request_for(ceremony, operation, ceremony.original))
     except HsmRefusedError as error:
-        if error.code in ENDS_TOKEN:
+        is_current = isinstance(ceremony.who, ExecutorUser) and ceremony.who.is_current
+        if error.code not in ENDS_TOKEN:
+            why = why if error.code == "E5" else error.detail
+        elif is_current or len(ceremony.verified_rejections) <= MAX_REJECTIONS:
             return token_end(error)[1]
-        why = why if error.code == "E5" else error.detail
+        else:
+            why = say("It accepts only the first 16 rejections of an operation.")
     except HsmOutcomeUnknownError as error:
         why = say("The connection ended before the executor had confirmed the rejection.")
         raise HsmSessionLostError(SESSION_OVER, why, NEW_SESSION) from error

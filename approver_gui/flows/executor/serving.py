@@ -23,6 +23,7 @@ from approver_gui.errors import (
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.collecting import export_public_key
 from approver_gui.flows.cluster_connection import Connection, Embedded
+from approver_gui.flows.cluster_identity import identity_of
 from approver_gui.flows.cluster_state import CanAsk, KeyName, all_keys, ask_cluster_state
 from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError
 from approver_gui.flows.executor.signing import ExecutorSigner
@@ -34,7 +35,8 @@ from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act, Fact, error_facts
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.content import RejectionScope
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,14 +53,26 @@ class ServingPorts:
     uninterrupted: Callable[[], AbstractContextManager[None]] = nullcontext
 
 
+@dataclass(slots=True)
+class _Peer:
+    """What is known about the coordinator's program."""
+
+    is_greeted: bool = False
+    is_current: bool = False  # whether it asked for the features, which 0.3.0 does not
+
+    def encode(self, failure: ExecutorFailure) -> bytes:
+        return protocol.encode(failure if self.is_current else replace(failure, message=None))
+
+
 def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
     """Run a session until the coordinator disconnects.
 
     An error that ends the session is sent to the coordinator, and then raised.
     """
     coordinator = coordinator.lower()  # as the names in a roster are
+    peer = _Peer()
     try:
-        _serve(folder, coordinator, ports)
+        _serve(folder, coordinator, ports, peer)
     except ApproverError as error:
         facts = _facts_of(error)
         event = Act.EXECUTION_REFUSED if "check" in facts else Act.SESSION_LOST
@@ -66,12 +80,17 @@ def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None
             folder.journal.record(event, coordinator=coordinator, **facts)
         is_unknown = isinstance(error, HsmOutcomeUnknownError | UnexpectedAnswerError)
         kind = FailureKind.UNKNOWN if is_unknown else FailureKind.LOST
-        text = f"{error.detail} {error.hint}"
-        ports.send(protocol.encode(ExecutorFailure(kind, _code_of(error), text)))
+        why = Sentence("{detail} {hint}").put(detail=error.detail, hint=error.hint)
+        failure = ExecutorFailure.of(kind, _code_of(error), why)
+        ports.send(peer.encode(failure))
+        if (
+            not peer.is_greeted
+        ):  # It could not ask for the features. Version 0.3.0 reads one line.
+            ports.send(protocol.encode(failure))
         raise
 
 
-def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
+def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: _Peer) -> None:
     if "SSH_ORIGINAL_COMMAND" in ports.environ:
         raise ExecutorRefusalError("E1", say("The executor runs no commands."))
     config = folder.config()
@@ -96,15 +115,17 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
             username=config.username,
             coordinator=coordinator,
             warn=ports.warn,
+            cluster_id=identity_of(connection, ()).cluster_id,
         )
         is_embedded = isinstance(connection, Embedded)
         ports.send(
             protocol.encode(protocol.Greeting(protocol.FORMAT, who.username, is_embedded))
         )
+        peer.is_greeted = True
         while untrusted := ports.read_line(protocol.MAX_LINE_BYTES + 1):
             request = _parse(untrusted)
             with ports.uninterrupted():
-                response = _respond(request, signer, hsm.ask)
+                response = _respond(request, signer, hsm.ask, peer)
             ports.send(response)
     folder.journal.record(Act.SESSION_CLOSED, coordinator=coordinator)
 
@@ -141,19 +162,26 @@ def _parse(untrusted: bytes) -> ExecutorRequest:
         raise ExecutorRefusalError("E1", why) from error
 
 
-def _respond(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> bytes:
+def _respond(
+    request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk, peer: _Peer
+) -> bytes:
     """Return the line with a request's answer, or record and return its refusal."""
     signer.subject = {}
+    peer.is_current |= request.ask == "features"
     try:
-        return protocol.encode_answer(request.ask, _answer(request, signer, ask))
+        answer = _answer(request, signer, ask)
     except (RefusedError, HsmRefusedError, TokenFileError) as error:
         if request.ask not in protocol.QUERIES:  # Clusters may lack some lists.
             signer.record(Act.EXECUTION_REFUSED, **_facts_of(error))
         why = error.why if isinstance(error, ExecutorRefusalError) else error.detail
-        return protocol.encode(ExecutorFailure(FailureKind.REFUSED, _code_of(error), str(why)))
+        return peer.encode(ExecutorFailure.of(FailureKind.REFUSED, _code_of(error), why))
+    if isinstance(answer, protocol.UnrecordedSignature) and not peer.is_current:
+        hint = say("The signature was withheld, because your version cannot show this warning.")
+        raise HsmOutcomeUnknownError(say("Cannot record the signature"), answer.warning, hint)
+    return protocol.encode_answer(request.ask, answer)
 
 
-def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> object:
+def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> object:  # noqa: PLR0911
     match request.ask, request.key and KeyName(request.key):
         case "keys", KeyName() as key:
             return ask(requests.ListKeys(key.filter()))
@@ -166,6 +194,12 @@ def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> ob
             return signer.issue(key)
         case "sign", _ if request.token is not None:
             return signer.sign(request)
+        case "features", _:
+            return protocol.ExecutorFeatures(signer.cluster_name())
+        case "reject", _:
+            return signer.rejections().receive(request)
+        case "rejections", _ if request.scope:
+            return signer.rejections().files(RejectionScope.from_text(request.scope))
         case _:
             return _query(request.ask, signer, ask)
 

@@ -6,7 +6,8 @@
 2. A payload is parsed only after the quorum and the payload's hash have been verified.
 3. Only approvals that were counted here are sent to the cluster, which verifies them again with
    the registered keys. A pinned roster with false keys therefore cannot sign.
-4. The journal is written before the cluster is asked for a token or a signature.
+4. The journal is written before the cluster is asked for a token or a signature, and the space
+   for the receipt is reserved. A signature that still cannot be recorded carries a warning.
 """
 
 import hashlib
@@ -32,15 +33,19 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.outcomes import outcome
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, FileSource, of_bytes, payload_of
 from approver_gui.flows.ceremony.receipts import ENDING
-from approver_gui.flows.ceremony.record import ID_DIGITS
-from approver_gui.flows.ceremony.rejection_store import RejectionStore, is_signed_by
+from approver_gui.flows.ceremony.record import ID_DIGITS, index_of
 from approver_gui.flows.ceremony.transactions import (
     padded_signature,
     scope_of,
     transaction_operations,
 )
-from approver_gui.flows.ceremony.via_executor import can_omit_payload
-from approver_gui.flows.cluster_identity import unique_serials
+from approver_gui.flows.ceremony.via_executor import (
+    can_omit_payload,
+    is_other_name,
+    other_name_words,
+)
+from approver_gui.flows.cluster_connection import ViaExecutor
+from approver_gui.flows.cluster_identity import identity_of, unique_serials
 from approver_gui.flows.cluster_state import (
     CanAsk,
     ClusterState,
@@ -54,9 +59,11 @@ from approver_gui.flows.executor.folder import (
     ExecutorRefusalError,
     require_admin_quorum,
 )
+from approver_gui.flows.executor.rejections import PinnedRejections, read_rejections
+from approver_gui.flows.executor.reservation import reserved
 from approver_gui.flows.roster_keeper import PolicyMemory
 from approver_gui.hsm.answers import Key, Signature
-from approver_gui.hsm.executor_protocol import ExecutorRequest
+from approver_gui.hsm.executor_protocol import ExecutorRequest, UnrecordedSignature
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.hsm.types import Hash, KeyClass, Mechanism, Service
 from approver_gui.journal import Act, Entry, Fact, error_facts
@@ -66,8 +73,8 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import approval_count, codec
+from approver_gui.tokens.operation_file import dump as dump_sheet
 from approver_gui.tokens.operation_file import parse_operation
-from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.sheet import (
     AS_DIGEST,
     OperationRequest,
@@ -105,8 +112,9 @@ class ExecutorSigner:
         username: str,
         coordinator: str,
         warn: Callable[[ApproverError], None],
+        cluster_id: str = "",
     ) -> None:
-        self.state = state
+        self.state, self._cluster_id = state, cluster_id
         self.subject: dict[str, Fact] = {}  # identifies the current request's token, if known
         self._folder, self._ask, self._clock, self._warn = folder, ask, clock, warn
         self._username, self._coordinator = username, coordinator
@@ -134,13 +142,27 @@ class ExecutorSigner:
         self.subject = {"ceremony": issued.ceremony, "token": issued.token.digest.hex()}
         self.subject |= issued.key.facts()
         key, roster = self._protected_key(issued.key), self._pinned_roster()
-        self._refuse_rejections(issued, request, roster)
+        rejections = PinnedRejections(self._folder.journal, roster)
+        self._refuse_rejections(issued, request, rejections)
         file, tally = self._require_quorum(issued, signed_token, request.sheet, key, roster)
         self._require_matching_sheet(issued, file.sheet, key)
+        self._require_matching_cluster(file.sheet.cluster, roster)
         operation = _approved_operation(issued, file, request.payload)
         approval = approval_count.merged(tally, at_most_needed=False)
-        self._refuse_earlier_rejections(issued, file, approval, operation, roster)
-        return self._sign_once(issued, file, approval, operation)
+        self._refuse_earlier_rejections(issued, file, approval, operation, rejections)
+        path = self._folder.path / f"{issued.token.digest.hex()[:16]}{ENDING}"
+        size = 2 * (len(dump_sheet(file)) + len(codec.dump(approval)))
+        with reserved(path, size) as write_receipt:
+            return self._sign_once(issued, file, approval, operation, write_receipt)
+
+    def rejections(self) -> PinnedRejections:
+        return PinnedRejections(self._folder.journal, self._pinned_roster())
+
+    def cluster_name(self) -> str:
+        """Return the cluster's name in the pinned roster, or "" if it has none."""
+        with suppress(ApproverError):  # It is reported when a token is requested.
+            return _pinned_cluster(self._folder.keeper.load()).name
+        return ""
 
     # --- Checks ---
 
@@ -179,25 +201,18 @@ class ExecutorSigner:
         raise ExecutorRefusalError("E3", why)
 
     def _refuse_rejections(
-        self, issued: IssuedToken, request: ExecutorRequest, roster: Roster
+        self, issued: IssuedToken, request: ExecutorRequest, rejections: PinnedRejections
     ) -> None:
-        """Record the request's verified rejections, and refuse if there are any (E4)."""
-        try:
-            files = [parse_rejection(untrusted) for untrusted in request.rejections or ()]
-        except TokenFileError as error:
-            why = say("A rejection cannot be read. {why}").put(why=error.detail)
-            raise ExecutorRefusalError("E1", why) from error
-        users = roster.members
-        verified = [file for file in files if any(is_signed_by(user, file) for user in users)]
-        if not verified:
-            return
-        with suppress(TokenFileError):  # Without a sheet, the operation is unknown.
-            sheet = parse_operation(request.sheet or b"")
-            if sheet.sheet.token == issued.token.digest:
-                rejected = receipt_file.RejectedFile(_without_local_names(sheet), issued.token)
-                for file in verified:
-                    RejectionStore(self._folder.journal).add(file, rejected)
-        raise self._rejected(issued, [file.rejection.username for file in verified])
+        """Record the request's verified rejections, and refuse unless all have ended (E4)."""
+        files = [file for file in read_rejections(request) if rejections.is_verified(file)]
+        if files:
+            with suppress(TokenFileError):  # Without a sheet, the operation is unknown.
+                sheet = parse_operation(request.sheet or b"")
+                if sheet.sheet.token == issued.token.digest:
+                    rejected = receipt_file.RejectedFile(sheet, issued.token)
+                    files = [file for file in files if rejections.add(file, rejected)]
+        if files:
+            raise self._rejected(issued, [file.rejection.username for file in files])
 
     def _require_quorum(
         self,
@@ -238,15 +253,22 @@ class ExecutorSigner:
     def _require_matching_sheet(
         self, issued: IssuedToken, sheet: OperationRequest, key: Key
     ) -> None:
-        """Refuse a sheet for another token, key or cluster (E6)."""
+        """Refuse a sheet for another token or key (E6)."""
         fingerprint = hashlib.sha256(public_der(issued.public_pem)).digest()
-        serials = unique_serials(self.state.hsms)
         if sheet.token != issued.token.digest or sheet.requester.lower() != self._username:
             raise ExecutorRefusalError("E6", say("The sheet is for another token."))
         if sheet.key != SheetKey(issued.key.short, key.label, fingerprint):
             raise ExecutorRefusalError("E6", say("The sheet names another key."))
-        if (serials or sheet.cluster.hsms) and serials.isdisjoint(sheet.cluster.hsms):
+
+    def _require_matching_cluster(self, named: SheetCluster, roster: Roster) -> None:
+        """Refuse a sheet with another cluster's HSMs, ID or name, if they are known (E6)."""
+        own, pinned = identity_of(ViaExecutor(), self.state.hsms), _pinned_cluster(roster)
+        known = {_real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.ident)}
+        has_other_id = any(known) and _real_id(named.ident) not in {"", *known}
+        if has_other_id or ((own.hsms or named.hsms) and own.hsms.isdisjoint(named.hsms)):
             raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
+        if is_other_name(named, pinned.name):
+            raise ExecutorRefusalError("E6", other_name_words(named, pinned.name))
 
     def _refuse_earlier_rejections(
         self,
@@ -254,22 +276,19 @@ class ExecutorSigner:
         file: SignedOperationRequest,
         approval: ServiceToken,
         operation: SignPayload,
-        roster: Roster,
+        rejections: PinnedRejections,
     ) -> None:
-        """Refuse if the operation's record has a rejection that still applies (E4).
-
-        A rejection ends when its user approves a later token or leaves the pinned roster.
-        """
-        sheet = _without_local_names(file).sheet
-        approvers = tuple(entry.username for entry in approval.approvals)
-        self._folder.journal.require_intact()  # The record would omit a damaged entry.
-        store, scope = RejectionStore(self._folder.journal), scope_of(operation, sheet)
-        store.record_for(sheet)  # The approvals must also end the rejections of older versions.
-        facts = store.index.new_scope_facts(scope)
-        self.record(Act.FILES_ADDED, content=scope.content, approvers=approvers, **facts)
-        standing = store.record_for(sheet).standing()
-        pinned = {user.username for user in roster.members if user.key}
-        if names := [entry.username for entry in standing if entry.username.lower() in pinned]:
+        """Record the approvals, and refuse if a rejection still applies after them (E4)."""
+        scope = scope_of(operation, _without_local_names(file).sheet)
+        _, signed = sheets.count_sheets(file, [("sheet", file)], rejections.users)
+        self.record(
+            Act.FILES_ADDED,
+            content=scope.content,
+            approvers=tuple(entry.username for entry in approval.approvals),
+            sheet_signers=tuple(sorted(signed.names)),
+            **index_of(self._folder.journal).new_scope_facts(scope),
+        )
+        if names := [entry.username for entry in rejections.standing(scope)]:
             raise self._rejected(issued, names)
 
     def _rejected(self, issued: IssuedToken, names: Sequence[str]) -> ExecutorRefusalError:
@@ -287,6 +306,7 @@ class ExecutorSigner:
         file: SignedOperationRequest,
         approval: ServiceToken,
         operation: SignPayload,
+        write_receipt: Callable[[bytes], None],
     ) -> Signature:
         digest, payload = issued.token.digest, operation.payload
         facts: dict[str, Fact] = {"file": payload.name, "sha256": payload.sha256.hex()}
@@ -310,21 +330,29 @@ class ExecutorSigner:
         stage = outcome(operation, issued.public_pem, replace(answer, signature=signature), now)
         result = str(stage.receipt.words if isinstance(stage, Executed) else stage.words)
         proof = (signature, issued.public_pem, payload.digest)
-        name = f"{digest.hex()[:16]}{ENDING}"
+        errors: list[ApproverError] = []
         try:
             kept = receipt_file.ReceiptFile(file, approval, now, result, *proof)
-            self._folder.write(name, receipt_file.dump(kept))
-            facts["receipt"] = name
+            write_receipt(receipt_file.dump(kept))
+            facts["receipt"] = f"{digest.hex()[:16]}{ENDING}"
         except ApproverError as error:
-            self._warn(error)
+            errors.append(error)
         try:
             event = (
                 Act.EXECUTION_DONE if isinstance(stage, Executed) else Act.EXECUTION_UNPROVEN
             )
             self.record(event, made_sha256=hashlib.sha256(signature).hexdigest(), **facts)
         except JournalError as error:
-            self._warn(error)
-        return answer
+            errors.append(error)
+        for failure in errors:
+            self._warn(failure)
+        if not errors:
+            return answer
+        warning = say(
+            "The executor signed with token {token}, but could not record the signature"
+            " completely. {why} Tell the executor's administrator."
+        ).put(token=digest.hex()[:16], why=errors[0].detail)
+        return UnrecordedSignature(answer.key_reference, answer.signature, warning)
 
     def record(self, event: Act, **facts: Fact) -> Entry:
         """Add a journal entry about the current request."""
@@ -352,6 +380,16 @@ def _names_of(username: str, roster: Roster) -> set[str]:
     voters = roster.voters(_USAGE, None)
     person = next((voter.person for voter in voters if voter.name == username), None)
     return {username, *(voter.name for voter in voters if person and voter.person == person)}
+
+
+def _pinned_cluster(roster: Roster) -> SheetCluster:
+    """Return the cluster that a roster's policy names. Only a numbered policy names one."""
+    return roster.steps[-1].change.cluster if roster.steps else SheetCluster("")
+
+
+def _real_id(ident: str) -> str:
+    """Return a cluster ID, or "" for one that a computer made up because it knew none."""
+    return "" if ident.startswith("cluster-here-") else ident.lower()
 
 
 def _without_local_names(file: SignedOperationRequest) -> SignedOperationRequest:

@@ -234,6 +234,8 @@ class ServedSession:
         self._thread = threading.Thread(target=run, daemon=True)
         self._thread.start()
         self.greeting = self._receive(None)
+        if isinstance(self.greeting, ExecutorFailure):
+            self.translatable = self._receive(None)
 
     def send(self, ask: str, line: bytes) -> Any:
         self._input.put(line)

@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The executor's record of rejections, which applies to every coordinator.
+
+A rejection's signature covers only the digest of a request or token. The scope that arrives
+with it is therefore a claim, and each claim is recorded separately. A dishonest coordinator
+cannot widen the scope of an honest one's claim, and then end it with another operation.
+"""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from approver_gui.errors import TokenFileError
+from approver_gui.flows.ceremony.record import RecordedRejection
+from approver_gui.flows.ceremony.rejection_store import (
+    RejectionStore,
+    is_signed_by,
+    rejection_id,
+)
+from approver_gui.flows.executor.folder import ExecutorRefusalError
+from approver_gui.flows.receipt_file import RejectedFile
+from approver_gui.hsm.executor_protocol import ExecutorRequest
+from approver_gui.hsm.types import Service
+from approver_gui.journal import Journal
+from approver_gui.keys.roster import Roster
+from approver_gui.text import say
+from approver_gui.tokens.content import RejectionScope, json_digest, rejection_scope
+from approver_gui.tokens.operation_file import parse_operation
+from approver_gui.tokens.rejection import RejectionFile, parse_rejection
+from approver_gui.tokens.request_file import is_request, parse_request
+
+
+class PinnedRejections:
+    """The rejections in the executor's journal, judged by its pinned roster."""
+
+    def __init__(self, journal: Journal, pinned: Roster) -> None:
+        journal.require_intact()  # The record would omit a damaged entry.
+        self._store = RejectionStore(journal)
+        self._store.add_missing_scopes()
+        # These users can both reject an operation and end their rejection.
+        self.users = tuple(user for user in pinned.signers(Service.KEY_USAGE) if user.key)
+
+    def is_verified(self, file: RejectionFile) -> bool:
+        return any(is_signed_by(user, file) for user in self.users)
+
+    def standing(self, scope: RejectionScope) -> list[RecordedRejection]:
+        """Return the rejections that apply in a scope.
+
+        A rejection ends when its user approves a later token or leaves the pinned roster.
+        """
+        names = {user.username.lower() for user in self.users}
+        standing = self._store.index.record_for(scope).standing()
+        return [*{it.id: it for it in standing if it.username.lower() in names}.values()]
+
+    def files(self, scope: RejectionScope) -> tuple[bytes, ...]:
+        """Answer a ``rejections`` request."""
+        return tuple(self._store.file(it).data for it in self.standing(scope))
+
+    def receive(self, request: ExecutorRequest) -> bool:
+        """Answer a ``reject`` request: record the rejection, and return whether it applies."""
+        files, statement = read_rejections(request), request.sheet or b""
+        try:
+            parse = parse_request if is_request(statement) else parse_operation
+            rejected = RejectedFile(parse(statement))
+        except TokenFileError as error:
+            raise ExecutorRefusalError("E1", say("There is no readable sheet.")) from error
+        sheet = rejected.statement.sheet
+        if len(files) != 1 or sheet.key is None or sheet.payload is None:
+            why = say("The request must contain one rejection of a signature.")
+            raise ExecutorRefusalError("E1", why)
+        if files[0].rejection.token != rejected.digest:
+            why = say("The rejection is for another request or token.")
+            raise ExecutorRefusalError("E6", why)
+        digests = RejectionScope.from_text(request.scope or "").digests
+        scope = _claimed_scope(rejected, digests)
+        if self.is_verified(files[0]):
+            return self.add(files[0], rejected, digests)
+        # A recorded rejection no longer verifies once its user's key has been replaced.
+        if self._store.index.has_rejection(scope, rejection_id(files[0])):
+            return self._stands(files[0], scope)
+        why = say("It does not verify with a key in the executor's roster.")
+        raise ExecutorRefusalError("E1", why)
+
+    def add(
+        self, file: RejectionFile, rejected: RejectedFile, digests: Iterable[str] = ()
+    ) -> bool:
+        """Record a verified rejection, unless it is known. Return whether it applies."""
+        scope, index = _claimed_scope(rejected, digests), self._store.index
+        known = [it for it in index.record_for(scope).rejections if it.id == rejection_id(file)]
+        approved = (RejectionScope(it.approved.text("content")) for it in known if it.approved)
+        has_ended = any(index.scope_of(other).overlaps(scope) for other in approved)
+        if not has_ended and all(it.added.text("content") != scope.content for it in known):
+            self._store.record(file, scope, rejected)
+        return self._stands(file, scope)
+
+    def _stands(self, file: RejectionFile, scope: RejectionScope) -> bool:
+        return any(known.id == rejection_id(file) for known in self.standing(scope))
+
+
+def read_rejections(request: ExecutorRequest) -> list[RejectionFile]:
+    try:
+        return [parse_rejection(untrusted) for untrusted in request.rejections or ()]
+    except TokenFileError as error:
+        why = say("A rejection cannot be read. {why}").put(why=error.detail)
+        raise ExecutorRefusalError("E1", why) from error
+
+
+def _claimed_scope(rejected: RejectedFile, digests: Iterable[str]) -> RejectionScope:
+    scope = rejection_scope(rejected.statement.sheet)
+    scope = replace(scope, digests=scope.digests.union(digests))
+    return replace(scope, content=json_digest(scope.facts()))
