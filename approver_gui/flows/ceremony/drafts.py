@@ -92,7 +92,7 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
     seen, content = PayloadFacts.NONE, None
     if draft.payload:
         content = draft.payload.preview()
-        seen = PayloadFacts.SAME if content else PayloadFacts.ABSENT
+        seen = PayloadFacts.SAME if content else PayloadFacts.HASHED
     attached = AttachedSheet(Path(), new(draft.sheet), seen, picture=content)
     findings = tuple(check_content(attached))
     if draft.sheet.key and draft.sheet.key.fingerprint is None:

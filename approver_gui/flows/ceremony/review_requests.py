@@ -271,7 +271,7 @@ class ReviewRequests:
         """Return a request's content as approvers see it. This can take seconds."""
         is_expired = self._clock() >= stored.sheet.valid_until
         if is_expired and stored.sheet.payload and not self.store.payload_path(stored).exists():
-            return AttachedSheet(Path(), stored.request.as_sheet, PayloadFacts.ABSENT)
+            return AttachedSheet(Path(), stored.request.as_sheet, PayloadFacts.HASHED)
         source = self.store.payload(stored)
         seen = PayloadFacts.SAME if source else PayloadFacts.NONE
         data = source.data if source else None

@@ -64,7 +64,7 @@ class ExecutorFolder:
 
     def __init__(self, places: AppFolders, journal: Journal) -> None:
         self.path, self.journal = places.executor_folder, journal
-        self.keeper = FileRosterKeeper(self.path / "roster.json", journal)
+        self.keeper = FileRosterKeeper(self.path / "roster.json", journal, is_only=True)
 
     def config(self) -> ExecutorConfig | None:
         """Read the configuration. Returns None if ``executor init`` has not written it."""

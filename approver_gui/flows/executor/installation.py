@@ -32,6 +32,7 @@ from approver_gui.flows.executor.folder import (
 from approver_gui.flows.executor.locking import RESUME, UserLocker, key_lost
 from approver_gui.flows.executor.readiness import key_fault
 from approver_gui.flows.files import writing
+from approver_gui.flows.people.policy import history_warnings
 from approver_gui.flows.people.roster import read_roster
 from approver_gui.flows.setup.login import Login, log_in, log_out
 from approver_gui.hsm.answers import Key
@@ -210,6 +211,7 @@ class Installation:
         hsms = tuple(sorted({*identity.hsms, *(pinned.hsms if pinned else ())}))
         name = (pinned and pinned.name) or ident or min(hsms, default="cluster")
         keeper.cluster = self.cluster = SheetCluster(name, ident, hsms)
+        self.warnings += history_warnings(roster)
         if path is None:
             return roster
         try:

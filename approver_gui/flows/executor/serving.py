@@ -25,6 +25,7 @@ from approver_gui.flows.ceremony.collecting import export_public_key
 from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import identity_of
 from approver_gui.flows.cluster_state import CanAsk, KeyName, all_keys, ask_cluster_state
+from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError
 from approver_gui.flows.executor.signing import ExecutorSigner
 from approver_gui.hsm import executor_protocol as protocol
@@ -96,7 +97,13 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: 
     config = folder.config()
     if config is None or config.username not in config.locked:
         why = say("The executor's installation is not complete.")
-        raise ExecutorRefusalError("E2", why, say("Run executor init on its host."))
+        hint = say("Run executor init on its host.")
+        if config and config.username in (config.registered or ()):
+            hint = say(
+                "On its host, finish executor init, or lock {user} with executor update."
+            )
+            hint = hint.put(user=config.username)
+        raise ExecutorRefusalError("E2", why, hint)
     try:
         folder.journal.require_intact()
     except JournalError as error:  # Its hint would send the coordinator to their own journal.
@@ -106,7 +113,8 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: 
     cluster_connection.require_there(connection)
     with closing(ports.open_hsm(connection)) as hsm:
         who = _log_in(hsm.ask, config.username, folder)
-        folder.journal.record(Act.SESSION_OPENED, coordinator=coordinator)
+        facts = readiness.start_session(folder, coordinator, ports.warn)
+        folder.journal.record(Act.SESSION_OPENED, coordinator=coordinator, **facts)
         signer = ExecutorSigner(
             folder,
             hsm.ask,

@@ -52,8 +52,8 @@ from approver_gui.flows.cluster_state import (
     KeyName,
     refresh_for_key,
     roster_with_cluster,
-    users_with_key,
 )
+from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import (
     ExecutorFolder,
     ExecutorRefusalError,
@@ -65,7 +65,7 @@ from approver_gui.flows.roster_keeper import PolicyMemory
 from approver_gui.hsm.answers import Key, Signature
 from approver_gui.hsm.executor_protocol import ExecutorRequest, UnrecordedSignature
 from approver_gui.hsm.requests import GenerateToken
-from approver_gui.hsm.types import Hash, KeyClass, Mechanism, Service
+from approver_gui.hsm.types import Hash, Mechanism, Service
 from approver_gui.journal import Act, Entry, Fact, error_facts
 from approver_gui.keys.pem import public_der
 from approver_gui.keys.roster import Roster
@@ -84,6 +84,7 @@ from approver_gui.tokens.sheet import (
     impossible_signing,
 )
 
+key_fault = readiness.key_fault
 _USAGE = Service.KEY_USAGE
 _JOINED = Sentence("{first} {second}")
 _transaction_parts = lru_cache(maxsize=1)(transaction_operations)  # Each part repeats the file.
@@ -123,7 +124,10 @@ class ExecutorSigner:
     def issue(self, name: KeyName) -> bytes:
         """Request a token for a key, and return the token file."""
         key = self._protected_key(name)
-        self._pinned_roster()  # Approvals for the token would be wasted if this fails.
+        # Approvals for the token would be wasted if one of these checks fails.
+        checked = self._folder, self._coordinator, self._pinned_roster(), self.state, key
+        readiness.require_ready(*checked)
+        readiness.require_quorum_possible(*checked)
         name = KeyName(key.reference, key.label)
         public_pem = collecting.export_public_key(self._ask, name, self.state)
         ceremony = self.record(Act.TOKEN_ASKED, **name.facts()).seal[:ID_DIGITS]
@@ -144,6 +148,7 @@ class ExecutorSigner:
         key, roster = self._protected_key(issued.key), self._pinned_roster()
         rejections = PinnedRejections(self._folder.journal, roster)
         self._refuse_rejections(issued, request, rejections)
+        readiness.require_ready(self._folder, self._coordinator, roster, self.state, key)
         file, tally = self._require_quorum(issued, signed_token, request.sheet, key, roster)
         self._require_matching_sheet(issued, file.sheet, key)
         self._require_matching_cluster(file.sheet.cluster, roster)
@@ -167,16 +172,13 @@ class ExecutorSigner:
     # --- Checks ---
 
     def _protected_key(self, name: KeyName) -> Key:
-        """Return a key as the cluster lists it now, if only the executor can use it (E2)."""
+        """Return a key as the cluster lists it now, if the executor has access to it (E2)."""
         self.state = refresh_for_key(self.state, self._ask, name)
         require_admin_quorum(self.state)
-        config = self._folder.config()
         key = self.state.key(name)
         if key is None:
             why = say("The executor's user has no access to {key}.").put(key=name.words())
             raise ExecutorRefusalError("E2", why)
-        if fault := key_fault(key, config.locked if config else frozenset()):
-            raise ExecutorRefusalError("E2", fault)
         return key
 
     def _pinned_roster(self) -> Roster:
@@ -231,7 +233,7 @@ class ExecutorSigner:
         policy = collecting.effective_policy(
             max(key.use_quorum, file.sheet.needed), replace(roster.policy, requires_sheet=True)
         )
-        excluded = _names_of(self._coordinator, pinned) if policy.excludes_requester else set()
+        excluded = readiness.excluded_users(self._coordinator, self._folder.config(), pinned)
         voters = [v for v in roster.voters(_USAGE, key.reference) if v.name not in excluded]
         file, sheet_count = sheets.count_sheets(file, [("sheet", file)], roster.signers(_USAGE))
         files = [("token", signed_token)]
@@ -358,28 +360,6 @@ class ExecutorSigner:
         """Add a journal entry about the current request."""
         facts |= self.subject
         return self._folder.journal.record(event, coordinator=self._coordinator, **facts)
-
-
-def key_fault(key: Key, locked: frozenset[str]) -> Sentence | None:
-    """Return why a key could be used without the executor (E2), or None."""
-    name = KeyName(key.reference, key.label).words()
-    if key.inconsistent_fields:
-        return say("The HSMs report different attributes for {key}.").put(key=name)
-    if key.key_class != KeyClass.PRIVATE or key.use_quorum <= 1:
-        return say("No approvals are needed to use {key}.").put(key=name)
-    if key.is_extractable is not False:
-        return say("The cluster may allow {key} to be exported.").put(key=name)
-    if unlocked := tuple(sorted(users_with_key(key) - locked)):
-        why = say("These users of {key} are not locked, so they can request tokens: {names}.")
-        return why.put(key=name, names=unlocked)
-    return None
-
-
-def _names_of(username: str, roster: Roster) -> set[str]:
-    """Return a user's name, and the names of the same person's other users."""
-    voters = roster.voters(_USAGE, None)
-    person = next((voter.person for voter in voters if voter.name == username), None)
-    return {username, *(voter.name for voter in voters if person and voter.person == person)}
 
 
 def _pinned_cluster(roster: Roster) -> SheetCluster:

@@ -6,11 +6,13 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.flows.approving.overview import overview
+from approver_gui.flows.ceremony.drafts import OperationDraft, preview_draft
+from approver_gui.flows.ceremony.payload import payload_of, read_source
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
-from approver_gui.tokens.mechanisms import AS_DATA, LARGE_AS_DIGEST
+from approver_gui.tokens.mechanisms import AS_DATA, LARGE_AS_DIGEST, Hash, Mechanism
 from approver_gui.tokens.sheet import SheetPayload
-from tests.flows.approving.operation import WAY
+from tests.flows.approving.operation import WAY, a_sheet, key_token
 from tests.flows.approving.test_profiles import set_profile
 from tests.flows.approving.test_reviews import accept, marks, open_token, send_request, warnings
 from tests.flows.harness import ACKNOWLEDGED
@@ -88,3 +90,11 @@ def test_review_without_the_file_does_not_verify_it(approver):
     approver.flow.approve(request, ACKNOWLEDGED, secret(), keep_unlocked=False)
     opened = open_token(approver, **claims())
     assert (marks(opened, "X14"), marks(opened, "S5")) == (["note"], ["note"])
+
+
+def test_coordinators_preview_of_a_large_file_has_no_warning(tmp_path):
+    (path := tmp_path / "image.bin").write_bytes(LARGE)
+    payload = payload_of(read_source(path), Mechanism.ECDSA, Hash.SHA256)
+    preview = preview_draft(OperationDraft(a_sheet(key_token(), LARGE), payload, frozenset()))
+    assert {finding.mark for finding in preview.findings} <= {"good", "note"}
+    assert "unverified" not in str(preview.overview.kicker)

@@ -7,12 +7,13 @@ from dataclasses import replace
 
 import pytest
 
+from approver_gui.errors import RefusedError
 from approver_gui.files import lock_folder
 from approver_gui.flows.people.roster import read_roster
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import KeyFilter, Role, Service
-from approver_gui.keys.roster import Roster, dump
+from approver_gui.keys.roster import Roster, dump, present_terms
 from approver_gui.signing.messages import Secret
 from approver_gui.text import first_words
 from approver_gui.tokens.sheet import SheetCluster
@@ -27,6 +28,7 @@ from tests.flows.executor.harness import (
     USERS,
     secrets_of,
 )
+from tests.flows.people.test_forged_policy import FREE, cut, extended
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import everything_below
 from tests.hsm.approvers import key_of, public_pem, signed
@@ -339,6 +341,19 @@ def test_update_refuses_policies_that_do_not_follow_the_pinned_one(executor):
         ended = executor.run("update", "--roster", path)
         assert (ended.code, f"({check_id})" in stops(ended)[0]) == (REFUSED, True)
     assert executor.folder.keeper.load() == old
+
+
+def test_update_warns_of_a_cut_history_and_the_pinned_cluster_cannot_be_swapped(executor):
+    keeper = executor.folder.keeper
+    pinned = keeper.load()
+    other = executor.write_roster("other.json", cluster=OTHER_CLUSTER)
+    keeper.path.write_bytes(other.read_bytes())
+    with pytest.raises(RefusedError, match="P9"):
+        keeper.load()
+    cluster = pinned.steps[-1].change.cluster
+    forged = extended(pinned, FREE, present_terms(pinned), cluster=cluster)
+    keeper.path.write_bytes(dump(cut(forged)))
+    assert "(P12)" in warnings(executor.run("update", "--roster", executor.roster))[0]
 
 
 def test_update_locks_a_new_user_and_one_whose_password_was_reset(executor):
