@@ -84,9 +84,8 @@ def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None
         why = Sentence("{detail} {hint}").put(detail=error.detail, hint=error.hint)
         failure = ExecutorFailure.of(kind, _code_of(error), why)
         ports.send(peer.encode(failure))
-        if (
-            not peer.is_greeted
-        ):  # It could not ask for the features. Version 0.3.0 reads one line.
+        # Before the greeting, the peer's version is unknown. Version 0.3.0 reads one line.
+        if not peer.is_greeted:
             ports.send(protocol.encode(failure))
         raise
 

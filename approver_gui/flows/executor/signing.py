@@ -155,9 +155,9 @@ class ExecutorSigner:
         operation = _approved_operation(issued, file, request.payload)
         approval = approval_count.merged(tally, at_most_needed=False)
         self._refuse_earlier_rejections(issued, file, approval, operation, rejections)
-        path = self._folder.path / f"{issued.token.digest.hex()[:16]}{ENDING}"
+        name = f"{issued.token.digest.hex()[:16]}{ENDING}"
         size = 2 * (len(dump_sheet(file)) + len(codec.dump(approval)))
-        with reserved(path, size) as write_receipt:
+        with reserved(self._folder, name, size) as write_receipt:
             return self._sign_once(issued, file, approval, operation, write_receipt)
 
     def rejections(self) -> PinnedRejections:
