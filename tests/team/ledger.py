@@ -16,6 +16,7 @@ from tests.team.places import FileFacts, FileKind, Location, Place, files_in, re
 
 APPROVERS = ("user1", "user2", "user3", "user4")
 REQUESTERS = {"north": "user1", "south": "user2"}  # the HSM user of each coordinator
+OWNER = "user1"  # of the keys, and the requester of every token from an executor
 
 
 class SubjectKind(Enum):
@@ -48,6 +49,7 @@ class Job:
     coordinator: str
     subject: Subject
     has_request: bool
+    requester: str  # the HSM user that its requests and tokens name
     signed: set[str] = field(default_factory=set)  # the names of the payloads
 
     def __repr__(self) -> str:
@@ -63,7 +65,7 @@ class Operation:
     """The values that make two requests or tokens the same operation."""
 
     payload: str
-    coordinator: str
+    requester: str
     is_variant: bool
 
 
@@ -87,7 +89,7 @@ class Handout:
 
     @property
     def operation(self) -> Operation:
-        return Operation(self.payload, self.job.coordinator, self.job.subject.is_variant)
+        return Operation(self.payload, self.job.requester, self.job.subject.is_variant)
 
 
 @dataclass(eq=False)
@@ -226,6 +228,16 @@ class Ledger:
         """Return the digests of the tokens that have a receipt in a folder."""
         receipts = self._find(FileKind.RECEIPT, self._by_digest)
         return {self.files[at].digest for at in receipts if at.folder == folder}
+
+    def receipt_folders(self, token: Handout) -> set[Location]:
+        """Return the folders of a token's job, except those that another job has finished.
+
+        Without a request, a token continues the unfinished operation of an earlier job.
+        """
+        own = {location.folder for location in self.locations_of(token)}
+        others = (job for job in self.jobs if job.signed and job is not token.job)
+        finished = {folder for job in others for folder in self.destinations[job]}
+        return self.destinations[token.job] - (finished - own)
 
     def _find(self, kind: FileKind, digests: Iterable[str]) -> list[Location]:
         return [at for at, it in self.files.items() if it.kind is kind and it.digest in digests]
@@ -431,7 +443,8 @@ class Ledger:
             self._has_met_receipt(approver, operation)
             or any(now >= h.until for h in self.handouts if h.operation == operation)
             or any(
-                reply in self.closed or (reply.rejection and reply.has_left)
+                reply in self.closed
+                or (reply.rejection and (reply.has_left or self._is_revoked(reply)))
                 for reply in self.replies_by(approver, operation)
             )
         )

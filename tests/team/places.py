@@ -130,6 +130,10 @@ def token_digest(data: bytes) -> str:
     return b64decode(json.loads(data)["token"]).hex()
 
 
+def signers_of(token: bytes) -> set[str]:
+    return {signature["username"] for signature in json.loads(token)["signatures"]}
+
+
 def _envelope_facts(envelope: dict) -> FileFacts:
     body, is_signed = b64decode(envelope["payload"]), bool(envelope["signatures"])
     statement = json.loads(body)

@@ -19,6 +19,7 @@ from tests.keys.stand_ins import Clock
 from tests.team.computers.approver import ApproverComputer, ShownChecks
 from tests.team.computers.coordinator import (
     CoordinatorComputer,
+    Installation,
     RunningSetUp,
     TeamCluster,
     installation,
@@ -36,7 +37,7 @@ from tests.team.ledger import (
     Subject,
     SubjectKind,
 )
-from tests.team.places import Drive, Location, Place, falsified
+from tests.team.places import Drive, Location, Place, falsified, token_digest
 
 TOKEN_LIFE, MARGIN = timedelta(minutes=10), timedelta(minutes=1)
 REPEAT_CHECKS = {"T13", "T15", "V3", "V4", "V5"}
@@ -125,10 +126,7 @@ class Team:
         installed = installation(rejection_blocks=rejection_blocks)
         installed.copy_to(folder)
         cluster = TeamCluster(folder, self.clock, self._on_sign)
-        self.coordinators = {
-            name: CoordinatorComputer(self._home(folder / name), cluster, installed)
-            for name in REQUESTERS
-        }
+        self.coordinators = self._set_up_coordinators(folder, cluster, installed)
         self.approvers = {
             name: ApproverComputer(self._home(folder / name), self.shared.path)
             for name in APPROVERS
@@ -141,6 +139,14 @@ class Team:
         self._used: list[tuple[Handout, str]] = []  # tokens, and the report before signing
         self._awaiting_receipt: list[Handout] = []  # the tokens that a window has executed
 
+    def _set_up_coordinators(
+        self, folder: Path, cluster: TeamCluster, installed: Installation
+    ) -> dict[str, CoordinatorComputer]:
+        return {
+            name: CoordinatorComputer(self._home(folder / name), cluster, installed)
+            for name in REQUESTERS
+        }
+
     def close(self) -> None:
         for attempt in self.attempts.values():
             if attempt.command:
@@ -148,7 +154,7 @@ class Team:
         for computer in (*self.coordinators.values(), *self.approvers.values()):
             computer.shut_down()
 
-    def require(self, condition: object, invariant: Invariant, detail: str) -> None:
+    def require(self, condition: object, invariant: Enum, detail: object) -> None:
         self.counts[invariant.name] += 1
         assert condition, f"{invariant.value}: {detail}"
 
@@ -205,7 +211,8 @@ class Team:
         self.restart(coordinator)
 
     def new_job(self, coordinator: str, subject: Subject, *, has_request: bool) -> Job:
-        job = Job(f"Job {len(self.ledger.jobs) + 1}", coordinator, subject, has_request)
+        reason = f"Job {len(self.ledger.jobs) + 1}"
+        job = Job(reason, coordinator, subject, has_request, REQUESTERS[coordinator])
         self.ledger.jobs.append(job)
         self.story.append(f"{job}: {coordinator} wants {subject} signed")
         return job
@@ -281,6 +288,9 @@ class Team:
             attempt.command.interrupt()
             self.ledger.survey()
 
+    def _note_read(self, coordinator: str) -> None:
+        """Note that a front end with a session has read replies, unlike ``request status``."""
+
     def _poll(self, job: Job) -> None:
         attempt = self.attempts[job]
         if attempt.command is None:
@@ -292,6 +302,8 @@ class Team:
         if was_waiting and watched:
             self.ledger.note_scan(job, [watched])
         self._check_executions(job, attempt)
+        if was_waiting:
+            self._note_read(job.coordinator)
         for data in self.coordinators[job.coordinator].results():
             self.ledger.add_receipt(data)
         if attempt.command.code is not None:
@@ -306,8 +318,9 @@ class Team:
         for job in self.ledger.jobs:
             if job.coordinator == coordinator and job.has_request and job.is_open:
                 self.ledger.note_scan(job, places)
+        self._note_read(coordinator)
         for token in self._awaiting_receipt:
-            for folder in self.ledger.destinations[token.job]:
+            for folder in self.ledger.receipt_folders(token):
                 # A command's flat folder gets no receipt.
                 is_due = token.job.coordinator == coordinator and not folder.is_top_level
                 if is_due and folder.place in places:
@@ -337,10 +350,11 @@ class Team:
         computer = self.coordinators[job.coordinator]
         was_available = computer.execute(job, attempt.shown, overrides=overrides)
         self._check_executions(job, attempt)
+        self._note_read(job.coordinator)
         return was_available
 
-    def _on_sign(self, digest: str) -> None:
-        token = self.ledger.handout_of(digest)
+    def _on_sign(self, approval: bytes) -> None:
+        token = self.ledger.handout_of(token_digest(approval))
         self._used.append((token, self.attempts[token.job].report))
 
     def _check_executions(self, job: Job, attempt: Attempt) -> None:
@@ -516,6 +530,7 @@ class Team:
         files = {at.relative.name: data for at, data in delayed.files.items()}
         if by_hand and self._add_by_hand(delayed.reply.handout, files):
             delayed.reply.reached.add(job.coordinator)
+            self._note_read(job.coordinator)
         else:
             for location, data in delayed.files.items():
                 location.path.write_bytes(data)

@@ -5,6 +5,8 @@
 calls the program. The rules below combine the actions, and prefer those that take an operation
 further, so that a short run reaches receipts and second tokens. A failure lists every action.
 
+``executor_team`` and ``executor_ledger`` add what applies if both coordinators use an executor.
+
 To cover a new feature, add its calls to ``computers``, its facts to ``ledger``, an action that
 checks them to ``team``, and a rule or an argument here.
 """
@@ -26,6 +28,8 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
+from tests.team.executor_ledger import Forgery, Rules
+from tests.team.executor_team import ExecutorInvariant, ExecutorTeam
 from tests.team.ledger import APPROVERS, REQUESTERS, Handout, Job, Subject, SubjectKind
 from tests.team.team import Fate, FrontEnd, Invariant, Route, Team
 
@@ -123,6 +127,8 @@ def pick(items, choice: int):
 class TeamMachine(RuleBasedStateMachine):
     """A run that starts with one whole operation. It adds what it checked to ``counts``."""
 
+    team_type = Team
+
     def __init__(self, first: Subject, counts: Counter[str]) -> None:
         super().__init__()
         self._first, self.counts = first, counts
@@ -138,9 +144,14 @@ class TeamMachine(RuleBasedStateMachine):
     )
     def start(self, rejection_blocks, shares_mount, front_end, places, decision, plan):
         folder = Path(self._temporary.name)
-        self.team = Team(folder, rejection_blocks=rejection_blocks, shares_mount=shares_mount)
+        self.team = self.team_type(
+            folder, rejection_blocks=rejection_blocks, shares_mount=shares_mount
+        )
         self.ledger = self.team.ledger
-        self.run_operation("north", self._first, front_end, places, decision, plan)
+        self.begin(self._first, front_end, places, decision, plan)
+
+    def begin(self, subject, front_end, places, decision, plan) -> None:
+        self.run_operation("north", subject, front_end, places, decision, plan)
 
     def teardown(self) -> None:
         if self.team:
@@ -335,23 +346,130 @@ class TeamMachine(RuleBasedStateMachine):
         self.team.rename_cluster(coordinator)
 
 
-@pytest.mark.parametrize("subject", [RENT, BATCH, PAYOUT, SET_UP], ids=lambda it: it.kind.value)
-def test_team_keeps_the_invariants(subject, cases, dice):
+POLICIES = Rules(3), Rules(excludes_requester=True), Rules(required=("user4",)), Rules()
+either_coordinator = st.sampled_from(["south", "north"])
+groups = st.sampled_from(
+    [APPROVERS[:2], APPROVERS, APPROVERS[1:3], APPROVERS[2:], APPROVERS[:3], APPROVERS[1:]]
+)
+
+
+class ExecutorMachine(TeamMachine):
+    """A run in which both coordinators sign through an executor, and the policy changes."""
+
+    team_type = ExecutorTeam
+
+    def new_job(self, coordinator, subject, front_end, places, decision) -> Job:
+        subject = RENT if subject is SET_UP else subject  # An executor offers no set-up.
+        return super().new_job(coordinator, subject, front_end, places, decision)
+
+    def job_for(self, coordinator: str, subject: Subject) -> Job:
+        return self.new_job(coordinator, subject, None, (), None)
+
+    def begin(self, subject, front_end, places, decision, plan) -> None:
+        """Let north receive a rejection, which binds south until its user approves."""
+        team, others = self.team, [name for name in APPROVERS if name != decision.approver]
+        job = self.new_job("north", subject, front_end, places, decision)
+        team.connect_only(team.drives, "north")
+        team.scan("north")
+        team.sign_unchecked(self.job_for("south", subject), others)
+        team.sign_with(self.job_for("south", subject), plan.front_end, APPROVERS)
+        team.sign_with(job, front_end, others)
+
+    @rule(rules=st.sampled_from(POLICIES), pins=usually, told=st.sets(either_coordinator))
+    def change_policy(self, rules, pins, told):
+        self.team.change_policy(rules)
+        if pins:
+            self.team.pin(self.team.facts.editions[-1])
+        for coordinator in sorted(told):
+            self.team.give_roster(coordinator)
+
+    @rule(edition=choices)
+    def pin(self, edition):
+        self.team.pin(pick(self.team.facts.editions, edition))
+
+    @rule(forgery=st.sampled_from(Forgery), is_alone=usually)
+    def pin_forgery(self, forgery, is_alone):
+        self.team.pin_forgery(forgery, is_alone=is_alone)
+
+    @rule(
+        rules=st.none() | st.sampled_from(POLICIES),
+        coordinator=either_coordinator,
+        job=choices,
+        front_end=st.none() | front_ends,
+        group=groups,
+    )
+    def sign_again(self, rules, coordinator, job, front_end, group):
+        """Sign an earlier subject, perhaps with an outdated roster or without any check."""
+        if rules:
+            self.change_policy(rules, pins=True, told=())
+        job = self.job_for(coordinator, pick(self.ledger.jobs, job).subject)
+        if front_end:
+            self.team.sign_with(job, front_end, group)
+        else:
+            self.team.sign_unchecked(job, group)
+
+    @rule(
+        coordinator=either_coordinator,
+        subject=subjects,
+        front_end=front_ends | st.none(),
+        decision=decisions,
+        plan=rounds,
+        then=st.none() | front_ends,
+        group=groups,
+    )
+    def try_the_other_coordinator(
+        self, coordinator, subject, front_end, decision, plan, then, group
+    ):
+        self.run_operation(coordinator, subject, front_end, plan.places, decision, plan)
+        (other,) = set(REQUESTERS) - {coordinator}
+        self.sign_again(None, other, 0, then, group)
+
+
+def run_machine(machine_type, subject: Subject, runs: int, dice) -> Counter[str]:
     counts = Counter()
     how = settings(
-        max_examples=cases(RUNS, USUAL_RUNS),
+        max_examples=runs,
         stateful_step_count=STEPS,
         suppress_health_check=list(HealthCheck),
         phases=[Phase.generate],  # Shrinking would take hours.
         report_multiple_bugs=False,
     )
-    machine = seed(dice.getrandbits(32))(lambda: TeamMachine(subject, counts))
+    machine = seed(dice.getrandbits(32))(lambda: machine_type(subject, counts))
     run_state_machine_as_test(machine, settings=how)
     print(counts)  # noqa: T201
+    return counts
+
+
+@pytest.mark.parametrize("subject", [RENT, BATCH, PAYOUT, SET_UP], ids=lambda it: it.kind.value)
+def test_team_keeps_the_invariants(subject, cases, dice):
+    counts = run_machine(TeamMachine, subject, cases(RUNS, USUAL_RUNS), dice)
     # The first run always signs despite a rejection, and delivers a false receipt.
     assert counts[f"signed {subject.kind.value}"], counts
     assert counts[Invariant.REJECTION_IS_REPORTED.name], counts
     assert counts[Invariant.STOP_REMAINS.name], counts
+
+
+@pytest.mark.parametrize("subject", [RENT, PAYOUT], ids=lambda it: it.kind.value)
+def test_team_with_an_executor_keeps_the_invariants(subject, cases, dice):
+    counts = run_machine(ExecutorMachine, subject, cases(RUNS, 2), dice)
+    # The first run always shows south a rejection, and signs after it has ended.
+    assert counts[ExecutorInvariant.REJECTION_IS_SHOWN.name], counts
+    assert counts["signed after a rejection"], counts
+
+
+def test_executor_signs_only_under_the_pinned_policy(tmp_path):
+    with closing(ExecutorTeam(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
+        for rules in POLICIES[:3]:
+            team.change_policy(rules)
+            for forgery in Forgery:
+                team.pin_forgery(forgery, is_alone=True)
+            team.pin(team.facts.editions[-2])
+            job = team.new_job("south", RENT, has_request=False)
+            team.sign_unchecked(job, APPROVERS[1:3])
+            assert job.is_open
+        team.sign_with(job, FrontEnd.COMMAND, APPROVERS[2:])
+
+    assert job.signed
 
 
 @pytest.mark.parametrize(

@@ -20,9 +20,15 @@ from approver_gui.flows.ceremony.payload import of_data
 from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.ceremony.transactions import transaction_operations
-from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.cluster_identity import ClusterPurpose, ClusterRecognition, Colour
+from approver_gui.flows.cluster_connection import Embedded, ViaExecutor, to_text
+from approver_gui.flows.cluster_identity import (
+    ClusterPurpose,
+    ClusterRecognition,
+    Colour,
+    cluster_of,
+)
 from approver_gui.flows.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.flows.setup.runner import SetupRunner
@@ -31,6 +37,7 @@ from approver_gui.headless import execute_command, request_command, setup_comman
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Hash, Mechanism, Role
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.sealed import AUTHORITY
@@ -54,8 +61,7 @@ from tests.team.computers.front_ends import (
     RunningCommand,
     text_of,
 )
-from tests.team.ledger import APPROVERS, REQUESTERS, Job, Subject, SubjectKind
-from tests.team.places import token_digest
+from tests.team.ledger import APPROVERS, OWNER, REQUESTERS, Job, Subject, SubjectKind
 
 FILE_KEY, COIN_KEY = "release-key", "treasury"
 _CLUSTER_FILE = "team.cluster"
@@ -88,9 +94,9 @@ declined = "One admin is enough for a test"
 
 
 class TeamCluster:
-    """The embedded cluster. ``on_sign`` receives the digest of each token that is used."""
+    """The embedded cluster. ``on_sign`` receives each signed token that is used."""
 
-    def __init__(self, folder: Path, clock: Clock, on_sign: Callable[[str], None]) -> None:
+    def __init__(self, folder: Path, clock: Clock, on_sign: Callable[[bytes], None]) -> None:
         self.path, self.clock, self._on_sign = folder / _CLUSTER_FILE, clock, on_sign
 
     def session(self, _connection: object = None) -> ToolSession:
@@ -100,7 +106,7 @@ class TeamCluster:
             def ask(self, request):
                 answer = super().ask(request)
                 if isinstance(request, requests.Sign):
-                    on_sign(token_digest(request.approval))
+                    on_sign(request.approval)
                 return answer
 
         keys = ClusterKeys(QUICK)
@@ -152,7 +158,7 @@ def installation(*, rejection_blocks: bool) -> Installation:
     return replace(installed, coin_key=public_key)
 
 
-def _payment_file(name: str) -> bytes:
+def payment_file(name: str) -> bytes:
     number = sum(name.encode())
     return f"name;iban;amount;reference\nPayee {number};{iban(number)};120.00;{name}\n".encode()
 
@@ -161,17 +167,45 @@ def _payment_file(name: str) -> bytes:
 
 
 class CoordinatorComputer:
-    """A coordinator's home, with a window that opens when it is first used, and commands."""
+    """A coordinator's home, with a window that opens when it is first used, and commands.
 
-    def __init__(self, home: Home, cluster: TeamCluster, installed: Installation) -> None:
+    They connect with ``open_executor`` if it is given, and otherwise directly.
+    """
+
+    def __init__(
+        self,
+        home: Home,
+        cluster: TeamCluster,
+        installed: Installation,
+        open_executor: Callable[..., HsmSession] | None = None,
+    ) -> None:
         self._home, self._cluster, self._installed = home, cluster, installed
         self.places, self._user = home.places, REQUESTERS[home.folder.name]
         self.desk = home.folder.with_suffix(".desk")  # payloads, results and copies of requests
         self.desk.mkdir()
         self._numbers, self._window = count(1), None
+        self._connection, self._open_hsm = Embedded(cluster.path), cluster.session
+        if open_executor:
+            self._connection, self._open_hsm = (
+                ViaExecutor(home=cluster.path.with_name("host")),
+                open_executor,
+            )
+            self._user = OWNER
+        self.with_token = ""  # what the window showed when it last requested a token
 
     def _recognition(self) -> ClusterRecognition:
         return ClusterRecognition(self.places, self._home.clock)
+
+    def roster_keeper(self) -> FileRosterKeeper:
+        recognition = self._recognition()
+        (cluster,) = recognition.book.faces()
+        keeper = FileRosterKeeper(recognition.roster_of(cluster), recognition.journal)
+        keeper.cluster = cluster_of(cluster)
+        return keeper
+
+    def import_roster(self, path: Path) -> None:
+        keeper = self.roster_keeper()
+        keeper.take(keeper.review(path), (), path)
 
     def _payloads(self, subject: Subject) -> list[Path]:
         folder = self.desk / f"payloads-{next(self._numbers)}"
@@ -181,7 +215,7 @@ class CoordinatorComputer:
             data = bitcoin_payment(point, 2, version=2 * subject.is_variant)
             write_files({subject.payloads[0]: data}, folder)
         else:
-            write_files({name: _payment_file(name) for name in subject.payloads}, folder)
+            write_files({name: payment_file(name) for name in subject.payloads}, folder)
         return sorted(folder.iterdir())
 
     def shut_down(self) -> None:
@@ -209,10 +243,10 @@ class CoordinatorComputer:
                 meeting=recognition,
                 made=SignatureStore(self.places.signatures_folder),
                 clock=self._home.clock,
-                open_hsm=self._cluster.session,
+                open_hsm=self._open_hsm,
                 drives=self._home.drives,
             )
-            context.connection = Embedded(self._cluster.path)
+            context.connection = self._connection
             context.reviews.start_up()
             page = CeremonyPage(context, self._home.drives)
             self._window = PageWindow(context, page, lambda: page.replies.importer.is_adding)
@@ -265,11 +299,12 @@ class CoordinatorComputer:
 
     def issue_token(self, job: Job) -> None:
         window, page = self.window, self.window.page
-        earlier_error = page.board.trouble
+        earlier_error, question = page.board.trouble, ""
         if job.has_request:
             assert self._select(job), f"{job} is not listed"
             assert window.click(page.request_view.act), text_of(page.request_view)
             if window.dialog:
+                question = text_of(window.dialog)
                 window.confirm()
         elif len((batch := self._batch(job)).items) > 1:
             page.execution.batches.add(batch)
@@ -277,6 +312,8 @@ class CoordinatorComputer:
             self._do(lambda flow: flow.request(batch.items[0].wish, job.reason))
         window.settle()
         assert page.board.trouble in (None, earlier_error), text_of(page.trouble)
+        self._select(job)
+        self.with_token = f"{question}\n{self.page_text()}"
 
     def copy_to(self, job: Job, root: Path) -> None:
         """Copy a job's request or tokens to a drive or folder, and watch it."""
@@ -331,9 +368,9 @@ class CoordinatorComputer:
     def _in_session(self, run: Callable[..., int], *argv: object) -> RunningCommand:
         def start(terminal, arguments, pause):
             recognition = self._recognition()
-            recognition.approach(Embedded(self._cluster.path))
+            recognition.approach(self._connection)
             context = execute_command.ExecuteContext(
-                self._cluster.session,
+                self._open_hsm,
                 recognition.journal,
                 self._home.clock,
                 self.places.roster_file,
@@ -342,10 +379,11 @@ class CoordinatorComputer:
                 made=SignatureStore(self.places.signatures_folder),
                 requests=RequestStore.of(self.places),
                 drives=self._home.drives,
+                is_executor=isinstance(self._connection, ViaExecutor),
             )
             return run(terminal, arguments, context)
 
-        login = "--connect", f"embedded:{self._cluster.path}", "--as", self._user
+        login = "--connect", to_text(self._connection), "--as", self._user
         return RunningCommand(start, *argv, *login, "--role", "crypto-user")
 
     def _options(self, job: Job) -> tuple[object, ...]:

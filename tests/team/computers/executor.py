@@ -1,0 +1,230 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The executor's host, the connections to it, and the computer that writes policies."""
+
+import json
+import os
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import closing
+from dataclasses import replace
+from itertools import count
+from pathlib import Path
+from threading import Thread
+
+from approver_gui import dependencies
+from approver_gui.errors import HsmRefusedError
+from approver_gui.flows.executor.folder import ExecutorFolder
+from approver_gui.flows.executor.serving import ServingPorts, serve
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.headless import executor_command
+from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.hsm import requests
+from approver_gui.hsm.executor_session import ExecutorSession
+from approver_gui.hsm.types import Hash, KeyFilter, Mechanism, Role, Service
+from approver_gui.journal import Journal
+from approver_gui.keys import roster as roster_file
+from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.keys.policy import PolicyStep
+from approver_gui.signing.messages import Secret
+from approver_gui.tokens import policy as policy_file
+from approver_gui.tokens.voters import Policy
+from tests.headless.console import piped
+from tests.hsm.approvers import approved, key_of
+from tests.hsm.harness import register
+from tests.keys.stand_ins import PASSPHRASE
+from tests.team.computers.coordinator import TeamCluster, payment_file
+from tests.team.computers.front_ends import PATIENCE_S, Home, RunningCommand
+from tests.team.executor_ledger import Forgery, Rules
+from tests.team.ledger import APPROVERS, OWNER, REQUESTERS
+from tests.team.places import token_digest
+
+_ADMINS = ("admin", "officer")
+_RELAY = 'cat "$1" & exec cat > "$0"'
+
+
+class ExecutorConnection(ExecutorSession):
+    """The real client. Its process only relays lines to ``serve``, which runs on a thread."""
+
+    def __init__(self, pipes: Path, run: Callable[..., None], on_open: Callable[[], None]):
+        self._fifos, self._on_open = (pipes / "in", pipes / "out"), on_open
+        super().__init__(("sh", "-c", _RELAY, *map(str, self._fifos)))
+        self._thread = Thread(target=self._serve, args=(run,), daemon=True)
+        self.tokens: set[str] = set()
+        pipes.mkdir()
+        for fifo in self._fifos:
+            os.mkfifo(fifo)
+
+    @property
+    def is_open(self) -> bool:
+        return self._thread.is_alive()
+
+    def _serve(self, run: Callable[..., None]) -> None:
+        with self._fifos[0].open("rb") as lines, self._fifos[1].open("wb") as out:
+            run(lines.readline, lambda line: (out.write(line), out.flush()))
+
+    def ask(self, request):
+        if self._thread.ident is None:
+            self._thread.start()
+            self._on_open()
+        answer = super().ask(request)
+        if isinstance(request, requests.GenerateToken):
+            self.tokens.add(token_digest(answer))
+        return answer
+
+    def close(self) -> None:
+        super().close()
+        if self.is_open:
+            self._thread.join(PATIENCE_S)
+
+
+class ExecutorComputer:
+    """The executor's host. ``on_connect`` receives the name of a coordinator who connects."""
+
+    def __init__(
+        self, home: Home, cluster: TeamCluster, on_connect: Callable[[str], None]
+    ) -> None:
+        self._home, self._cluster, self._on_connect = home, cluster, on_connect
+        self._connections: list[ExecutorConnection] = []
+        self.errors: list[Exception] = []  # that ended a session, or were only reported
+
+    def _journal(self) -> Journal:
+        return Journal(self._home.places.journal_file, self._home.clock)
+
+    def _run(self, *argv: object) -> RunningCommand:
+        context = executor_command.InstallationContext(
+            self._home.places,
+            self._journal(),
+            self._home.clock,
+            {},
+            dependencies.connection,
+            self._cluster.session,
+        )
+        passwords = (f'{name} = "{PASSPHRASE}"' for name in APPROVERS if "init" in argv)
+        with piped("[passwords]", *passwords) as descriptor:
+            return RunningCommand(
+                lambda terminal, parsed, _pause: executor_command.run(
+                    terminal, parsed, context
+                ),
+                *("executor", *argv, "--secrets-fd", descriptor),
+            )
+
+    def install(self, roster: Path) -> None:
+        self._require_two_admins()
+        confirm = (word for name in APPROVERS for word in ("--confirm", name))
+        connect = "--connect", f"embedded:{self._cluster.path}", "--as", OWNER
+        command = self._run("init", *connect, "--roster", roster, *confirm)
+        assert command.code == ExitCode.DONE, command.output
+
+    def _require_two_admins(self) -> None:
+        password = Secret(PASSPHRASE)
+        with closing(self._cluster.session()) as hsm:
+            hsm.ask(requests.LogIn(_ADMINS[0], Role.ADMIN, password))
+            hsm.ask(requests.CreateUser(_ADMINS[1], Role.ADMIN, password))
+            for name in _ADMINS:
+                hsm.ask(requests.LogOut())
+                hsm.ask(requests.LogIn(name, Role.ADMIN, password))
+                register(hsm, name)
+            hsm.ask(requests.SetQuorumValue(Service.QUORUM, 2))
+            token = hsm.ask(requests.GenerateToken(Service.QUORUM))
+            approval = approved(token, *_ADMINS, role="admin")
+            hsm.ask(requests.SetQuorumValue(Service.USER, 2, approval))
+
+    def pin(self, roster: Path) -> tuple[bool, str]:
+        """Run ``executor update``, and return whether it succeeded and its output."""
+        command = self._run("update", "--roster", roster)
+        return command.code == ExitCode.DONE, command.output
+
+    def connect(self, coordinator: str, _connection: object = None) -> ExecutorConnection:
+        def run(read_line, send) -> None:
+            folder = ExecutorFolder(self._home.places, self._journal())
+            ports = ServingPorts(
+                self._cluster.session, self._home.clock, read_line, send, self.errors.append, {}
+            )
+            try:
+                serve(folder, REQUESTERS[coordinator], ports)
+            except Exception as error:  # noqa: BLE001  # reported by the test's thread
+                self.errors.append(error)
+
+        pipes = self._home.folder.with_suffix(f".pipes-{len(self._connections)}")
+        connection = ExecutorConnection(pipes, run, lambda: self._on_connect(coordinator))
+        self._connections.append(connection)
+        return connection
+
+    def send_unchecked(self, digest: str, payload: str, files: Iterable[bytes]) -> str:
+        """Send a token's signed files in its session, as a coordinator's own program could.
+
+        Nothing is checked, and no rejection is sent. Returns the refusal, or "" if it signed.
+        """
+        (connection,) = (it for it in self._connections if digest in it.tokens)
+        documents = [json.loads(data) for data in files]
+        token, sheet = (
+            _merged([it for it in documents if field in it])
+            for field in ("approval_data", "payloadType")
+        )
+        evidence = requests.SignEvidence(sheet, payment_file(payload))
+        unused = Mechanism.ECDSA, Hash.SHA256, KeyFilter("0x1"), b""
+        try:
+            connection.ask(requests.Sign(*unused, approval=token, evidence=evidence))
+        except HsmRefusedError as error:
+            return str(error.detail)
+        return ""
+
+
+def _merged(documents: Sequence[dict]) -> bytes:
+    signatures = {json.dumps(it): it for file in documents for it in file["signatures"]}
+    return json.dumps({**documents[0], "signatures": list(signatures.values())}).encode()
+
+
+class PolicyOffice:
+    """A computer with the latest roster. Its methods return a new roster file."""
+
+    def __init__(self, home: Home, first: FileRosterKeeper) -> None:
+        self._folder, self._numbers = home.folder, count(1)
+        self._folder.mkdir()
+        journal = Journal(self._folder / "journal.jsonl", home.clock)
+        self._keeper = FileRosterKeeper(self._folder / "roster.json", journal)
+        self._policies = PolicyChanging(self._keeper, journal, home.clock)
+        roster = first.stored()
+        members = tuple(replace(user, person=user.username) for user in roster.members)
+        self._keeper.path.write_bytes(roster_file.dump(replace(roster, members=members)))
+        self._keeper.cluster = first.cluster
+
+    def _write(self, roster: roster_file.Roster) -> Path:
+        path = self._folder / f"roster-{next(self._numbers)}.json"
+        path.write_bytes(roster_file.dump(roster))
+        return path
+
+    def export(self) -> Path:
+        return self._write(self._keeper.load())
+
+    def _draft(self, rules: Rules):
+        policy = replace(
+            self._keeper.load().policy,
+            requires_sheet=True,
+            needed=rules.needed,
+            excludes_requester=rules.excludes_requester,
+            required_persons=frozenset(rules.required),
+        )
+        return self._policies.draft(WantedPolicy(policy, OWNER))
+
+    def change(self, rules: Rules, signers: Sequence[str]) -> Path:
+        return self._write(self._policies.put_into_force(_signed(self._draft(rules), signers)))
+
+    def forge(self, rules: Rules, forgery: Forgery, signers: Sequence[str], *, is_alone: bool):
+        """Edit the roster. If ``is_alone``, the earlier changes are removed from it."""
+        roster, change = self._keeper.load(), policy_file.change_of(self._draft(rules))
+        before = {
+            Forgery.TOO_FEW_KEYS: change.before,
+            Forgery.NO_RULES_BEFORE: policy_file.QuorumPolicy(Policy()),
+            Forgery.ONE_KEY_BEFORE: replace(
+                change.before, policy=Policy(requires_sheet=True), to_change=1
+            ),
+        }[forgery]
+        token = _signed(policy_file.new(replace(change, before=before)), signers)
+        step = PolicyStep(token, tuple(key_of(name).public for name in signers))
+        steps = (step,) if is_alone else (*roster.steps, step)
+        return self._write(replace(roster, policy=change.after.policy, steps=steps))
+
+
+def _signed(token, signers: Sequence[str]):
+    return token.signed(*(signature_of(key_of(name), token) for name in signers))
