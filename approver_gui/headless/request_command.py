@@ -6,6 +6,7 @@ from collections.abc import Callable
 from contextlib import closing, suppress
 from datetime import datetime, timedelta
 from functools import partial
+from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError
@@ -23,6 +24,7 @@ from approver_gui.flows.ceremony.executor_rejections import (
     undelivered,
 )
 from approver_gui.flows.ceremony.final_check import FinalReader, unreadable_words
+from approver_gui.flows.ceremony.objections import rejection_words
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.returned_files import add_replies
@@ -111,6 +113,9 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
     except ApproverError:
         reviews.withdraw(requests)
         raise
+    standing = (reviews.rejections.standing(stored.sheet) for stored in requests)
+    for file in dict.fromkeys(chain.from_iterable(standing)):
+        terminal.warn(rejection_words(file))
     written = list(zip(requests, paths, strict=True))
     if arguments.json:
         rows = [{**_fields(stored), "file": str(path)} for stored, path in written]
@@ -231,7 +236,7 @@ def _with_rejections(
         files, unreadable = reader.find([stored.operation_id for stored in requests], sheets)
         requests = with_replies(requests, (("", file.data) for file in files), roster).requests
     for file_path in unreadable:
-        terminal.remark(f"WARNING: {unreadable_words(file_path)}")
+        terminal.warn(unreadable_words(file_path))
     return requests
 
 

@@ -207,6 +207,7 @@ class ReviewRequests:
                 request_file.new(sheet), cluster_folder_name(state.face), batch
             )
             created.append(_with_inputs(stored, operation))
+            flow.fetch_rejections(scope_of(operation, sheet))
         for stored, operation in zip(created, requested, strict=True):
             self._record(
                 Act.REVIEW_REQUESTED,
@@ -223,7 +224,6 @@ class ReviewRequests:
             source = operation.payload.source if isinstance(operation, SignPayload) else None
             self.rejections.keep(RejectedFile(stored.request))
             self.store.add(stored, source)
-            flow.fetch_rejections(scope_of(operation, stored.sheet))
         return tuple(created)
 
     # --- Sending requests to approvers ---

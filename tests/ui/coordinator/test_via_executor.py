@@ -2,6 +2,7 @@
 """Tests for the coordinator's window when the session goes through a real executor."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 import pytest
 from PySide6.QtCore import Qt
@@ -10,18 +11,22 @@ from PySide6.QtWidgets import QPushButton
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.cluster_connection import ViaExecutor, parse
+from approver_gui.flows.people.roster import read_roster
+from approver_gui.hsm.answers import ExecutorUser, Signature
+from approver_gui.hsm.executor_protocol import UnrecordedSignature
 from approver_gui.journal import Act
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.operation_approvals import signature_over
-from approver_gui.tokens import rejection
+from approver_gui.keys.roster import dump
+from approver_gui.text import say
 from approver_gui.ui.coordinator.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.cluster_page import DrillDialog
 from approver_gui.ui.coordinator.connect_page import EXECUTOR, ConnectionForm
 from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SETUP
 from tests.coins.wallet import bitcoin_payment
+from tests.flows.ceremony.test_review_requests import rejection_of
 from tests.flows.executor.conftest import make_executor
 from tests.flows.executor.harness import LABEL
-from tests.hsm.approvers import approved_sheet, key_of
+from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.coordinator.test_objections import REASON, rejected
 from tests.ui.findings import told
@@ -203,16 +208,8 @@ def test_addresses_warn_about_an_embedded_cluster_behind_the_executor(window):
 
 
 def test_rejection_in_review_says_whose_approval_the_token_needs(window):
-    window.prepare("a.txt")
-    window.press(window.controller.operation.review)
-    page = window.controller.ceremony
-    request = page.requests.selected.requests[0].request
-    body = rejection.body_of(
-        rejection.Rejection(request.digest, "user3", REASON, window.clock())
-    )
-    signature = signature_over(key_of("user3"), rejection.signed_bytes(body))
-    window.add(("user3.rejected.json", rejection.dump(body, signature)))
-    assert "It needs approval from user3" in told(page.request_view)
+    reject_request(window)
+    assert "It needs approval from user3" in told(window.controller.ceremony.request_view)
 
 
 def test_logging_in_again_after_a_drill_or_a_lost_session_needs_no_password(window):
@@ -248,3 +245,85 @@ def test_executor_that_cannot_start_shows_the_reason_and_no_login_form(
     assert "executor init" in told(page.trouble)
     assert (page.connect_button.isVisible(), page.login.isVisible()) == (True, False)
     stage.close()
+
+
+def reject_request(window, name="user3"):
+    window.prepare("a.txt")
+    window.press(window.controller.operation.review)
+    request = window.controller.ceremony.requests.selected.requests[0].request
+    window.add(rejection_of(request, name))
+
+
+def test_rejection_in_review_is_delivered_at_once(window):
+    reject_request(window)
+    assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
+    assert not window.controller.executor_notice.isVisible()
+
+
+def test_undelivered_rejection_is_shown_until_the_executor_has_it(window):
+    host, pinned = window.host, window.host.base / "pinned.json"
+    pinned.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
+    assert host.run("update", "--roster", pinned).code == 0
+    reject_request(window)
+    notice = window.controller.executor_notice
+    assert "The executor has not recorded user3's rejection" in told(notice)
+    updated = host.run("update", "--roster", host.roster, "--confirm", "user3")
+    assert updated.code == 0, updated.err
+    window.request_tokens("b.txt")
+    assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
+    assert not notice.isVisible()
+
+
+class AlteredSession:
+    """A session whose answers pass through a function, as if another host had sent them."""
+
+    def __init__(self, session, alter) -> None:
+        self._session, self._alter = session, alter
+        self.abort, self.close = session.abort, session.close
+
+    def ask(self, request):
+        return self._alter(self._session.ask(request))
+
+
+@pytest.fixture
+def altered_window(qtbot, tmp_path, make_executor):
+    stages = []
+
+    def open_window(alter):
+        class Stage(ExecutorWindow):
+            def _open_hsm(self, connection):
+                return AlteredSession(super()._open_hsm(connection), alter)
+
+        stages.append(Stage(qtbot, tmp_path, make_executor()))
+        stages[-1].open_window(parse(stages[-1].host.via)).log_in()
+        return stages[-1]
+
+    yield open_window
+    stages[-1].close()
+
+
+def test_earlier_executor_is_named_and_still_signs(altered_window):
+    window = altered_window(
+        lambda it: replace(it, is_current=False) if isinstance(it, ExecutorUser) else it
+    )
+    assert "runs an earlier version" in told(window.controller.executor_notice)
+    window.request_tokens("a.txt")
+    window.approve("user1", "user2")
+    window.press(window.controller.ceremony.view.act)
+    assert window.signed == ["a.txt"]
+
+
+def test_unrecorded_signature_is_shown_with_its_warning_and_journalled(altered_window):
+    def unrecorded(answer):
+        if not isinstance(answer, Signature):
+            return answer
+        return UnrecordedSignature(answer.key_reference, answer.signature, say("Disk full."))
+
+    window = altered_window(unrecorded)
+    window.request_tokens("a.txt")
+    window.approve("user1", "user2")
+    window.press(window.controller.ceremony.view.act)
+    assert window.controller.ceremony.outcome.headline.text() == "Signed and verified"
+    assert "Disk full." in told(window.controller.executor_notice)
+    (done,) = window.context.journal.find(Act.EXECUTION_DONE)
+    assert done.text("warning") == "Disk full."

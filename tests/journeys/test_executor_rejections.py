@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Rejections that travel between two coordinators' commands and a real executor process."""
+
+from contextlib import contextmanager
+
+import pytest
+
+from approver_gui.flows.people.roster import read_roster
+from approver_gui.journal import Act
+from approver_gui.keys.roster import dump
+from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.flows.executor.harness import LABEL
+from tests.headless.codes import CLUSTER, DONE
+from tests.headless.test_request_command import save_replies
+from tests.journeys.test_executor_commands import Coordinator, coordinator, signatures
+
+__all__ = ["coordinator"]
+REASON, UNDELIVERED = "wrong account", "The executor has not recorded user3's rejection"
+
+
+@pytest.fixture
+def other(coordinator):
+    return Coordinator(coordinator.host, "other")
+
+
+def create(coordinator, name="review"):
+    """Create a request. Returns the command's result and the request file."""
+    folder = coordinator.folder / name
+    created = coordinator.run(
+        *("request", "create", *coordinator.login, "--sign", coordinator.payload),
+        *("--key", LABEL, "--out", folder, "--roster", coordinator.host.roster),
+    )
+    assert created.code == DONE, created.err
+    (request,) = folder.glob("*.request.json")
+    return created, request
+
+
+def status(coordinator, request):
+    options = "--watch", request.parent, "--roster", coordinator.host.roster
+    return coordinator.run("request", "status", request, *options)
+
+
+def reject_in_review(coordinator):
+    _, request = create(coordinator)
+    save_replies(request, "user3", make=rejection_of)
+    return request, status(coordinator, request)
+
+
+def recorded(host):
+    return [entry.text("username") for entry in host.journal.find(Act.REJECTION_ADDED)]
+
+
+@contextmanager
+def unreachable(host):
+    """Move the cluster's file away, so that the executor cannot start."""
+    moved = host.state_file.rename(host.base / "moved")
+    yield
+    moved.rename(host.state_file)
+
+
+def test_rejection_in_review_is_delivered_once_and_without_a_token(coordinator):
+    request, first = reject_in_review(coordinator)
+    assert "The executor has recorded user3's rejection." in first.err
+    sessions = len(coordinator.host.journal.find(Act.SESSION_OPENED))
+    assert "executor" not in status(coordinator, request).err
+    assert len(coordinator.host.journal.find(Act.SESSION_OPENED)) == sessions
+    assert recorded(coordinator.host) == ["user3"]
+    assert not coordinator.host.journal.find(Act.TOKEN_ASKED)
+
+
+@pytest.mark.parametrize("options", [(), ("--hash", "sha384")])
+def test_other_coordinator_sees_the_rejection_before_approvals_and_cannot_sign(
+    coordinator, other, options
+):
+    reject_in_review(coordinator)
+    other.payload = other.payload.rename(other.folder / "renamed.json")
+    ended = other.sign(*options)
+    assert REASON in ended.err.partition("Waiting for")[0]
+    assert (ended.code, signatures(other.host)) == (CLUSTER, 0)
+
+
+def test_other_coordinators_new_request_shows_the_rejection(coordinator, other):
+    reject_in_review(coordinator)
+    created, request = create(other)
+    assert REASON in created.err
+    shown = status(other, request)
+    assert REASON in shown.out + shown.err
+
+
+def test_rejection_that_has_ended_at_the_executor_has_ended_for_everyone(coordinator, other):
+    reject_in_review(coordinator)
+    assert other.sign(by=("user1", "user3")).code == DONE
+    ended = coordinator.sign()
+    assert (ended.code, REASON in ended.err) == (DONE, False), ended.err
+
+
+def test_unrelated_payment_is_not_affected(coordinator, other):
+    reject_in_review(coordinator)
+    other.payload.write_bytes(b'{"pay": "11.00", "to": "supplier"}')
+    ended = other.sign()
+    assert (ended.code, "WARNING" in ended.err) == (DONE, False), ended.err
+
+
+def test_rejection_is_reported_while_the_executor_is_unreachable_and_sent_later(coordinator):
+    _, request = create(coordinator)
+    save_replies(request, "user3", make=rejection_of)
+    with unreachable(coordinator.host):
+        assert UNDELIVERED in status(coordinator, request).err
+        assert UNDELIVERED in coordinator.run("request", "withdraw", request).err
+    assert recorded(coordinator.host) == []
+    coordinator.payload.write_bytes(b"another operation")
+    assert coordinator.sign().code == DONE
+    assert recorded(coordinator.host) == ["user3"]
+
+
+def test_rejection_that_the_executors_roster_cannot_verify_is_reported(coordinator):
+    host, pinned = coordinator.host, coordinator.folder / "pinned.json"
+    pinned.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
+    assert host.run("update", "--roster", pinned).code == DONE
+    _, ended = reject_in_review(coordinator)
+    assert UNDELIVERED in ended.err
+    assert "the same roster" in ended.err
+    assert recorded(host) == []
+
+
+def test_old_rejection_in_the_watched_folder_can_be_ended_by_another_coordinator(
+    coordinator, other
+):
+    request, _ = reject_in_review(coordinator)
+    other.drive = request.parent
+    ended = other.run(
+        *("execute", *other.login, "--sign", other.payload, "--key", LABEL, "--wait", 60),
+        *("--out-token", other.drive / "token.json", "--watch", other.drive),
+        *("--out", other.folder / "signed", "--roster", other.host.roster),
+        meanwhile=lambda: other.answer(("user1", "user3"), ()),
+    )
+    assert (ended.code, signatures(other.host)) == (DONE, 1), ended.err
