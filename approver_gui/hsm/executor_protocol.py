@@ -14,6 +14,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
+from datetime import datetime
 from enum import StrEnum
 from typing import Annotated, Any
 
@@ -22,7 +23,7 @@ from approver_gui.hsm import answers, requests
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Form, Most, Omitted, RecordError, Text, exactly
-from approver_gui.text import Sentence, say, verbatim
+from approver_gui.text import Sentence, say, utc, verbatim
 
 FORMAT = "approver-gui/executor/1"
 MAX_LINE_BYTES = 32 * 1024 * 1024  # including the line ending
@@ -31,6 +32,7 @@ MAX_PAYLOAD_BYTES = 16 * 1024 * 1024
 MAX_REJECTIONS, MAX_REJECTION_BYTES = 16, 64 * 1024
 _MAX_SEPARATORS = 64  # A valid request has at most 21. Millions would take seconds to parse.
 _MAX_SHOWN = 2000  # characters of a message
+_MAX_MESSAGE = 16 * 1024  # characters of its templates and values
 _PLACEHOLDER = re.compile(r"\{[a-z_]+\}")
 
 
@@ -94,8 +96,9 @@ _File = Annotated[bytes, _base64(MAX_FILE_BYTES)]
 _Payload = Annotated[bytes, _base64(MAX_PAYLOAD_BYTES)]
 _Rejection = Annotated[bytes, _base64(MAX_REJECTION_BYTES)]
 _Rejections = Annotated[tuple[_Rejection, ...], Most(MAX_REJECTIONS)]
+# A journal entry must hold all the digests. A transaction has at most 100 inputs.
 _Scope = Annotated[
-    str, Text(256 * 1024, "0x[0-9a-f]{1,16} [0-9a-f]{0,64}(?: [0-9a-f]{2,256})*")
+    str, Text(64 * 1024, "0x[0-9a-f]{1,16} [0-9a-f]{0,64}(?: [0-9a-f]{2,256}){0,200}")
 ]
 
 
@@ -146,7 +149,7 @@ class ExecutorFailure:
     def words(self) -> Sentence:
         """Return the message. It is translatable only if it matches ``text`` in English."""
         with suppress(ValueError, LookupError, TypeError, RecursionError):
-            words = _read_message(self.message)
+            words = len(str(self.message)) <= _MAX_MESSAGE and _read_message(self.message)
             if isinstance(words, Sentence) and str(words) == self.text[:_MAX_SHOWN]:
                 return words
         return verbatim(self.text[:_MAX_SHOWN])
@@ -159,6 +162,8 @@ def _plain_message(value: object) -> object:
             return {"template": value.template, "values": values}
         case tuple():
             return [_plain_message(item) for item in value]
+        case datetime():
+            return utc(value)
         case _:
             return value if isinstance(value, int) else str(value)
 
@@ -166,10 +171,12 @@ def _plain_message(value: object) -> object:
 def _read_message(untrusted: object) -> object:
     match untrusted:
         case {"template": str() as template, "values": dict() as values}:
-            text = _PLACEHOLDER.sub("", template)
-            if "{" in text or not text.isprintable() or len(template) > _MAX_SHOWN:
+            if "{" in _PLACEHOLDER.sub("", template) or not template.isprintable():
                 raise ValueError("not a template")
-            return say(template).put(**{k: _read_message(v) for k, v in values.items()})
+            words = say(template).put(**{k: _read_message(v) for k, v in values.items()})
+            if len(str(words)) > _MAX_SHOWN:  # Repeated placeholders multiply at each level.
+                raise ValueError("too long")
+            return words
         case list():
             return tuple(map(_read_message, untrusted))
         case _:

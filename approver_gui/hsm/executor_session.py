@@ -5,7 +5,8 @@
    no message can reach a login shell on a host that lacks the forced command.
 2. A request is never sent twice. If the connection fails after ``sign`` was sent, the outcome
    is unknown.
-3. The executor has already logged in, so ``LogIn`` is answered locally and no password is sent.
+3. The executor has already logged in, so ``LogIn`` only asks for its features and sends no
+   password.
 """
 
 import os

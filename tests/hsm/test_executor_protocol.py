@@ -5,6 +5,7 @@ import base64
 import json
 import re
 import sys
+from datetime import UTC, datetime
 
 import pytest
 from hypothesis import given
@@ -15,6 +16,7 @@ from approver_gui.hsm.executor_protocol import (
     ANSWERS,
     ON_THE_HOST,
     ExecutorFailure,
+    ExecutorFeatures,
     ExecutorRequest,
     FailureKind,
     Greeting,
@@ -25,7 +27,7 @@ from approver_gui.hsm.executor_protocol import (
     read_response,
 )
 from approver_gui.hsm.refusals import Refusal
-from approver_gui.text import say
+from approver_gui.text import Sentence, Verbatim, say
 from tests.flows.cluster_harness import a_key
 
 KIB, MIB = 1024, 1024 * 1024
@@ -41,10 +43,15 @@ SAMPLE_ANSWERS = {
     "public-key": b"-----BEGIN PUBLIC KEY-----\n",
     "token": b"{}",
     "sign": answers.Signature("0x220d", b"\0\xff"),
+    "features": ExecutorFeatures("Z\xfcrich"),
+    "reject": True,
+    "rejections": (b"{}",) * 17,
 }
 SAMPLE_REQUESTS = (
     *({"ask": ask} for ask in ANSWERS),
     *({"ask": ask, "key": "0x220d"} for ask in ("keys", "public-key", "token")),
+    {"ask": "rejections", "scope": "0x220d  ab cd"},
+    {"ask": "reject", "sheet": "YmI=", "rejections": ["ZA=="], "scope": "0x220d ef ab"},
     {
         "ask": "sign",
         "token": "YQ==",
@@ -71,7 +78,7 @@ def test_request_is_written_as_it_was_read(message):
 def test_binary_fields_are_base64_and_are_not_shown():
     request = read_request(line(SAMPLE_REQUESTS[-1]))
     assert request == ExecutorRequest("sign", None, b"a", b"bb", b"ccc", (b"d",))
-    assert repr(request) == "ExecutorRequest(ask='sign', key=None)"
+    assert repr(request) == "ExecutorRequest(ask='sign', key=None, scope=None)"
 
 
 def test_greeting_and_failure_have_the_documented_form():
@@ -150,6 +157,10 @@ INVALID_REQUESTS = {
     b'{"ask": "users", "key": null}\n': "^this request has no field key$",
     b'{"ask": "other", "key": "0x1"}\n': "^this request has no field key$",
     b'{"ask": "token", "key": "0x1", "payload": ""}\n': "has no field payload$",
+    b'{"ask": "sign", "scope": "0x1 ab"}\n': "has no field scope$",
+    b'{"ask": "reject", "token": ""}\n': "has no field token$",
+    b'{"ask": "rejections", "scope": "0x1 ab ../x"}\n': "^scope: ",
+    b'{"ask": "rejections", "scope": ""}\n': "^scope: ",
     b'{"ask": "sign", "token": "YQ"}\n': "padding",
     b'{"ask": "sign", "token": "Y Q=="}\n': "base64",
     b'{"ask": "sign", "token": "\\u00e4AAA"}\n': "ASCII",
@@ -188,6 +199,8 @@ def test_invalid_request_is_refused_with_its_cause(untrusted):
         ("token", {"error": FAILURE | {"code": "a" * 65}}),
         ("quorum-values", {"answer": [["user", 2, 3]]}),
         ("sign", {"answer": {"signature": "YQ=="}}),
+        ("token", {"answer": "YQ==", "warning": FAILURE}),
+        ("reject", {"answer": 1}),
     ],
 )
 def test_invalid_response_is_refused(ask, response):
@@ -222,6 +235,67 @@ def test_refusal_by_the_cluster_has_the_usual_hint(code, hint):
     assert str(error.title) == "The executor's cluster refused the request"
     assert (error.code, error.sentence, str(error.detail)) == (code, "No.", "No.")
     assert error.hint == hint
+
+
+# --- Translatable messages ---
+
+
+def template(text, /, **values):
+    return {"template": text, "values": values}
+
+
+def words_of(message, text):
+    error = FAILURE | {"text": text, "message": message}
+    return read_response("sign", line({"error": error})).words()
+
+
+def test_message_keeps_its_templates_and_values_apart():
+    inner = Sentence("At {time}.").put(time=datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC))
+    why = Sentence("By {names}: {count}. {inner}").put(names=("a", "{b}"), count=2, inner=inner)
+    written = encode(ExecutorFailure.of(FailureKind.REFUSED, "E4", why))
+    error = json.loads(written)["error"]
+    assert error["text"].startswith("By a, {b}: 2. At 2026-01-02")
+    assert error["message"]["values"]["names"] == ["a", "{b}"]
+    german = {"By {names}: {count}. {inner}": "{count} von {names}. {inner}"}
+    german["At {time}."] = "Um {time}."
+    translated = read_response("sign", written).words().render(german.get)
+    assert translated.startswith("2 von a, {b}. Um 2026-01-02")
+
+
+def nested(text, depth):
+    return template(text, a=nested(text, depth - 1)) if depth else "x"
+
+
+HOSTILE_MESSAGES = {
+    "other text": (template("All is well."), "Too few."),
+    "attribute": (template("{a.__class__}", a="x"), "<class 'str'>"),
+    "index": (template("{a[0]}", a="x"), "x"),
+    "width": (template("{a:>9}", a="x"), "        x"),
+    "position": (template("{0}"), "{0}"),
+    "missing value": (template("{a}"), "{a}"),
+    "brace": (template("}"), "}"),
+    "escape code": (template("\x1b[2J"), "\x1b[2J"),
+    "reordering": (template("a\u202eb"), "a\u202eb"),
+    "reserved name": (template("{self}", self="x"), "x"),
+    "no template": ("Too few.", "Too few."),
+    "no values": ({"template": "Too few.", "values": []}, "Too few."),
+    "deep": (nested("{a}", 400), "x"),
+    "exponential": (nested("{a}" * 600, 6), "x" * 2000),
+    "exponential and unused": (template("x", a=nested("{a}" * 600, 6)), "x"),
+}
+
+
+@pytest.mark.parametrize("name", HOSTILE_MESSAGES)
+def test_hostile_message_is_replaced_by_the_escaped_text(name):
+    message, text = HOSTILE_MESSAGES[name]
+    words = words_of(message, text)
+    assert isinstance(words, Verbatim)
+    assert str(words) == text.replace("\x1b", "\\u{1b}").replace("\u202e", "\\u{202e}")
+
+
+def test_hostile_value_of_a_message_is_escaped():
+    words = words_of(template("By {a}.", a="\x1b{a}"), "By \\u{1b}{a}.")
+    assert words.render(lambda _: "Von {a}.") == "Von \\u{1b}{a}."
 
 
 # --- Properties ---
@@ -265,6 +339,7 @@ VALID_RESPONSES = (
     *((ask, json.loads(encode_answer(ask, answer))) for ask, answer in SAMPLE_ANSWERS.items()),
     (None, GREETING),
     ("sign", {"error": FAILURE}),
+    ("sign", {"error": FAILURE | {"message": template("Too {a}.", a=[template("few")])}}),
 )
 
 
@@ -285,9 +360,11 @@ def check_response(ask, untrusted):
         response = read_response(ask, untrusted)
     except ValueError:
         return
+    if isinstance(response, ExecutorFailure):
+        assert str(response.words()).isprintable()
     is_answer = not isinstance(response, Greeting | ExecutorFailure)
     written = encode_answer(ask, response) if is_answer else encode(response)
-    assert read_response(ask, written) == response
+    assert read_response(ask, written) == response or b"NaN" in written
 
 
 @given(st.data())

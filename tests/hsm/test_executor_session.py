@@ -39,11 +39,17 @@ def prints(value) -> str:
 
 
 GREET = prints({"format": FORMAT, "username": "owner", "is_embedded": False})
-READ = "head -n 1 > /dev/null"
+READ = "read -r line"
+FEATURES = f"{READ}; " + prints({"answer": {"cluster_name": "Production"}})
 
 
 def failure(kind, code="", text="Because.") -> str:
     return prints({"error": {"kind": kind, "code": code, "text": text}})
+
+
+def translatable(kind) -> str:
+    message = {"template": "No {count}.", "values": {"count": 2}}
+    return prints({"error": {"kind": kind, "code": "E2", "text": "No 2.", "message": message}})
 
 
 def session(*script, limits=None, **more):
@@ -55,10 +61,55 @@ def log_in(hsm, name="owner", role=Role.CRYPTO_USER):
 
 
 @pytest.mark.parametrize("name", ["owner", "OWNER", ""])
-def test_login_is_answered_without_sending_anything(tmp_path, name):
-    with session(GREET, f"cat > {tmp_path}/sent") as hsm:
-        assert log_in(hsm, name) == ExecutorUser("owner", "crypto-user")
-    assert (tmp_path / "sent").read_bytes() == b""
+def test_login_sends_only_the_request_for_features(tmp_path, name):
+    with session(GREET, FEATURES, f'(echo "$line"; cat) > {tmp_path}/sent') as hsm:
+        assert log_in(hsm, name) == ExecutorUser("owner", "crypto-user", True, "Production")
+    assert (tmp_path / "sent").read_bytes() == b'{"ask": "features"}\n'
+
+
+def test_executor_that_refuses_the_features_is_an_earlier_version_and_still_signs():
+    with session(GREET, READ, failure("refused", "E1"), READ, prints(SIGNED)) as hsm:
+        assert log_in(hsm) == ExecutorUser("owner", "crypto-user", is_current=False)
+        assert hsm.ask(SIGN) == Signature("0x220e", b"sig")
+
+
+@pytest.mark.parametrize(
+    ("asked", "sent", "answer", "expected"),
+    [
+        (
+            requests.SendRejection(b"no", b"sheet", "0x1 ab cd"),
+            {"ask": "reject", "sheet": "c2hlZXQ=", "rejections": ["bm8="]},
+            False,
+            False,
+        ),
+        (requests.ListRejections("0x1 ab cd"), {"ask": "rejections"}, ["bm8="], (b"no",)),
+    ],
+)
+def test_requests_about_rejections_are_forwarded(tmp_path, asked, sent, answer, expected):
+    with session(GREET, f"head -n 1 > {tmp_path}/sent", prints({"answer": answer})) as hsm:
+        assert hsm.ask(asked) == expected
+    assert json.loads((tmp_path / "sent").read_bytes()) == sent | {"scope": "0x1 ab cd"}
+
+
+def test_signature_that_was_not_recorded_has_the_executors_warning():
+    warning = {"kind": "unknown", "code": "", "text": "The disk is full."}
+    with session(GREET, READ, prints(SIGNED | {"warning": warning})) as hsm:
+        answer = hsm.ask(SIGN)
+    assert (answer.signature, str(answer.warning)) == (b"sig", "The disk is full.")
+
+
+@pytest.mark.parametrize(
+    ("script", "error"),
+    [
+        ([failure("lost", text="No 2."), translatable("lost")], HsmUnreachableError),
+        ([GREET, READ, translatable("lost")], HsmSessionLostError),
+        ([GREET, READ, translatable("refused")], HsmRefusedError),
+    ],
+)
+def test_failure_can_be_translated(script, error):
+    with session(*script) as hsm, pytest.raises(error) as caught:
+        hsm.ask(SIGN)
+    assert "Nein 2." in caught.value.detail.render(lambda text: text.replace("No {", "Nein {"))
 
 
 @pytest.mark.parametrize(("name", "role"), [("other", Role.CRYPTO_USER), ("owner", Role.ADMIN)])
@@ -84,10 +135,10 @@ def test_login_as_another_user_names_the_executors_user(name, role):
     ],
 )
 def test_request_without_a_message_is_refused_locally(tmp_path, asked, code):
-    with session(GREET, f"cat > {tmp_path}/sent") as hsm:
+    with session(GREET, FEATURES, f"cat > {tmp_path}/sent") as hsm:
         with pytest.raises(HsmRefusedError) as caught:
             hsm.ask(asked)
-        assert log_in(hsm).username == "owner"
+        assert log_in(hsm).is_current
     assert caught.value.code == code
     assert (tmp_path / "sent").read_bytes() == b""
 
@@ -105,7 +156,7 @@ def test_sign_sends_the_evidence_but_no_key_mechanism_or_data(tmp_path):
 
 
 def test_output_of_login_scripts_before_the_greeting_is_skipped():
-    with session("echo Welcome", "printf 'no line ending'", GREET, SILENT) as hsm:
+    with session("echo Welcome", "printf 'no line ending'", GREET, FEATURES) as hsm:
         assert log_in(hsm).username == "owner"
 
 
@@ -210,7 +261,7 @@ def test_abort_during_a_slow_response_ends_the_wait():
         remarks.append(str(message))
         hsm.abort()
 
-    with session(GREET, SILENT) as hsm:
+    with session(GREET, FEATURES, SILENT) as hsm:
         log_in(hsm)
         hsm.abort()
         with pytest.raises(HsmSessionLostError, match="aborted"):
@@ -225,7 +276,7 @@ def test_abort_during_a_slow_response_ends_the_wait():
 
 def test_transcript_has_the_signature_but_not_the_payload_or_a_password():
     transcript = Transcript()
-    with session(GREET, READ, prints(SIGNED), transcript=transcript) as hsm:
+    with session(GREET, FEATURES, READ, prints(SIGNED), transcript=transcript) as hsm:
         log_in(hsm)
         hsm.ask(SIGN)
     assert "c2ln" in transcript.text()

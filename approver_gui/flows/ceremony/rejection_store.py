@@ -86,7 +86,8 @@ class RejectionStore:
     def keep(self, file: RejectedFile) -> None:
         """Store a request, or a token and its sheet, in case it is rejected."""
         name, data = file.digest.hex(), operation_file.in_envelope(file.statement.body, ())
-        self._write(f"{name}.{'sheet' if file.token else 'request'}.json", data)
+        kind = "request" if isinstance(file.statement, ReviewRequest) else "sheet"
+        self._write(f"{name}.{kind}.json", data)
         if file.token:
             self._write(f"{name}.token.json", codec.dump(file.token))
 

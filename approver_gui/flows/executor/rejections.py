@@ -89,7 +89,10 @@ class PinnedRejections:
         approved = (RejectionScope(it.approved.text("content")) for it in known if it.approved)
         has_ended = any(index.scope_of(other).overlaps(scope) for other in approved)
         if not has_ended and all(it.added.text("content") != scope.content for it in known):
-            self._store.record(file, scope, rejected)
+            first = self._store.rejected_file(rejected.digest.hex())
+            is_other = first and first.statement.body != rejected.statement.body
+            # An archive recovers rejections from these files, so no later claim replaces one.
+            self._store.record(file, scope, first if is_other else rejected)
         return self._stands(file, scope)
 
     def _stands(self, file: RejectionFile, scope: RejectionScope) -> bool:

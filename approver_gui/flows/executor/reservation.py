@@ -3,12 +3,13 @@
 
 import os
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 
 from approver_gui.errors import FileAccessError
-from approver_gui.files import sync_folder
+from approver_gui.files import locked, sync_folder, write_atomically
+from approver_gui.flows import receipt_file
 from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError
-from approver_gui.flows.files import writing
+from approver_gui.flows.files import changing, writing
 from approver_gui.text import say
 
 _SPARE_BYTES = 64 * 1024  # for the signature, the public key and the journal entry
@@ -33,14 +34,26 @@ def reserved(folder: ExecutorFolder, name: str, size: int) -> Iterator[Callable[
             path.replace(receipt)
             sync_folder(receipt.parent)
 
-    try:
-        # A file system that compresses would not store zeros.
-        folder.write(path.name, os.urandom(size + _SPARE_BYTES))
-    except FileAccessError as error:
-        why = say("The executor could not store a receipt, so it did not sign. {why}")
-        raise ExecutorRefusalError("E2", why.put(why=error.detail)) from error
-    try:
-        yield write
-    finally:
-        with suppress(OSError):
-            path.unlink()
+    with ExitStack() as stack:
+        try:
+            with changing(folder.keeper.path), writing(path):
+                _remove_abandoned(folder)
+                # A file system that compresses would not store zeros.
+                write_atomically(path, os.urandom(size + _SPARE_BYTES), replace=True)
+                stack.enter_context(locked(path))
+        except FileAccessError as error:
+            why = say("The executor could not store a receipt, so it did not sign. {why}")
+            raise ExecutorRefusalError("E2", why.put(why=error.detail)) from error
+        try:
+            yield write
+        finally:
+            with suppress(OSError):
+                path.unlink()
+
+
+def _remove_abandoned(folder: ExecutorFolder) -> None:
+    """Free the space of killed sessions, unless it holds a receipt. Live ones hold a lock."""
+    for path in folder.path.glob("*.reserve"):
+        with suppress(OSError), locked(path, 0):
+            if receipt_file.FORMAT.encode() not in path.read_bytes():
+                path.unlink()

@@ -11,6 +11,7 @@
 """
 
 import hashlib
+import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -87,6 +88,8 @@ from approver_gui.tokens.sheet import (
 key_fault = readiness.key_fault
 _USAGE = Service.KEY_USAGE
 _JOINED = Sentence("{first} {second}")
+_CLUSTER_ID = re.compile("cluster-[a-z0-9-]+")
+_LOCAL_ID = re.compile("cluster-here-[0-9a-f]{12}")
 _transaction_parts = lru_cache(maxsize=1)(transaction_operations)  # Each part repeats the file.
 
 
@@ -269,7 +272,10 @@ class ExecutorSigner:
         has_other_id = any(known) and _real_id(named.ident) not in {"", *known}
         if has_other_id or ((own.hsms or named.hsms) and own.hsms.isdisjoint(named.hsms)):
             raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
-        if is_other_name(named, pinned.name):
+        # An unnamed cluster goes by its ID or an HSM, but the sheet can make those up too.
+        hsms = tuple({*own.hsms, *pinned.hsms})
+        ident = named.ident if _CLUSTER_ID.fullmatch(named.ident) else ""
+        if is_other_name(SheetCluster(named.name, ident, hsms), pinned.name):
             raise ExecutorRefusalError("E6", other_name_words(named, pinned.name))
 
     def _refuse_earlier_rejections(
@@ -364,12 +370,14 @@ class ExecutorSigner:
 
 def _pinned_cluster(roster: Roster) -> SheetCluster:
     """Return the cluster that a roster's policy names. Only a numbered policy names one."""
-    return roster.steps[-1].change.cluster if roster.steps else SheetCluster("")
+    cluster = roster.steps[-1].change.cluster if roster.steps else SheetCluster("")
+    is_named = is_other_name(cluster, "?")  # and not just called by its ID or an HSM
+    return cluster if is_named else replace(cluster, name="")
 
 
 def _real_id(ident: str) -> str:
     """Return a cluster ID, or "" for one that a computer made up because it knew none."""
-    return "" if ident.startswith("cluster-here-") else ident.lower()
+    return "" if _LOCAL_ID.fullmatch(ident) else ident.lower()
 
 
 def _without_local_names(file: SignedOperationRequest) -> SignedOperationRequest:

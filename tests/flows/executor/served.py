@@ -116,6 +116,7 @@ class ServedExecutor(Journalled):
         self.asked: list[requests.AnyRequest] = []
         self.connections: list[TroubledHsm] = []
         self.sessions: list[ServedSession] = []
+        self.identity = CLUSTER  # in the policies that are pinned
         self.pin()
 
     def pin(self, members: Sequence[RosterUser] = MEMBERS, **rules: Any) -> None:
@@ -145,7 +146,7 @@ class ServedExecutor(Journalled):
         path.unlink(missing_ok=True)
         journal = Journal(path, self.clock)
         keeper = FileRosterKeeper(self.folder.keeper.path, journal)
-        keeper.cluster = CLUSTER
+        keeper.cluster = self.identity
         return PolicyChanging(keeper, journal, self.clock)
 
     def generate(self, label: str, kind: KeyKind = KeyKind.P256, quorum: int = 2) -> None:

@@ -67,14 +67,18 @@ def test_rejection_discards_approved_token_and_is_recorded(host, session):
     assert stored.token.digest == proposal.sheet.sheet.token
 
 
-def test_rejection_is_stored_under_a_digest_that_later_versions_must_reproduce(host, session):
-    key = reject(session, "user3").sheet.sheet.key
+def test_rejection_that_version_0_3_0_recorded_still_applies_and_can_end(host, session):
+    proposal = session.propose()
+    key = proposal.sheet.sheet.key
     content = [
         *(["", ""], [key.reference, "", key.fingerprint.hex()], ["sign", "key-usage"]),
         ["mechanism=ecdsa", "hash=sha256", "sent_as=data", "salt_bytes="],
         *(["", ""], [PAYLOAD.sha256.hex(), str(PAYLOAD.size)]),
     ]
-    assert host.last(Act.REJECTION_ADDED).text("content") == json_digest(content)
+    facts = {"rejection": "ab" * 32, "username": "user3", "token": "cd" * 32}
+    host.journal.record(Act.REJECTION_ADDED, content=json_digest(content), **facts)
+    session.refusal("E4", proposal.approved())
+    session.sign(session.propose().approved("user1", "user3"))
 
 
 def test_rejection_applies_to_new_token_which_is_discarded(session):
@@ -97,7 +101,7 @@ def test_rejection_applies_to_open_session_of_coordinator_with_other_names(host,
     other.sign(other.propose().approved())
     reject(session, "user3")
     renamed = proposal.with_sheet(
-        cluster=SheetCluster("Prod", "another-id", CLUSTER.hsms[:1]),
+        cluster=SheetCluster("executor@host", "cluster-here-0123456789ab", CLUSTER.hsms[:1]),
         payload=replace(proposal.sheet.sheet.payload, name="other.json"),
         requester="OWNER",
         requester_role="operator",
@@ -151,15 +155,11 @@ def test_rejection_does_not_end_with_approval_of_earlier_token(session):
     session.refusal("E4", session.propose().approved())
 
 
-@pytest.mark.parametrize("covered", ["token", "sheet"])
-def test_rejection_does_not_end_with_approval_of_only_token_or_sheet(session, covered):
+def test_rejection_ends_with_a_signature_over_the_sheet_but_not_only_the_token(session):
     reject(session, "user3")
-    proposal = session.propose()
-    files = {
-        "token": approved(proposal.token, *QUORUM, "user3"),
-        "sheet": approved_sheet(proposal.sheet, *QUORUM, "user3"),
-    }
-    session.refusal("E4", proposal.approved(**{covered: files[covered]}))
+    first, second = session.propose(), session.propose()
+    session.refusal("E4", first.approved(token=approved(first.token, *QUORUM, "user3")))
+    session.sign(second.approved(sheet=approved_sheet(second.sheet, *QUORUM, "user3")))
 
 
 def test_rejection_does_not_end_with_approval_of_another_payload(session):

@@ -128,6 +128,41 @@ def test_signals_are_deferred_from_signing_until_the_receipt_is_stored(host):
     assert seen[-1] == (0, 1)
 
 
+# --- Features and translatable failures ---
+
+
+def test_features_name_the_pinned_cluster_without_a_journal_entry(host, session):
+    assert session.ask("features") == protocol.ExecutorFeatures("Production")
+    assert Act.EXECUTION_REFUSED not in host.acts()
+
+
+def test_features_are_answered_even_if_the_roster_is_damaged(host, session):
+    host.folder.write("roster.json", b"{")
+    assert session.ask("features") == protocol.ExecutorFeatures("")
+
+
+def test_refusal_is_translatable_only_for_a_coordinator_who_asked_for_features(session):
+    request = session.propose().approved("user1")
+    assert session.ask(request).message is None  # Version 0.3.0 would refuse the field.
+    session.ask("features")
+    words = session.ask(request).words()
+    assert words.template == (
+        "Approvals that cover both the token and the sheet: {counted}. Needed: {needed}."
+    )
+    assert words.render(lambda _: "{counted} von {needed}") == "1 von 2"
+
+
+def test_failure_at_the_start_is_sent_for_version_0_3_0_and_then_translatable(host):
+    session = host.connect(environ={"SSH_ORIGINAL_COMMAND": "ls"})
+    assert (session.greeting.message, session.translatable.text) == (
+        None,
+        session.greeting.text,
+    )
+    german = {"The executor runs no commands.": "Nein.", "Nothing was executed.": "Nichts."}
+    words = session.translatable.words()
+    assert words.render(lambda text: german.get(text, text)) == "Nein. (E1) Nichts."
+
+
 # --- E1 ---
 
 

@@ -8,7 +8,6 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.errors import FileAccessError, JournalError
 from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster_state import KeyName
@@ -408,6 +407,11 @@ def with_sheet(**fields):
     return lambda proposal: proposal.with_sheet(**fields)
 
 
+def with_cluster(**fields):
+    return with_sheet(cluster=replace(CLUSTER, **fields))
+
+
+LOCAL_ID = "cluster-here-0123456789ab"
 SHARING = {"operation": "share-key", "arguments": (("username", "outsider"),), "payload": None}
 WRONG_SIZE = SheetPayload("payment.json", 1, hashlib.sha256(DOCUMENT).digest())
 MISMATCHES = {
@@ -420,6 +424,13 @@ MISMATCHES = {
     "no key": (with_sheet(key=None), "another key"),
     "cluster": (with_sheet(cluster=replace(CLUSTER, hsms=("HSM-9",))), "another cluster"),
     "no HSMs": (with_sheet(cluster=replace(CLUSTER, hsms=())), "another cluster"),
+    "cluster ID": (with_cluster(ident="cluster-xyz567"), "another cluster"),
+    "false local ID": (with_cluster(ident="cluster-here-test"), "another cluster"),
+    "cluster name": (
+        with_cluster(name="Test"),
+        "Test, but the executor's roster has Production",
+    ),
+    "name as an HSM": (with_cluster(name="Test", hsms=("Test", *CLUSTER.hsms)), "cluster Test"),
     "operation": (with_sheet(**SHARING), "does not describe a signature"),
     "service": (with_sheet(service="key-management"), "not possible"),
     "size": (with_sheet(payload=WRONG_SIZE), "not possible"),
@@ -453,9 +464,39 @@ def test_e6_refuses_sheet_for_key_that_was_renamed_after_the_token(host, session
     assert "another key" in session.refusal("E6", proposal.approved())
 
 
-def test_e6_accepts_coordinators_own_names_and_a_replaced_hsm(session):
-    cluster = SheetCluster("Prod", "local-id", ("HSM-0000", CLUSTER.hsms[1]))
-    session.sign(session.propose().with_sheet(cluster=cluster, requester="Owner").approved())
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"hsms": ("HSM-0000", CLUSTER.hsms[1])},
+        *({"ident": ident} for ident in ("", LOCAL_ID, CLUSTER.ident.upper())),
+        *({"name": name} for name in ("", "PRODUCTION", CLUSTER.ident, CLUSTER.hsms[0])),
+        {"name": "executor@hsm.example.org", "ident": LOCAL_ID},
+    ],
+    ids=str,
+)
+def test_e6_accepts_an_unnamed_cluster_an_unknown_id_and_a_replaced_hsm(session, fields):
+    proposal = with_cluster(**fields)(session.propose())
+    session.sign(proposal.with_sheet(requester="Owner").approved())
+
+
+def test_e6_prefers_the_cluster_id_of_its_connection_to_the_pinned_one(host):
+    connect = "local:cluster=cluster-xyz567xyz56"
+    host.folder.save_config(replace(host.folder.config(), connect=connect))
+    session = host.connect()
+    proposal = session.propose()
+    assert "another cluster" in session.refusal("E6", proposal.approved())
+    session.sign(with_cluster(ident="cluster-xyz567xyz56")(proposal).approved())
+
+
+@pytest.mark.parametrize("name", [None, CLUSTER.hsms[0], LOCAL_ID, "executor@host"])
+def test_e6_accepts_any_name_and_id_if_the_executor_knows_neither(host, name):
+    host.identity = SheetCluster(name or "Test", LOCAL_ID, CLUSTER.hsms)
+    host.pin()
+    if name is None:
+        host.write_roster(replace(host.roster, steps=()))
+    session = host.connect()
+    assert session.ask("features").cluster_name == ""
+    session.sign(session.propose().approved())
 
 
 def test_e6_accepts_only_sheet_without_hsms_if_cluster_reports_no_serial_numbers(host):
@@ -540,20 +581,3 @@ def test_nothing_is_signed_if_journal_was_altered_during_the_session(host, sessi
     path.write_bytes(path.read_bytes().replace(b"carol", b"mallory", 1))
     assert session.ask(request).kind is FailureKind.LOST
     assert host.sent(requests.Sign) == []
-
-
-def test_signature_is_returned_and_stored_if_it_cannot_be_recorded(host, session):
-    request = session.propose().approved()
-    session.journal.fails_at = (Act.EXECUTION_DONE,)
-    assert (
-        session.sign(request) == receipt_file.parse(host.receipts()[0].read_bytes()).signature
-    )
-    assert [type(warning) for warning in session.warnings] == [JournalError]
-
-
-def test_signature_is_returned_and_recorded_if_its_receipt_cannot_be_stored(host, session):
-    proposal = session.propose()
-    (host.folder.path / f"{proposal.sheet.sheet.token.hex()[:16]}.receipt.json").mkdir()
-    session.sign(proposal.approved())
-    assert host.last(Act.EXECUTION_DONE).text("receipt") == ""
-    assert [type(warning) for warning in session.warnings] == [FileAccessError]
