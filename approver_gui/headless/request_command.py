@@ -9,7 +9,7 @@ from functools import partial
 from itertools import chain
 from pathlib import Path
 
-from approver_gui.errors import ApproverError, JournalError
+from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_folder_like_parent
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.ceremony import (
@@ -161,7 +161,12 @@ def status(
     reviews = ReviewRequests(store, recognition.journal, clock)
     reviews.start_up()
     if is_stored:
-        requests = tuple(map(reviews.require_open, _requests(arguments, store, recognition)))
+        requests = _requests(arguments, store, recognition)
+        try:
+            requests = tuple(map(reviews.require_open, requests))
+        except RefusedError:  # A rejection outlasts its request.
+            _send_rejections(terminal, recognition, recognition.keeper, clock, open_hsm)
+            raise
     else:
         for request in files:
             require_unexpired(request, clock())
@@ -273,7 +278,7 @@ def _send_rejections(
     connection = cluster_connection.parse(face.ways[0]) if face and face.ways else None
     if not isinstance(connection, ViaExecutor) or not (due := undelivered(store, face)):
         return
-    why = say("It is sent when this computer next connects to the executor.")
+    why = say("To send it again, run request status, or connect to the executor.")
     if open_hsm:
         recognition.approach(connection)
         connect = partial(open_hsm, connection)
@@ -289,7 +294,7 @@ def _send_rejections(
     left = {rejection.id for rejection in undelivered(store, face)}
     for rejection in due:
         if rejection.id in left:
-            terminal.warn(not_delivered(rejection, why))
+            terminal.warn(not_delivered(store, rejection, why))
         else:
             name = safe_text(rejection.username)
             terminal.remark(f"The executor has recorded {name}'s rejection.")

@@ -15,7 +15,10 @@ from tests.headless.test_request_command import save_replies
 from tests.journeys.test_executor_commands import Coordinator, coordinator, signatures
 
 __all__ = ["coordinator"]
-REASON, UNDELIVERED = "wrong account", "The executor has not recorded user3's rejection"
+REASON, UNDELIVERED = (
+    "wrong account",
+    "The executor has not recorded user3's rejection of payment",
+)
 
 
 @pytest.fixture
@@ -101,15 +104,21 @@ def test_unrelated_payment_is_not_affected(coordinator, other):
     assert (ended.code, "WARNING" in ended.err) == (DONE, False), ended.err
 
 
-def test_rejection_is_reported_while_the_executor_is_unreachable_and_sent_later(coordinator):
+@pytest.mark.parametrize("by_status", [False, True])
+def test_rejection_is_reported_while_the_executor_is_unreachable_and_sent_later(
+    coordinator, by_status
+):
     _, request = create(coordinator)
     save_replies(request, "user3", make=rejection_of)
     with unreachable(coordinator.host):
         assert UNDELIVERED in status(coordinator, request).err
         assert UNDELIVERED in coordinator.run("request", "withdraw", request).err
     assert recorded(coordinator.host) == []
-    coordinator.payload.write_bytes(b"another operation")
-    assert coordinator.sign().code == DONE
+    if by_status:
+        assert "has recorded user3's rejection" in status(coordinator, request).err
+    else:
+        coordinator.payload.write_bytes(b"another operation")
+        assert coordinator.sign().code == DONE
     assert recorded(coordinator.host) == ["user3"]
 
 

@@ -32,13 +32,18 @@ OLD_EXECUTOR = say(
 )
 
 
-def not_delivered(rejection: RecordedRejection, why: Sentence) -> Sentence:
+def not_delivered(
+    store: RejectionStore, rejection: RecordedRejection, why: Sentence
+) -> Sentence:
     """Return the warning for a rejection that the executor does not have."""
     message = say(
         "The executor has not recorded {name}'s rejection of {file}, so it does not stop other"
         " coordinators. {why}"
     )
-    return message.put(name=rejection.username, file=rejection.rejected[:8], why=why)
+    rejected, file = store.rejected_file(rejection.rejected), rejection.rejected[:8]
+    if rejected and rejected.statement.sheet.payload:
+        file = rejected.statement.sheet.payload.name
+    return message.put(name=rejection.username, file=file, why=why)
 
 
 def undelivered(store: RejectionStore, face: KnownCluster | None) -> list[RecordedRejection]:
@@ -95,7 +100,8 @@ class ExecutorRejections:
                 if error.code == "E1" and names and rejection.username.lower() not in names:
                     self._mark(rejection, stands=False)  # Its user has left both rosters.
                 else:
-                    self._refused[rejection.id] = not_delivered(rejection, error.detail)
+                    warning = not_delivered(self._store, rejection, error.detail)
+                    self._refused[rejection.id] = warning
                 continue
             self._sent.add((rejection.id, scope))
             self._refused.pop(rejection.id, None)

@@ -23,7 +23,7 @@ from approver_gui.hsm.executor_protocol import (
 )
 from approver_gui.hsm.refusals import NEW_SESSION, SESSION_OVER
 from approver_gui.hsm.types import Hash, Mechanism
-from approver_gui.journal import Journal
+from approver_gui.journal import Act, Journal
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.operation_file import dump
 from approver_gui.tokens.rejection import RejectionFile
@@ -78,6 +78,10 @@ def require_executors_name(who: UserRef, cluster: SheetCluster) -> None:
         raise executor_refusal("E6", other_name_words(cluster, who.cluster_name), hint)
 
 
+def _is_current(who: UserRef) -> bool:
+    return isinstance(who, ExecutorUser) and who.is_current
+
+
 def binding_rejections(
     rejections: tuple[RejectionFile, ...], state: LoggedIn, journal: Journal | None = None
 ) -> tuple[RejectionFile, ...]:
@@ -89,7 +93,8 @@ def binding_rejections(
     if not state.who.is_executor:
         return rejections
     names = {user.username for user in state.roster.members if user.key}
-    standing = index_of(journal).standing_rejections if journal and rejections else ()
+    is_asked = rejections and _is_current(state.who)
+    standing = index_of(journal).standing_rejections if journal and is_asked else ()
     delivered = {rejection.id for rejection in standing if rejection.is_delivered}
     return tuple(
         file
@@ -113,7 +118,9 @@ def request_for(
     return replace(request, evidence=evidence)
 
 
-def deliver_rejections(ask: CanAsk, ceremony: Ceremony) -> Sentence:
+def deliver_rejections(
+    ask: CanAsk, ceremony: Ceremony, journal: Journal | None = None
+) -> Sentence:
     """Let an executor record a ceremony's rejections, and return why the token ends.
 
     The token is sent without approvals, so nothing can be signed.
@@ -126,10 +133,12 @@ def deliver_rejections(ask: CanAsk, ceremony: Ceremony) -> Sentence:
     try:
         ask(request_for(ceremony, operation, ceremony.original))
     except HsmRefusedError as error:
-        is_current = isinstance(ceremony.who, ExecutorUser) and ceremony.who.is_current
+        is_current = _is_current(ceremony.who)
         if error.code not in ENDS_TOKEN:
             why = why if error.code == "E5" else error.detail
         elif is_current or len(ceremony.verified_rejections) <= MAX_REJECTIONS:
+            if journal and error.code == "E4" and not is_current:
+                _mark_delivered(journal, ceremony.verified_rejections, error.sentence)
             return token_end(error)[1]
         else:
             why = say("It accepts only the first 16 rejections of an operation.")
@@ -137,6 +146,15 @@ def deliver_rejections(ask: CanAsk, ceremony: Ceremony) -> Sentence:
         why = say("The connection ended before the executor had confirmed the rejection.")
         raise HsmSessionLostError(SESSION_OVER, why, NEW_SESSION) from error
     return message.put(why=why, hint=NO_OVERRIDE)
+
+
+def _mark_delivered(journal: Journal, files: Iterable[RejectionFile], refusal: str) -> None:
+    """Record the rejections that version 0.3.0 has confirmed, by naming their users."""
+    names = re.findall(r"\w+", refusal.lower())
+    for file in files:
+        if (name := file.rejection.username).lower() in names:
+            facts = {"rejection": rejection_id(file), "username": name}
+            journal.record(Act.REJECTION_SYNCED, stands=True, **facts)
 
 
 def token_end(error: HsmRefusedError) -> tuple[VoidReason, Sentence]:

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QPushButton
 
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster_connection import ViaExecutor, parse
 from approver_gui.flows.people.roster import read_roster
 from approver_gui.hsm.answers import ExecutorUser, Signature
@@ -302,15 +303,26 @@ def altered_window(qtbot, tmp_path, make_executor):
     stages[-1].close()
 
 
+def as_earlier_version(answer):
+    return replace(answer, is_current=False) if isinstance(answer, ExecutorUser) else answer
+
+
 def test_earlier_executor_is_named_and_still_signs(altered_window):
-    window = altered_window(
-        lambda it: replace(it, is_current=False) if isinstance(it, ExecutorUser) else it
-    )
+    window = altered_window(as_earlier_version)
     assert "runs an earlier version" in told(window.controller.executor_notice)
     window.request_tokens("a.txt")
     window.approve("user1", "user2")
     window.press(window.controller.ceremony.view.act)
     assert window.signed == ["a.txt"]
+
+
+def test_rejection_that_an_earlier_executor_confirms_counts_as_delivered(altered_window):
+    window = altered_window(as_earlier_version)
+    (ceremony,) = window.request_tokens("a.txt")
+    window.add(rejected(ceremony.token, "user3"))
+    assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
+    (standing,) = index_of(window.context.journal).standing_rejections
+    assert standing.is_delivered
 
 
 def test_unrecorded_signature_is_shown_with_its_warning_and_journalled(altered_window):
