@@ -343,6 +343,16 @@ def test_update_refuses_policies_that_do_not_follow_the_pinned_one(executor):
     assert executor.folder.keeper.load() == old
 
 
+def test_update_refuses_unsigned_change_that_claims_the_pinned_policy_had_no_rules(executor):
+    pinned, path = executor.folder.keeper.load(), executor.base / "forged.json"
+    cluster = pinned.steps[-1].change.cluster
+    path.write_bytes(dump(cut(extended(pinned, FREE, present_terms(pinned), cluster=cluster))))
+    ended = executor.run("update", "--roster", path)
+    assert (ended.code, stops(ended)[0].count("(P")) == (REFUSED, 1)
+    assert "(P8)" in ended.err or "(P11)" in ended.err
+    assert executor.folder.keeper.load() == pinned
+
+
 def test_update_warns_of_a_cut_history_and_the_pinned_cluster_cannot_be_swapped(executor):
     keeper = executor.folder.keeper
     pinned = keeper.load()
