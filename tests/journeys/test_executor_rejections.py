@@ -144,3 +144,16 @@ def test_old_rejection_in_the_watched_folder_can_be_ended_by_another_coordinator
         meanwhile=lambda: other.answer(("user1", "user3"), ()),
     )
     assert (ended.code, signatures(other.host)) == (DONE, 1), ended.err
+
+
+def test_ended_rejection_of_a_token_in_the_watched_folder_stops_nobody(coordinator, other):
+    assert coordinator.sign(by=(), rejected_by=["user3"]).code == CLUSTER
+    other.drive = coordinator.drive
+    assert coordinator.sign(by=("user1", "user3")).code == DONE
+    ended = other.run(
+        *("execute", *other.login, "--sign", other.payload, "--key", LABEL, "--wait", 60),
+        *("--out-token", other.drive / "later.json", "--watch", other.drive),
+        *("--out", other.folder / "signed", "--roster", other.host.roster),
+        meanwhile=lambda: other.answer(("user1", "user2"), ()),
+    )
+    assert (ended.code, "REJECTED" in ended.err) == (DONE, False), ended.err

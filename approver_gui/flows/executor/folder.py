@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Annotated
 
-from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.files import TEMPORARY_PREFIX, TEMPORARY_SUFFIX, write_atomically
 from approver_gui.flows.cluster_state import ClusterState
 from approver_gui.flows.files import changing, read_file, writing
@@ -82,6 +82,16 @@ class ExecutorFolder:
 
     def save_config(self, config: ExecutorConfig) -> None:
         self.write(CONFIG, records.dump(config, format=FORMAT))
+
+    def require_intact_journal(self) -> None:
+        """Raise JournalError, with advice that is also right on a coordinator's computer."""
+        try:
+            self.journal.require_intact()
+        except JournalError as error:
+            hint = say(
+                "On the executor's host, find the cause, then run executor archive-journal."
+            )
+            raise JournalError(error.title, error.detail, hint) from error
 
     def password(self, name: str = PASSWORD) -> Secret:
         """Read the owner's password. Refuses a file that other accounts can access (E2)."""

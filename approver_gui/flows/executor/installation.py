@@ -130,7 +130,7 @@ class Installation:
         self._request, self._hsm, owner = request, hsm, request.config.username
         self._may_write = self._check_folders() and not request.is_dry_run
         if self._may_write:
-            self._journal.require_intact()
+            self._folder.require_intact_journal()
         self._state = ask_cluster_state(hsm.ask, None, now, has_token=True)
         self.failures += self._state.unanswered
         # An update must be able to remove an approver, whatever else is wrong.
@@ -218,7 +218,13 @@ class Installation:
             self.changes = keeper.review(path, resets_policy=bool(self._request.reset_reason))
             roster = self.changes.new
         except RefusedError as error:
-            self.failures.append(error.detail)
+            why = error.detail
+            if pinned and not self._request.reset_reason:
+                why = say(
+                    "{why} If the pinned policy can no longer be met or changed, add"
+                    " --reset-policy REASON."
+                ).put(why=why)
+            self.failures.append(why)
             roster = read_roster(path)
         if not roster.policy.requires_sheet:
             self.failures.append(say("The roster's policy does not require signed sheets."))

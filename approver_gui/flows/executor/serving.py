@@ -103,11 +103,7 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: 
             )
             hint = hint.put(user=config.username)
         raise ExecutorRefusalError("E2", why, hint)
-    try:
-        folder.journal.require_intact()
-    except JournalError as error:  # Its hint would send the coordinator to their own journal.
-        hint = say("On the executor's host, follow the recovery steps in the executor's guide.")
-        raise JournalError(error.title, error.detail, hint) from error
+    folder.require_intact_journal()
     connection = cluster_connection.parse(config.connect)
     cluster_connection.require_there(connection)
     with closing(ports.open_hsm(connection)) as hsm:

@@ -95,7 +95,8 @@ def test_required_approver_who_leaves_is_reported_and_the_policy_can_be_reset(ma
     ended = update(host, without(host.folder.keeper.load(), "user3"))
     assert (ended.code, "approval from Person user3" in warnings(ended)[0]) == (DONE, True)
     fresh = ("update", "--roster", host.write_roster("fresh.json", USERS[:3]))
-    assert host.run(*fresh).code == REFUSED
+    ended = host.run(*fresh)
+    assert (ended.code, "add --reset-policy REASON" in ended.err) == (REFUSED, True)
     assert host.run(*fresh, "--reset-policy", " ").code == USAGE
     assert host.run("update", "--lock", "user1", "--reset-policy", "Left").code == USAGE
     ended = host.run(*fresh, "--reset-policy", "user3 has left")
