@@ -60,10 +60,10 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
     if not isinstance(result, FolderResult):
         code = _code(result)
         if code is ExitCode.TOO_FEW:
-            return (
-                code,
-                "Time ran out before enough approvals were received. Nothing was executed.",
-            )
+            text = "Time ran out before enough approvals were received. Nothing was executed."
+            findings = result.tally.findings if isinstance(result, Ceremony) else ()
+            unmet = (str(finding.words) for finding in findings if finding.check_id == "M19")
+            return code, " ".join((text, *unmet))
         return code, str(status_of(result.stage).words)
     codes = {_code_of_file(file, result.halt) for file in result.found.places}
     codes |= {exit_code(file.trouble) for file in result.left_out if file.trouble}

@@ -157,3 +157,10 @@ def test_ended_rejection_of_a_token_in_the_watched_folder_stops_nobody(coordinat
         meanwhile=lambda: other.answer(("user1", "user2"), ()),
     )
     assert (ended.code, "REJECTED" in ended.err) == (DONE, False), ended.err
+
+
+def test_rejection_still_applies_after_the_hosts_journal_was_renamed(coordinator, other):
+    reject_in_review(coordinator)
+    coordinator.host.journal.path.rename(coordinator.host.base / "old.jsonl")
+    ended = other.sign()
+    assert (ended.code, REASON in ended.err) == (CLUSTER, True)

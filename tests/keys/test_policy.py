@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.keys.operation_approvals import signature_of
-from approver_gui.keys.policy import votes
+from approver_gui.keys.policy import PolicyStep, fault_of, votes
 from approver_gui.tokens.policy import PolicyApprover, QuorumPolicy
 from approver_gui.tokens.sheet import SheetSignature
 from approver_gui.tokens.voters import Policy
@@ -92,3 +92,11 @@ def test_each_required_role_must_have_an_approver():
 
 def test_empty_policy_needs_no_approvals_to_change():
     assert count_votes(terms(Policy(), 2)).missing == 0
+
+
+def test_change_without_a_required_person_names_that_person():
+    before = terms(replace(STRICT, required_persons=frozenset({people()[2].person})), 2)
+    token = a_policy_token(requester="user9", before=before)
+    signed = token.signed(*(signature_of(key_of(name), token) for name in NAMES[:2]))
+    fault = fault_of((PolicyStep(signed, KEYS),), before.policy)
+    assert str(fault).endswith(f"lacks the approval of {people()[2].person}")

@@ -8,7 +8,13 @@
 
 from collections.abc import Iterator
 
-from approver_gui.errors import HsmRefusedError, TokenFileError, UnexpectedAnswerError
+from approver_gui.errors import (
+    ApproverError,
+    HsmRefusedError,
+    HsmSessionLostError,
+    TokenFileError,
+    UnexpectedAnswerError,
+)
 from approver_gui.flows.ceremony.record import RecordedRejection
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
 from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
@@ -49,6 +55,21 @@ def not_delivered(
 def undelivered(store: RejectionStore, face: KnownCluster | None) -> list[RecordedRejection]:
     """Return the rejections that a cluster's executor should have, but has not confirmed."""
     return [it for it, _ in _for_executor(store, cluster_of(face)) if not it.is_delivered]
+
+
+def with_undelivered(
+    error: ApproverError, store: RejectionStore, face: KnownCluster | None
+) -> ApproverError:
+    """Return the error that ended a session, with the rejections that it left undelivered."""
+    detail = error.detail
+    for rejection in undelivered(store, face):
+        why = say("The reason for the rejection: {reason}")
+        warning = not_delivered(
+            store, rejection, why.put(reason=rejection.added.text("reason"))
+        )
+        detail = Sentence("{first} {second}").put(first=detail, second=warning)
+    is_same = detail is error.detail
+    return error if is_same else HsmSessionLostError(error.title, detail, error.hint)
 
 
 def _for_executor(

@@ -48,7 +48,7 @@ def archive_journal(
             scope = index.scope_of(RejectionScope(entry.text("content"))).facts()
             copied = {**entry.facts, **scope, "archived_entry": entry.number}
             new.record(Act(entry.act), **copied)
-        warnings = [*_recover_rejections(new)]
+        warnings = [*recover_rejections(new)]
         try:  # This records the pinned policy again if its entry is damaged.
             FileRosterKeeper(folder.keeper.path, new).load()
         except ApproverError as error:
@@ -84,10 +84,12 @@ def _entries_to_keep(journal: Journal) -> list[Entry]:
     ]
 
 
-def _recover_rejections(journal: Journal) -> Iterator[Sentence]:
+def recover_rejections(journal: Journal) -> Iterator[Sentence]:
     """Record each stored rejection that has no entry, and yield a message about it."""
-    store, known = RejectionStore(journal), {it.id for it in _rejections(journal)}
-    for path in sorted(store.folder.glob("*.rejected.json")):
+    store = RejectionStore(journal)
+    paths = sorted(store.folder.glob("*.rejected.json"))
+    known = {it.id for it in _rejections(journal)} if paths else set()
+    for path in paths:
         if path.name.partition(".")[0] in known:
             continue
         file = None

@@ -33,7 +33,7 @@ from approver_gui.flows.executor.folder import (
 )
 from approver_gui.hsm.answers import Key
 from approver_gui.hsm.types import KeyClass, Role, Service
-from approver_gui.journal import Fact
+from approver_gui.journal import Act, Fact
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.token_file import Approval, ServiceToken
 from approver_gui.text import Sentence, say
@@ -70,11 +70,24 @@ def require_ready(
     if affected := names & users_with_key(key):
         raise ExecutorRefusalError("E2", lock_lost(affected))
     fault = key_fault(key, config.locked)
-    # Version 0.3.0 recorded no coordinators, and those that it admitted may continue.
-    if pinned.policy.excludes_requester and coordinator in config.coordinators:
+    if pinned.policy.excludes_requester and not _is_exempt(folder, config, coordinator):
         fault = fault or coordinator_fault(coordinator, config, pinned)
     if fault:
         raise ExecutorRefusalError("E2", fault)
+
+
+def _is_exempt(folder: ExecutorFolder, config: ExecutorConfig, coordinator: str) -> bool:
+    """Return whether a coordinator may continue with a name that matches nobody.
+
+    Version 0.3.0 recorded no coordinators, and gave no warning when it opened their sessions.
+    A local session runs under the executor's own account, so it has no person's name.
+    """
+    if coordinator in config.coordinators:
+        return False
+    if coordinator == "local" or not config.coordinators:
+        return True
+    sessions = folder.journal.find(Act.SESSION_OPENED, coordinator=coordinator)
+    return bool(sessions) and "warning" not in sessions[0].facts
 
 
 def require_quorum_possible(
@@ -181,7 +194,7 @@ def quorum_fault(
         return None
     why = say(
         "The roster cannot reach the quorum of {key}. Approvals required: {needed}."
-        " Registered approvers with a key in the roster: {able}."
+        " Approvers in the roster who would count: {able}."
     ).put(
         key=KeyName(key.reference, key.label).words(),
         needed=tally.needed,

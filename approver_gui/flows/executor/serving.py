@@ -26,6 +26,7 @@ from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import identity_of
 from approver_gui.flows.cluster_state import CanAsk, KeyName, all_keys, ask_cluster_state
 from approver_gui.flows.executor import readiness
+from approver_gui.flows.executor.archiving import recover_rejections
 from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError
 from approver_gui.flows.executor.signing import ExecutorSigner
 from approver_gui.hsm import executor_protocol as protocol
@@ -109,6 +110,8 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: 
     with closing(ports.open_hsm(connection)) as hsm:
         who = _log_in(hsm.ask, config.username, folder)
         facts = readiness.start_session(folder, coordinator, ports.warn)
+        if recovered := tuple(map(str, recover_rejections(folder.journal))):
+            facts["findings"] = recovered  # The journal was replaced.
         folder.journal.record(Act.SESSION_OPENED, coordinator=coordinator, **facts)
         signer = ExecutorSigner(
             folder,

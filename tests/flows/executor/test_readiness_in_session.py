@@ -47,6 +47,15 @@ def test_unknown_coordinator_is_reported_and_only_an_earlier_versions_may_contin
     assert host.connect("dave").warnings == []
 
 
+def test_mistyped_coordinator_is_refused_unless_an_earlier_version_served_that_name(host):
+    host.pin(excludes_requester=True)
+    configure(host, coordinators=frozenset({"carol"}))
+    for _ in range(2):
+        assert "karol is neither" in host.connect("karol").refusal("E2", "token", host.key())
+    host.journal.record(Act.SESSION_OPENED, coordinator="desk")
+    host.connect("desk").propose()
+
+
 def test_no_token_is_issued_after_a_required_approver_has_left(host):
     host.pin(required_persons=frozenset({"Person user3"}))
     session = host.connect()

@@ -396,11 +396,12 @@ class CoordinatorComputer:
             what = "--key", FILE_KEY, "--sign", path, "--hash", hash_name
         return (*what, "--reason", job.reason)
 
-    def _request_path(self, files: Sequence[bytes]) -> Path:
+    def _request_path(self, files: Sequence[bytes], payloads: Sequence[Path] = ()) -> Path:
         folder = self.desk / f"requests-{next(self._numbers)}"
         folder.mkdir()
         write_files({f"{at}.request.json": data for at, data in enumerate(files)}, folder)
-        return folder if len(files) > 1 else next(folder.iterdir())
+        write_files({path.name: path.read_bytes() for path in payloads}, folder)
+        return folder if len(files) > 1 else folder / "0.request.json"
 
     def run_request_create(self, job: Job, root: Path) -> None:
         argv = "request", "create", *self._options(job), "--out", root
@@ -422,7 +423,9 @@ class CoordinatorComputer:
             out.mkdir()
         elif kind is SubjectKind.FILE:
             token = root / f"{self._user}-token-{number}.json"
-        what = ("--request", self._request_path(request_files)) if request_files else ()
+        what: tuple[object, ...] = ()
+        if request_files:
+            what = "--request", self._request_path(request_files, self._payloads(job.subject))
         argv = ["execute", *(what or self._options(job)), "--with-payload", "--out", out]
         argv += ["--out-token", token, "--watch", root]
         argv += ["--override-reason", CHECKED] * overrides

@@ -275,6 +275,17 @@ def test_undelivered_rejection_is_shown_until_the_executor_has_it(window):
     assert not notice.isVisible()
 
 
+def test_rejection_that_arrives_as_the_session_ends_is_reported_as_undelivered(window):
+    (ceremony,) = window.request_tokens("a.txt")
+    window.sessions[-1].abort()
+    window.add(rejected(ceremony.token, "user3"))
+    shown = told(window.controller.lost)
+    assert ("has not recorded user3's rejection of a.txt" in shown, REASON in shown) == (
+        True,
+        True,
+    )
+
+
 class AlteredSession:
     """A session whose answers pass through a function, as if another host had sent them."""
 
