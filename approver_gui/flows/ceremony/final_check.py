@@ -349,11 +349,17 @@ def late_rejection_error(message: Sentence) -> RefusedError:
     return RefusedError(say("A rejection arrived after the execution"), message, hint)
 
 
+_MAX_DAMAGED = 10  # files that one error names
+
+
 def damaged_rejection_error(paths: Sequence[Path]) -> RefusedError:
     """Return the error for files that are named like a rejection but cannot be read."""
+    detail, *others = map(unreadable_words, paths[:_MAX_DAMAGED])
+    for other in others:
+        detail = Sentence("{first} {second}").put(first=detail, second=other)
     return RefusedError(
         say("A rejection cannot be read"),
-        unreadable_words(paths[0]),
+        detail,
         say(
             "Wait until it has been transferred. Otherwise, ask the approver to send it again,"
             " and remove the file."

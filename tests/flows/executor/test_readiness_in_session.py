@@ -69,7 +69,7 @@ def test_count_has_one_vote_a_person_without_the_owner_and_coordinator(host, coo
     host.pin(needed=4, one_vote_a_person=True, excludes_requester=True)
     host.delete_user("user2")
     why = host.connect(coordinator).refusal("E2", "token", host.key())
-    assert f"in the roster: {able}." in why
+    assert f"would count: {able}." in why
 
 
 @pytest.mark.parametrize("change", [{"quorum": ()}, {"has_mfa": True}])
