@@ -317,7 +317,9 @@ class CoordinatorComputer:
 
     def copy_to(self, job: Job, root: Path) -> None:
         """Copy a job's request or tokens to a drive or folder, and watch it."""
-        assert self._select(job), f"{job} is not listed"
+        if not self._select(job):  # A late rejection ends an executor's token at once.
+            assert "(E4)" in self.page_text(), f"{job} is not listed"
+            return
         self.window.page.watch.choose(root)
         self.window.poll()
         self.window.page.hand_over.copy()
