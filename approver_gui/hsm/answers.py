@@ -126,7 +126,7 @@ class Key:
     coverage: str
     # the cluster's attribute names, with values as JSON text
     attributes: tuple[tuple[str, str], ...] = ()
-    # whether a private or secret key can be exported from the HSMs (this cannot be changed);
+    # whether a private or secret key can be exported from the HSMs;
     # None if unreported, if the HSMs disagree, and for public keys
     is_extractable: bool | None = None
     # the cluster's names of the fields about which the HSMs disagree; their values above are
@@ -139,7 +139,18 @@ class Key:
 
         This is None if the cluster does not report it or the HSMs disagree.
         """
-        value = dict(self.attributes).get("destroyable", "").strip('"')
+        return self._switch("destroyable")
+
+    @property
+    def is_never_extractable(self) -> bool | None:
+        """Whether the key has never been extractable, so that no copy can have been exported.
+
+        This is None if the cluster does not report it or the HSMs disagree.
+        """
+        return self._switch("never-extractable")
+
+    def _switch(self, name: str) -> bool | None:
+        value = dict(self.attributes).get(name, "").strip('"')
         return {"true": True, "false": False}.get(value)
 
     def is_inconsistent(self, *names: str) -> bool:

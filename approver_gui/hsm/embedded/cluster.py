@@ -379,7 +379,7 @@ class Cluster:
                     ).put(count=MOST_FAULTS, length=MAX_COMMAND_CHARACTERS),
                     say("Clear the faults first, or give only the first words of the command."),
                 )
-            turn.state = _with_faults(turn.state, (*others, fault))
+            turn.state = _with_faults(after_fault(turn.state, fault), (*others, fault))
 
     def clear_faults(self) -> None:
         with self._transaction() as turn:
@@ -431,6 +431,16 @@ class Cluster:
     def _now(self, state: ClusterData) -> datetime:
         skew = sum(f.amount for f in state.faults if f.kind is FaultKind.CLOCK_SKEW)
         return self._clock() + timedelta(seconds=skew)
+
+
+def after_fault(state: ClusterData, fault: Fault) -> ClusterData:
+    """Return the state with the changes that a fault makes once, when it is injected."""
+    if fault.kind is FaultKind.HSM_REPLACED:
+        return ownership.with_replaced_units(state, int(fault.amount))
+    if fault.kind is FaultKind.REFERENCES_CHANGE:  # each pair takes the next pair's references
+        keys = {at + 2: replace(key, handle=at + 2) for at, key in state.keys.items()}
+        return replace(state, keys=keys, tokens={}, next_handle=state.next_handle + 2)
+    return state
 
 
 def _with_faults(state: ClusterData, faults: tuple[Fault, ...]) -> ClusterData:

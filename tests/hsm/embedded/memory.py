@@ -5,6 +5,7 @@ import hashlib
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
+from approver_gui.hsm.embedded.cluster import after_fault
 from approver_gui.hsm.embedded.rules import end_session, execute, new_cluster
 from approver_gui.hsm.embedded.state import Environment, RefusedAnswer, Session
 from approver_gui.hsm.refusals import refusal
@@ -76,7 +77,7 @@ class MemoryCluster:
         self._now += timedelta(seconds=seconds)
 
     def set_fault(self, fault) -> None:
-        self.state = replace(self.state, faults=(*self.state.faults, fault))
+        self.state = replace(after_fault(self.state, fault), faults=(*self.state.faults, fault))
 
     def clear_faults(self) -> None:
         self.state = replace(self.state, faults=())
