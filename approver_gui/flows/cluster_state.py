@@ -124,7 +124,7 @@ class ClusterState:
     users: tuple[User, ...] = ()
     # quorum value by service, in the cluster's order
     quorum_values: tuple[tuple[str, int], ...] = ()
-    # token lifetimes; None if the cluster does not report them
+    # token lifetimes; None unless the caller supplied them
     timeouts: Timeouts | None = None
     keys: tuple[Key, ...] = ()  # from all pages; empty unless a crypto user is logged in
     tokens: tuple[LiveToken, ...] = ()  # active tokens of all users; empty if logged out
@@ -275,8 +275,8 @@ def ask_cluster_state(
 ) -> ClusterState:
     """Fetch all cluster state that is visible to this user.
 
-    A refused request is noted in the result's ``unanswered``. Token lifetimes that are passed
-    in ``timeouts`` are not fetched again.
+    A refused request is noted in the result's ``unanswered``. Token lifetimes are never
+    fetched (see :func:`timeouts_of`); the result contains ``timeouts`` as given.
     """
     gaps: list[Sentence] = []
 
@@ -299,7 +299,7 @@ def ask_cluster_state(
         hsms=hsms,
         users=users,
         quorum_values=quorum_values,
-        timeouts=timeouts if timeouts or has_token else timeouts_of(ask),
+        timeouts=timeouts,
         keys=tuple(all_keys(lambda page: fetch(page, _NO_KEYS))) if is_crypto_user else (),
         tokens=fetch(requests.ListTokens(), ()) if who else (),
         trust_anchors=fetch(requests.ListTrustAnchors(), None) if manages_mtls else None,
@@ -311,8 +311,8 @@ def ask_cluster_state(
 def timeouts_of(ask: CanAsk) -> Timeouts | None:
     """Return the token lifetimes, or None if the cluster does not report them.
 
-    Never call this while a token is active: the current cloudhsm-cli does not support the
-    command and may end the session.
+    Approver GUI never calls this: the current cloudhsm-cli does not support the command and
+    may end the session.
     """
     try:
         return ask(requests.ListTimeouts())

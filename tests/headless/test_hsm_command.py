@@ -18,10 +18,9 @@ from approver_gui.errors import (
 )
 from approver_gui.headless import hsm_command
 from approver_gui.headless.hsm_command import CheckStep, check
-from approver_gui.hsm.answers import HsmInfo, Timeouts, User
+from approver_gui.hsm.answers import HsmInfo, User
 from approver_gui.hsm.embedded import WHAT_IT_IS
-from approver_gui.hsm.refusals import refusal
-from approver_gui.hsm.requests import DescribeHsms, ListQuorumValues, ListTimeouts, ListUsers
+from approver_gui.hsm.requests import DescribeHsms, ListQuorumValues, ListUsers
 from approver_gui.hsm.tool_host import TimeLimits
 from approver_gui.text import say
 from tests.headless.codes import CLUSTER, DONE, FILE, USAGE
@@ -36,7 +35,6 @@ ANSWERS: dict[type[object], object] = {
         User("user1", "crypto-user", False, False, (), "full"),
     ),
     ListQuorumValues: (("user", 1), ("quorum", 2)),
-    ListTimeouts: Timeouts(600, 601),
 }
 STEPS = ["start", "hsm-info", "user-list", "quorum-values", "timeouts", "quit"]
 GOOD = dict.fromkeys(STEPS, "good")
@@ -81,10 +79,10 @@ def test_check_passes_all_steps_with_read_only_requests():
         "hsm-info: 2 HSMs (Marvell LS2, 2 [FIPS mode])",
         "user-list: 2 users, 1 with a quorum key",
         "quorum-values: user 1, quorum 2",
-        "timeouts: 600 s before approval, 601 s after it",
+        "timeouts: 600 s, timed by this computer (assumed, not queried)",
     ]
     assert hsm.is_closed
-    assert hsm.asked == [DescribeHsms(), ListUsers(), ListQuorumValues(), ListTimeouts()]
+    assert hsm.asked == [DescribeHsms(), ListUsers(), ListQuorumValues()]
     assert not any(cast("DescribeHsms", request).changes for request in hsm.asked)
 
 
@@ -104,14 +102,13 @@ REST = dict.fromkeys(("quorum-values", "timeouts"), "left out")
             for kind in (UnexpectedAnswerError, HsmSessionLostError, HsmUnreachableError)
         ),
         (
-            {DescribeHsms: LOGIN, ListTimeouts: LOGIN},
-            {"hsm-info": "refused", "timeouts": "refused"},
+            {DescribeHsms: LOGIN},
+            {"hsm-info": "refused"},
         ),
         (
             {ListUsers: LOGIN, ListQuorumValues: LOGIN},
             {"user-list": "wrong", "quorum-values": "wrong"},
         ),
-        ({ListTimeouts: refusal("error: unrecognized subcommand 'list-timeouts'")}, {}),
     ],
 )
 def test_remaining_steps_are_skipped_after_a_broken_session_but_not_after_a_refusal(
@@ -123,18 +120,15 @@ def test_remaining_steps_are_skipped_after_a_broken_session_but_not_after_a_refu
     if is_broken:
         del expected["quit"]
     assert verdicts(check(hsm, lambda _: None)) == expected
-    assert len(hsm.asked) == 4 - [*verdict_changes.values()].count("left out") + (
-        "start" in verdict_changes
-    )
+    assert len(hsm.asked) == (1 if "start" in verdict_changes else 2 if is_broken else 3)
     assert hsm.is_closed
 
 
 def test_cluster_responses_are_escaped_and_truncated():
     kinds = tuple(HsmInfo("v\x07", f"m{number}", "s", "f") for number in range(20))
     torn = User("a", "admin", None, False, (), "inconsistent")
-    no_command = refusal("error: unrecognized subcommand 'list-timeouts'")
     answers = {DescribeHsms: kinds, ListUsers: (torn,), ListQuorumValues: ()}
-    hsm = ScriptedHsm({**answers, ListTimeouts: no_command})
+    hsm = ScriptedHsm(answers)
     lines = [step.words for step in check(hsm, lambda _: None)]
     assert lines[1].startswith("hsm-info: 20 HSMs (v\\u{7} m0, f, ")
     assert lines[1].endswith(" and 12 more)")

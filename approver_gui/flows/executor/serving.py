@@ -207,19 +207,17 @@ def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> ob
         case "rejections", _ if request.scope:
             return signer.rejections().files(RejectionScope.from_text(request.scope))
         case _:
-            return _query(request.ask, signer, ask)
+            return _query(request.ask, ask)
 
 
-def _query(name: str, signer: ExecutorSigner, ask: CanAsk) -> object:
+def _query(name: str, ask: CanAsk) -> object:
     if name not in protocol.QUERIES:
         raise ExecutorRefusalError("E1", say("The executor does not offer this request."))
     if name != "timeouts":
         return ask(protocol.QUERIES[name])
-    # The timeouts were fetched at the start, because asking again could end active tokens.
-    if signer.state.timeouts is None:
-        why = say("The cluster does not report its timeouts.")
-        raise protocol.executor_refusal(Refusal.BAD_COMMAND, why)
-    return signer.state.timeouts
+    # Version 0.3.0 asks for them. Passing the request on could end the HSM session.
+    why = say("The cluster does not report its timeouts.")
+    raise protocol.executor_refusal(Refusal.BAD_COMMAND, why)
 
 
 def _code_of(error: ApproverError) -> str:

@@ -202,10 +202,7 @@ def tokens_of(page: "ClusterPage") -> TitledTable[LiveToken]:
     def left(token: LiveToken) -> str:
         if token.seconds_left is not None:
             return format_countdown(timedelta(seconds=token.seconds_left))
-        if page.survey is None or page.survey.timeouts is None:
-            return tr("not reported")
-        most = timedelta(seconds=page.survey.timeouts.generated_s)
-        return tr("at most {time}").format(time=format_countdown(most))
+        return tr("not reported")
 
     return TitledTable(
         tr("Valid tokens"),

@@ -139,12 +139,10 @@ def preview_of_files(
     first = replace(first, sentence=sentence_of(items), button=sign_files_words(items))
     if not first.needed:
         return first
-    timeouts = state.survey.timeouts
-    life_s = timeouts.generated_s if timeouts else TOKEN_LIFE.total_seconds()
     message = say(
         "{approvers} Each file has its own token, so every approver must decide on {count}"
         " tokens within {minutes} minutes."
-    ).put(approvers=first.approvers, count=len(items), minutes=int(life_s // 60))
+    ).put(approvers=first.approvers, count=len(items), minutes=TOKEN_LIFE.seconds // 60)
     return replace(first, approvers=message)
 
 

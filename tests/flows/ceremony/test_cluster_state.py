@@ -84,25 +84,22 @@ def test_endless_key_listing_stops_at_page_limit():
 
 
 def test_cluster_state_records_which_listings_the_cluster_refused(coordinator):
-    for kind in (requests.ListTimeouts, requests.ListTokens, requests.ListKeys):
+    for kind in (requests.ListTokens, requests.ListKeys):
         coordinator.troubles[kind] = before(refusal("Not supported"))
     cluster_state = coordinator.log_in().survey
     assert (cluster_state.timeouts, cluster_state.keys, cluster_state.tokens) == (None, (), ())
     gaps = [str(gap).partition(":")[0] for gap in cluster_state.unanswered]
-    # current cloudhsm-cli versions cannot list timeouts, so that is not reported as a gap
     assert gaps == [f"The cluster did not list its {what}" for what in ("keys", "tokens")]
     coordinator.troubles[requests.ListUsers] = before(lost())
     with pytest.raises(HsmSessionLostError):  # a lost session is not a gap
         coordinator.flow.survey()
 
 
-def test_timeouts_are_not_queried_while_a_token_is_active(coordinator):
-    coordinator.troubles[requests.ListTimeouts] = before(refusal("Unknown command"))
+def test_timeouts_are_never_queried(coordinator):
     coordinator.log_in()
-    asked = coordinator.asked_for(requests.ListTimeouts)
     ceremony = coordinator.request()
     coordinator.flow.survey()
-    assert coordinator.asked_for(requests.ListTimeouts) == asked
+    assert coordinator.asked_for(requests.ListTimeouts) == 0
     assert ceremony.deadline.source is DeadlineSource.ASSUMED
     assert ceremony.deadline.at - ceremony.requested_at == timedelta(minutes=10)
 

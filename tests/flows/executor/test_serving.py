@@ -91,19 +91,13 @@ def test_key_created_during_session_can_be_used_after_listing_all_keys(host, ses
     session.sign(session.propose(label="new-key").approved())
 
 
-def test_timeouts_are_fetched_only_at_the_start(host, session):
-    assert session.ask("timeouts").generated_s > 0
-    assert len(host.sent(requests.ListTimeouts)) == 1
-
-
 def test_list_that_the_cluster_lacks_is_refused_without_journal_entry(host):
-    host.troubles = dict.fromkeys(
-        (requests.ListTimeouts, requests.ListTokens), before(refused())
-    )
+    host.troubles = {requests.ListTokens: before(refused())}
     session = host.connect()
     timeouts, tokens = session.ask("timeouts"), session.ask("tokens")
     assert (timeouts.kind, timeouts.code) == (FailureKind.REFUSED, Refusal.BAD_COMMAND)
     assert timeouts.text == "The cluster does not report its timeouts."
+    assert not host.sent(requests.ListTimeouts)
     assert (tokens.kind, tokens.code) == (FailureKind.REFUSED, "full")
     assert host.acts()[-1] == Act.SESSION_OPENED
 

@@ -14,7 +14,6 @@ from approver_gui.hsm.requests import (
     DeleteTokens,
     GenerateToken,
     ListKeys,
-    ListTimeouts,
     ListTokens,
     ListUsers,
 )
@@ -136,8 +135,8 @@ def test_cluster_page_lists_active_tokens_or_explains_why_it_cannot(coordinator_
     coordinator_ui.log_in()
     assert rows(page.tokens.model) == [
         ["key-usage", "", "user1", "1", "2", "7:05", "consistent"],
-        ["quorum", "", "admin", "1", "1", "at most 10:00", "inconsistent"],
-        ["key-usage", "0xf00d", "user2", "1", "not reported", "at most 10:00", "not reported"],
+        ["quorum", "", "admin", "1", "1", "not reported", "inconsistent"],
+        ["key-usage", "0xf00d", "user2", "1", "not reported", "not reported", "not reported"],
     ]
     coordinator_ui.backstage.troubles[ListTokens] = before(refused())
     coordinator_ui.press(page.refresh)
@@ -152,16 +151,8 @@ def test_missing_details_of_key_usage_tokens_are_taken_from_the_key_list(coordin
     assert not page.drill.isEnabled()
     coordinator_ui.press(page.refresh)
     key = next(row[1] for row in rows(page.keys.model) if row[0] == "release-key")
-    known = ["key-usage", key, "user1", "2", "2", "at most 10:00", "not reported"]
+    known = ["key-usage", key, "user1", "2", "2", "not reported", "not reported"]
     assert rows(page.tokens.model) == [known]
-
-
-def test_time_left_is_unknown_if_the_cluster_does_not_list_its_timeouts(coordinator_ui, page):
-    coordinator_ui.backstage.troubles[ListTimeouts] = before(refused())
-    coordinator_ui.log_in()
-    coordinator_ui.request()
-    coordinator_ui.press(page.refresh)
-    assert rows(page.tokens.model)[0][5] == "not reported"
 
 
 def test_long_table_has_limited_height(coordinator_ui, page):
