@@ -110,7 +110,19 @@ def create_hsm(where: AwsLocation, cluster_id: str, zone: str) -> Instruction:
         say(
             "Charges start now. Check the cluster's state until the HSM is ACTIVE (about ten"
             " minutes), and always check it before you run the command again. You can add a"
-            " second HSM once the cluster is activated."
+            " second HSM once the cluster's state is ACTIVE, which can take 15 minutes after"
+            " activation."
+        ),
+    )
+
+
+def configure_tool(line: str) -> Instruction:
+    return Instruction(
+        say("Configure cloudhsm-cli with all HSMs"),
+        (line,),
+        say(
+            "The option -a takes the addresses of all active HSMs, separated by spaces. With"
+            " only one address, cloudhsm-cli cannot connect after AWS replaces that HSM."
         ),
     )
 

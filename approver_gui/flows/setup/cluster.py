@@ -357,9 +357,12 @@ class ClusterActs(ClusterInfo):
                     say("There is already an HSM in {zone}.").put(zone=zone),
                     say("Initialise and activate the cluster before you add more HSMs."),
                 )
-            # The state reported by AWS lags behind the one reported by cloudhsm-cli.
-            waits = described is not None and described.state == AwsClusterState.INITIALIZED
-            if zones and waits and not facts.is_activated:
+            if described and awaits_activation(described):
+                if facts.is_activated:
+                    raise wrong_state_error(
+                        say("AWS does not report the cluster as ACTIVE yet."),
+                        say("This can take 15 minutes after activation. Add the HSM then."),
+                    )
                 raise wrong_state_error(
                     say("The cluster is initialised but not yet activated."),
                     say("Activate the cluster before you add more HSMs."),
@@ -435,6 +438,14 @@ class ClusterActs(ClusterInfo):
             raise wrong_state_error(
                 message.put(zone=zone, at=events[-1].at), hint.put(time=again_at)
             )
+
+
+def awaits_activation(described: Description) -> bool:
+    """Return whether AWS refuses further HSMs because the cluster is not ACTIVE yet.
+
+    The state that AWS reports lags behind ``cluster activate``.
+    """
+    return bool(described.hsms) and described.state == AwsClusterState.INITIALIZED
 
 
 def is_settled(described: Description) -> bool:

@@ -17,7 +17,12 @@ from approver_gui.cluster.port import (
     CertificateRole,
     Description,
 )
-from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.errors import (
+    ApproverError,
+    HsmRefusedError,
+    HsmUnreachableError,
+    RefusedError,
+)
 from approver_gui.files import make_private_folder
 from approver_gui.flows.authority_management import free_backup_path
 from approver_gui.flows.ceremony.session import wrong_state_error
@@ -26,7 +31,7 @@ from approver_gui.flows.cluster_identity import CLUSTER
 from approver_gui.flows.files import names_in, read_file, writing
 from approver_gui.flows.key_management import require_written_down
 from approver_gui.flows.setup import by_hand
-from approver_gui.flows.setup.cluster import DEFAULT_LIMITS, LISTED_BY
+from approver_gui.flows.setup.cluster import DEFAULT_LIMITS, LISTED_BY, awaits_activation
 from approver_gui.flows.setup.cluster_info import cluster_lock
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
 from approver_gui.flows.setup.facts import (
@@ -77,6 +82,8 @@ from approver_gui.text import Sentence, say
 _UNKNOWN_ROOT = "C4"
 _REQUESTED = act_of(Task.CLUSTER_CREATION, TaskOutcome.BEGUN)
 _REFUSED = act_of(Task.CLUSTER_CREATION, TaskOutcome.REFUSED)
+_HSM_REQUESTED = act_of(Task.HSM_CREATION, TaskOutcome.BEGUN)
+_HOST_BEGUN = act_of(Task.HOST_PREPARATION, TaskOutcome.BEGUN)
 _CLOCK_SKEW = timedelta(minutes=5)
 """The largest difference between this computer's clock and AWS's that AWS accepts."""
 _CREATION_LOCK = ".creation"
@@ -96,6 +103,7 @@ class ClusterStage(RunState):
         self._save_plan = save_plan
         self._dismissed_request = 0  # the journal entry of the last request to disregard
         self._requested_hsms: set[str] = set()
+        self._advised_addresses: tuple[str, ...] = ()  # those of the acknowledged advice
         self._recovery: RecoveryCodeStop | None = None
         self._saved_csr: Path | None = None
         self._signed_problem: ApproverError | None = None
@@ -210,17 +218,60 @@ class ClusterStage(RunState):
             "The plan needs {count} HSMs. Add the missing ones and wait until they are active"
             " before any user is created. Replace ZONE with one of the cluster's zones."
         )
+        line = self.flow.machine.manual_configuration("ADDRESSES")
         instructions = (
             by_hand.zones(where, cluster_id),
             by_hand.create_hsm(where, cluster_id, "ZONE"),
             by_hand.describe_cluster(where, cluster_id),
+            *([by_hand.configure_tool(line)] if line else []),
         )
         return ManualStop(SetupStep.USERS, message.put(count=self._wanted_hsms), instructions)
+
+    def _configure_all_hsms(self) -> Stop | None:
+        """Configure cloudhsm-cli again if the set-up's last change was to add an HSM.
+
+        The command is run only if the set-up has configured the host with AWS's addresses
+        before. Otherwise, or if it fails, the user is advised to run it.
+        """
+        flow, noted, addresses = self.flow, self.facts.noted, self.flow.hsm_addresses()
+        last = {act: number for number, _at, act in noted.acts}
+        configured = last.get(Act.TOOL_CONFIGURED, 0)
+        is_due = last.get(_HSM_REQUESTED, 0) > max(configured, noted.last_change)
+        line = flow.machine.manual_configuration(" ".join(addresses))
+        if not (is_due and line and addresses[1:]) or addresses == self._advised_addresses:
+            return None
+        used = [entry.text("address") for entry in flow.entries() if entry.act == _HOST_BEGUN]
+        is_ours = configured and used and {*used[-1].split()} <= {*addresses}
+        message = say("cloudhsm-cli is not configured with the new HSM yet. Run this command.")
+        if is_ours and not self.plan.host.skip:
+            self._announce(say("Configuring cloudhsm-cli with all HSMs."))
+            try:
+                flow.configure_all_hsms()
+            except (HsmRefusedError, HsmUnreachableError) as error:
+                if not flow.look().answers:
+                    raise
+                message = say("{detail} {advice}").put(detail=error.detail, advice=message)
+            else:
+                return None
+        if not flow.machine.has_address:
+            message = say(
+                "{advice} If it refuses a cluster that is already configured, run"
+                " configure-cli remove-cluster first."
+            ).put(advice=message)
+        instructions = (by_hand.configure_tool(line),)
+        return ManualStop(SetupStep.HOST, message, instructions, is_advice=True)
+
+    def acknowledge_advice(self) -> None:
+        """Continue after the user has seen a command whose result cannot be checked."""
+        with self._answering(ManualStop):
+            self._advised_addresses = self.flow.hsm_addresses()
 
     def _add_hsm(self, wanted: int, work: AwsWork) -> Stop | None:
         """Add one HSM, unless the cluster has enough or AWS is still creating one."""
         if (known := self.facts.described) and is_changing(known):
             return self._waiting(work, known)
+        if known and awaits_activation(known):
+            return self._waiting(AwsWork.ACTIVATION, known)
         with cluster_lock(self.flow, _CREATION_LOCK):
             facts = self.flow.look()  # another window may have added it
             if facts.plane_trouble:
@@ -591,8 +642,7 @@ class ClusterStage(RunState):
             self.flow.place_at_host(host.address)
             return None
         self.flow.planned_hsms = self._wanted_hsms
-        hsms = facts.described.hsms if facts.described else ()
-        addresses = tuple(hsm.address for hsm in hsms if hsm.address)
+        addresses = self.flow.hsm_addresses()
         note = security_group_note(facts, is_rehearsal=self.plan.target.is_rehearsal)
         address = host.address or next(iter(addresses), "")
         return HostStop(self.flow.host_plan(address), note, address, addresses, view.missing)

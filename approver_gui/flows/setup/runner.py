@@ -211,7 +211,8 @@ class SetupRunner(ClusterStage):
             return backup
         if view.step in _AFTER_HSMS and not self._has_its_hsms():
             return self._further_hsms()
-        return self._steps[view.step](view)
+        advice = self._configure_all_hsms() if view.step in _AFTER_HSMS else None
+        return advice or self._steps[view.step](view)
 
     def poll(self) -> Progress:
         """Check for returned files, expired tokens and secrets, and the end of a wait.

@@ -77,6 +77,7 @@ class AwsWork(Enum):
     CLUSTER = "cluster"
     FIRST_HSM = "first HSM"
     INITIALISATION = "initialisation"
+    ACTIVATION = "cluster state ACTIVE"
     FURTHER_HSM = "further HSM"
 
 
@@ -197,6 +198,7 @@ class ManualStop:
     step: SetupStep
     message: Sentence
     instructions: tuple[Instruction, ...] = ()
+    is_advice: bool = False  # True if the result cannot be checked: ``acknowledge_advice``
 
 
 @dataclass(frozen=True, slots=True)

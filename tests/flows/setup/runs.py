@@ -19,6 +19,7 @@ from approver_gui.flows.setup.plan import SetupPlan, parse_plan
 from approver_gui.flows.setup.runner import SetupRunner
 from approver_gui.flows.setup.stops import Progress, Stop
 from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.host import Host, Layout
 from approver_gui.signing.messages import Secret
 from tests.flows.cluster_harness import unknown
 from tests.headless.setup_site import DECLINED, NearSite, now
@@ -47,6 +48,7 @@ class SlowPlane:
         self.delay = 0  # the number of queries until the last HSM is active
         self.loses_answer_of = ""
         self.is_degraded = False  # whether the last HSM is
+        self.is_lagging = False  # whether an activated cluster is still INITIALIZED
 
     def clusters(self) -> tuple[Description, ...]:
         return (self.describe(CLUSTER),) if self.created else ()
@@ -54,6 +56,9 @@ class SlowPlane:
     def describe(self, cluster_id: str) -> Description:
         described = self._embedded.describe(self._own_id)
         hsms = [replace(h, zone=z) for h, z in zip(described.hsms, self.zones, strict=True)]
+        hsms = [replace(hsm, address=f"192.0.2.{11 + n}") for n, hsm in enumerate(hsms)]
+        if self.is_lagging and described.state == "ACTIVE":
+            described = replace(described, state="INITIALIZED")
         self.delay = max(self.delay - 1, 0)
         if self.delay > DELAY / 2:
             hsms.pop()
@@ -113,6 +118,7 @@ class Run:
 
     def __init__(self, folder: Path, admins: tuple[str, ...] = (), *, at_aws=False) -> None:
         self.skipped = timedelta()
+        self.layout: Layout | None = None  # replaces the embedded cluster's host
         Cluster.create(folder / "bare.cluster", hsms=0, foundry=quick_foundry)
         self.site = site = NearSite(folder, admins, "admins = 2\n" if admins else DECLINED)
         site.clock = self.clock
@@ -131,6 +137,8 @@ class Run:
     def new_runner(self) -> SetupRunner:
         ports, target = self.site.context().ports, self.plan.target
         host = partial(cluster_connection.host, Embedded(self.site.state))
+        if self.layout:
+            host = partial(Host, self.layout)
         flow = SetupFlow(target, replace(open_setup(target, ports).means, host=host))
         runner = SetupRunner(self.plan, ports, self.save_plan, flow=flow)
         runner.use_folder(self.drive)

@@ -112,6 +112,7 @@ class WaitingView(StopView[stops.WaitingStop]):
             stops.AwsWork.CLUSTER: tr("AWS is creating the cluster"),
             stops.AwsWork.FIRST_HSM: tr("AWS is creating the first HSM"),
             stops.AwsWork.INITIALISATION: tr("AWS is initialising the cluster"),
+            stops.AwsWork.ACTIVATION: tr("Waiting until AWS reports the cluster as ACTIVE"),
             stops.AwsWork.FURTHER_HSM: tr("AWS is adding an HSM"),
         }
         self.heading.show_text(titles[stop.work])
@@ -242,10 +243,11 @@ class ManualView(StopView[stops.ManualStop]):
             self.first = None  # the commands come first
 
     def act_words(self) -> str:
-        return tr("Check again")
+        return tr("Continue") if self.stop.is_advice else tr("Check again")
 
     def act(self) -> None:
-        self.answer(ignore)
+        is_advice = self.stop.is_advice
+        self.answer((lambda runner: runner.acknowledge_advice()) if is_advice else ignore)
 
 
 class IssuerView(StopView[stops.IssuerStop]):
