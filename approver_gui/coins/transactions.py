@@ -148,6 +148,12 @@ def finish_transaction(
     return SignedTransaction(data, say("Signature of the typed data"), ".signature.txt")
 
 
+TEST_BEFORE_FUNDING = say(
+    "Before you fund this key, receive and spend a small amount with it (for Bitcoin, from two"
+    " inputs). A cluster may refuse to sign digests with it, or allow only one token at a time."
+)
+
+
 def key_addresses(public_key: bytes, name: str) -> dict[str, str]:
     """Return a key's addresses on a network by address type, the recommended type first."""
     network = parse_network(name)

@@ -5,7 +5,7 @@ from argparse import Namespace
 
 from approver_gui.coins.networks import parse_network
 from approver_gui.coins.secp256k1 import public_key_of
-from approver_gui.coins.transactions import key_addresses
+from approver_gui.coins.transactions import TEST_BEFORE_FUNDING, key_addresses
 from approver_gui.errors import FileAccessError, KeyStoreError
 from approver_gui.flows.files import read_file
 from approver_gui.flows.receipt import key_fingerprint
@@ -25,6 +25,7 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
     except KeyStoreError as error:  # Its exit code would suggest a locked key.
         raise FileAccessError(error.title, error.detail, error.hint) from error
     addresses, fingerprint = key_addresses(public_key, network.name), key_fingerprint(pem)
+    terminal.remark(str(TEST_BEFORE_FUNDING))
     if arguments.json:
         key = {"public_key": public_key.hex(), "fingerprint": fingerprint.hex()}
         terminal.show_json(

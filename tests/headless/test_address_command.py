@@ -35,7 +35,7 @@ def test_json_has_the_bitcoin_addresses_and_the_compressed_key(console, key_file
 def test_ethereum_address_is_shown_on_windows_too(console, key_file):
     console.is_windows = True
     ended = console.run("address", key_file, "--network", "eip155:1")
-    assert ended.code == DONE
+    assert (ended.code, "Before you fund this key" in ended.err) == (DONE, True)
     assert {"0xc5e58a7ce7FaE112685bf1D1989579e0d4a5b74F", POINT} <= set(ended.out.split())
 
 

@@ -187,9 +187,9 @@ def operation_facts(enclosed: AttachedSheet) -> tuple[LabelledValue, ...]:
     sheet = enclosed.file.sheet
     if sheet.payload:
         return ()
-    effect = _EFFECTS.get(sheet.operation) or next(
+    effect = next(
         (fact.values[0] for fact in requester_statements(sheet) if fact.label == say("effect")),
-        None,
+        _EFFECTS.get(sheet.operation),
     )
     facts: list[tuple[Sentence, Value | None]] = [(say("Effect"), effect)]
     for name, value in sheet.arguments:

@@ -12,7 +12,14 @@ from approver_gui.flows.ceremony.ceremony import (
     Receipt,
     SignatureUnverified,
 )
-from approver_gui.flows.ceremony.operations import Operation, Payload, SignPayload, checks_of
+from approver_gui.flows.ceremony.operations import (
+    MakeKey,
+    Operation,
+    Payload,
+    SignPayload,
+    checks_of,
+    other_label_error,
+)
 from approver_gui.flows.ceremony.signatures import KeptSignature, OutputForm
 from approver_gui.hsm.answers import KeyPair, Signature, TrustAnchor, UserRef
 from approver_gui.keys.signatures import forms, verifies
@@ -53,6 +60,9 @@ def unknown(operation: Operation, why: Sentence) -> OutcomeUnknown:
 
 def done(operation: Operation, answer: object) -> Sentence:
     """Return a message about the completed operation and the cluster's response."""
+    is_new_key = isinstance(operation, MakeKey) and isinstance(answer, KeyPair)
+    if is_new_key and (error := other_label_error(operation.wish, answer)):
+        return say("{detail} {advice}").put(detail=error.detail, advice=error.hint)
     response: object = say("no further details")
     if isinstance(answer, UserRef):
         response = f"{answer.username} ({answer.role})"

@@ -11,6 +11,7 @@ from pathlib import Path
 from approver_gui.errors import HsmRefusedError, RefusedError
 from approver_gui.files import lock_folder, make_private_folder
 from approver_gui.flows import cluster_connection
+from approver_gui.flows.ceremony.checks import extraction_caution
 from approver_gui.flows.ceremony.operations import require_password
 from approver_gui.flows.cluster_identity import identity_of
 from approver_gui.flows.cluster_state import (
@@ -276,6 +277,10 @@ class Installation:
             if why := key_fault(key, request.config.locked | self.to_lock):
                 message = say("{why} The executor will refuse this key (E2).")
                 self.warnings.append(message.put(why=why))
+            if caution := extraction_caution(key, self._state):
+                message = say("{title}: {detail}")
+                self.warnings.append(message.put(title=key.label, detail=caution))
+            if why:
                 continue
             for name, names in excluded.items():
                 if why := readiness.quorum_fault(key, roster, owner, name, names):

@@ -169,6 +169,6 @@ def unlisted_users_note(draft: PlanDraft) -> Sentence | None:
 
 
 def key_summary(draft: PlanDraft) -> tuple[Sentence | str, ...]:
-    deletion = say("can be deleted") if draft.destroyable else say("protected from deletion")
+    deletion = say("destroyable") if draft.destroyable else say("marked as not destroyable")
     sheets = (say("signed sheets required"),) if draft.use and draft.requires_sheet else ()
     return _kind_name(draft.kind), deletion, *sheets

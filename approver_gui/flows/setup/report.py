@@ -286,7 +286,7 @@ def _key(facts: Facts) -> Iterator[Section]:
         (say("Approvals needed to use it"), say("{count}").put(count=key.use)),
     ]
     if key.destroyable is not None:
-        rows.append((say("Can be deleted"), say("yes") if key.destroyable else say("no")))
+        rows.append((say("Destroyable"), say("yes") if key.destroyable else say("no")))
     if key.use:
         rows.append((say("Approval policy"), sheet_rule(facts)))
     if done:

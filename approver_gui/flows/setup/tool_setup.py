@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.operations import (
     NewKeyConfig,
     SetQuorum,
     key_cautions,
+    other_label_error,
     request,
     require_name,
     require_new_password,
@@ -133,7 +134,7 @@ def require_same(wish: NewKeyConfig, there: Key) -> None:
     if size:
         comparisons[_SIZES[kind.attribute]] = (size, str(kind.told))
     if there.is_destroyable and not wish.destroyable:
-        comparisons[say("can be deleted")] = (say("yes"), say("no"))
+        comparisons[say("destroyable")] = (say("yes"), say("no"))
     template, none = say("{what}: {there} instead of {wished}."), say("none")
     different = [
         str(template.put(what=what, there=actual or none, wished=wanted or none))
@@ -407,7 +408,9 @@ class ToolSetup:
                 facts: dict[str, Fact] = {**asdict(wish), "kind": wish.kind.value}
                 with journalled(self._journal, Task.KEY_MAKING, **facts) as result:
                     pair = hsm.ask(request(wish))
-                    result["key"] = pair.private.reference
+                    result |= {"key": pair.private.reference, "label": pair.private.label}
+                if error := other_label_error(wish, pair):
+                    raise error
                 message = say("The key {label} ({key}) was generated.")
                 private, public, owned = pair.private, pair.public, (*owned, pair.private)
         message = message.put(label=wish.label, key=private.reference)

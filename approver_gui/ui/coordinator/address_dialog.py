@@ -8,7 +8,7 @@ from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.coins.secp256k1 import public_key_of
-from approver_gui.coins.transactions import key_addresses
+from approver_gui.coins.transactions import TEST_BEFORE_FUNDING, key_addresses
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster_state import KeyName
 from approver_gui.ui.controls.dialogs import TaskDialog
@@ -64,7 +64,7 @@ class AddressDialog(TaskDialog):
                 " which is not an HSM. A practice cluster is deleted on exit."
             )
             self.put_above(MessagePanel("doubt", words=warning))
-        self.note(cosigner_advice())
+        self.note(f"{translate(TEST_BEFORE_FUNDING)} {cosigner_advice()}")
         self.network = NetworkChoice()
         self.captioned(tr("Network"), self.network, self.network.list)
         self.network.changed.connect(self._render)

@@ -17,6 +17,7 @@ from approver_gui.flows.ceremony.checks import (
     QuorumRisk,
     is_extractable_quorum_key,
     overview,
+    was_extractable_quorum_key,
 )
 from approver_gui.flows.cluster_identity import (
     MAX_NAME_CHARACTERS,
@@ -167,7 +168,9 @@ def keys_of(page: "ClusterPage") -> TitledTable[Key]:
             Column(
                 tr("Non-extractable"),
                 _unless_inconsistent(_non_extractable_text, "extractable"),
-                icon=lambda key: _warning_icon(is_there=is_extractable_quorum_key(key)),
+                icon=lambda key: _warning_icon(
+                    is_there=is_extractable_quorum_key(key) or was_extractable_quorum_key(key)
+                ),
             ),
             Column(
                 tr("Owner"), _unless_inconsistent(lambda key: ", ".join(key.owners), OWNERS)
@@ -290,7 +293,11 @@ def _non_extractable_text(key: Key) -> str:
         return ""
     if key.is_extractable is None:
         return tr("not reported")
-    return tr("no") if key.is_extractable else tr("yes")
+    if key.is_extractable:
+        return tr("no")
+    if key.is_never_extractable is None:
+        return tr("now; history not reported")
+    return tr("yes") if key.is_never_extractable else tr("now, but not always")
 
 
 def _destroyable(key: Key) -> str:

@@ -103,8 +103,8 @@ def is_secp256k1(key: Key) -> bool:
 
 def cosigner_advice() -> str:
     return tr(
-        "Use this key only as one cosigner of a multisig wallet or a Safe account. It cannot be"
-        " exported from AWS, and its owner can delete it."
+        "Use this key only as one cosigner of a multisig wallet or a Safe account. It has no"
+        " seed phrase, and its owner may be able to delete it."
     )
 
 
@@ -453,6 +453,11 @@ class AttributeForm(OperationForm):
         self.name.setEditable(True)
         value = QLineEdit(placeholderText=tr("For example: true"))
         self.value = self.field(tr("New value"), value)
+        self.name.currentTextChanged.connect(self._propose_value)
+
+    def _propose_value(self, name: str) -> None:
+        if len(values := CHANGEABLE_ATTRIBUTES.get(name, ())) == 1:
+            self.value.setText(values[0])
 
     def show_state(self, state: LoggedIn) -> None:
         self.key.offer_keys(state.survey.keys, manage=True)
@@ -497,7 +502,7 @@ class NewKeyForm(OperationForm):
         self.manage = self.field(tr("Quorum for key management"), ComboBox(items=numbers))
         for combo in (self.use, self.manage):
             combo.setCurrentIndex(1)
-        self.protected = CheckBox(tr("Protect from deletion"))
+        self.protected = CheckBox(tr("Mark as not destroyable"))
         self.protected.setChecked(True)
         self.protected.toggled.connect(lambda _on: self.changed.emit())
         self.form.addRow(self.protected)

@@ -150,6 +150,7 @@ def test_extractable_key_is_named_and_does_not_count(host):
     ended = host.init()
     assert_refused(host, ended, "owner owns no key")
     assert all(text in warnings(ended)[0] for text in ("release-key", "exported", "(E2)"))
+    assert "release-key: This private key is extractable" in warnings(ended)[1]
 
 
 def test_keys_that_become_unusable_are_named(host):

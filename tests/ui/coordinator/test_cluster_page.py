@@ -220,6 +220,19 @@ def test_extractable_keys_are_reported_with_advice(coordinator_ui, page):
     assert (stays["seal-key"], stays["release-key"]) == ("no", "yes")
 
 
+def test_key_that_was_extractable_is_not_shown_as_simply_non_extractable(coordinator_ui, page):
+    def changed(key_page: KeyPage) -> KeyPage:
+        attributes = (("never-extractable", "false"),)
+        keys = (replace(key, attributes=attributes) for key in key_page.keys)
+        return replace(key_page, keys=tuple(keys))
+
+    coordinator_ui.log_in()
+    coordinator_ui.backstage.troubles[ListKeys] = answering(changed)
+    coordinator_ui.press(page.refresh)
+    assert "were extractable earlier" in told(page)
+    assert "now, but not always" in {row[4] for row in rows(page.keys.model)}
+
+
 def test_deleting_tokens_requires_typed_confirmation(coordinator_ui, page):
     coordinator_ui.backstage.raise_m()
     coordinator_ui.log_in("admin")

@@ -212,7 +212,7 @@ def test_new_key_is_protected_from_deletion_by_default(operation_ui, coordinator
     form.protected.click()
     assert "Its owner can delete it without approvals" in operation_ui.panel
     form.protected.click()
-    assert "The key is protected from deletion" in operation_ui.panel
+    assert "destroyable is set to false" in operation_ui.panel
     operation_ui.ask()
     keys = [key for key in coordinator_ui.state.survey.keys if key.label == "archive-key"]
     assert {key.key_class: key.is_destroyable for key in keys} == {

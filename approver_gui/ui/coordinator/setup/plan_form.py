@@ -332,7 +332,7 @@ class PlanForm(QWidget):
             None,
             field_row(FieldCell(tr("Type"), self._choice(choices.KIND)), manage),
             self._only(lambda draft: len(draft.crypto_users) > 1, self._share_list()),
-            self._flag(tr("Protect from deletion"), "destroyable", is_inverted=True),
+            self._flag(tr("Mark as not destroyable"), "destroyable", is_inverted=True),
             self._only(attrgetter("use"), self._flag(sheets, "requires_sheet")),
             self._only(attrgetter("use"), self._flag(blocks, "rejection_blocks")),
         )

@@ -89,6 +89,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
         stops.IssuerStop(),
         stops.InitialiseStop(CLUSTER, certificate, certificate, is_manual=False),
         stops.ManualStop(SetupStep.INITIALISE, text, (fetch,)),
+        stops.ManualStop(SetupStep.HOST, text, (by_hand.configure_tool(line),), is_advice=True),
         stops.HostStop(host, text, "192.0.2.1", ("192.0.2.1", "192.0.2.2"), text),
         stops.RaiseQuorumStop(2, WISHES.admins, (text,)),
         stops.KeyStop(WISHES.key, (text,)),

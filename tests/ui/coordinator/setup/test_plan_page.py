@@ -222,7 +222,7 @@ def test_key_settings_reach_the_plan(ui):
     ui.select("Type", "EC secp384r1")
     ui.select("Approvals to manage the key", "3 of 4")
     ui.page.form.shares.tick("user4", on=False)
-    ui.press("Protect from deletion")
+    ui.press("Mark as not destroyable")
     ui.press("Finish with a test signature")
     ui.enter("Label", "my-key")
     plan = ui.start()
