@@ -22,7 +22,12 @@ def run(terminal: Terminal, arguments: Namespace, context: ExecuteContext) -> Ex
     role, password = Role(arguments.role), context.password(terminal, arguments)
     keeper = choose_keeper(None, role, context)
     flow = CoordinateFlow(
-        context.connect, context.journal, context.clock, keeper, context.meeting
+        context.connect,
+        context.journal,
+        context.clock,
+        keeper,
+        context.meeting,
+        on_notice=terminal.warn,
     )
     try:
         flow.open_session()

@@ -8,10 +8,10 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, assert_never
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QButtonGroup, QCheckBox, QComboBox, QLineEdit, QWidget
 
-from approver_gui.errors import ApproverError, OtherClusterError
+from approver_gui.errors import ApproverError, OtherClusterError, UnknownHsmsError
 from approver_gui.flows.ceremony.ceremony import (
     Challenged,
     Connected,
@@ -431,7 +431,9 @@ class ConnectPage(Page):
         self.save = button(tr("Save the challenge..."), self._on_save)
         self.open = button(tr("Open the signed file..."), self._on_open, role="primary")
         self.meant = button(tr("Connect to this cluster anyway"), self._on_accept_cluster)
-        self.meant.hide()
+        self.same = button(tr("It is the same cluster with new HSMs"), self._on_new_hsms)
+        self._choices = widget_of(FlowLayout(self.same, self.meant, spacing=GAP))
+        self._choices.hide()
         disconnect = partial(self._do, lambda flow: flow.close())
         self.disconnect_button = button(tr("Disconnect"), disconnect)
         self.set_up = button(tr("Set up a cluster..."), self.setup_asked.emit, role="link")
@@ -452,12 +454,11 @@ class ConnectPage(Page):
             None,
             hbox(icon, title, spacing=GAP, grows=1),
             self.trouble,
-            self.meant,
+            self._choices,
             card,
             FlowLayout(self.set_up, self.practise, spacing=GAP),
             spacing=GAP,
         )
-        self._inside.setAlignment(self.meant, Qt.AlignmentFlag.AlignLeft)
         content = centred(widget_of(self._inside), WIDEST)
         vbox(self, ScrollArea(vbox(None, None, content, None, spacing=0, margin=PAGE_MARGIN)))
         if last := context.settings.connection:
@@ -542,6 +543,11 @@ class ConnectPage(Page):
         if recognition and connection:
             self._do(lambda _flow: recognition.mean_other(connection), self.connect_now)
 
+    def _on_new_hsms(self) -> None:
+        """Connect again. The cluster's keys and users are compared after the login."""
+        if recognition := self._context.meeting:
+            self._do(lambda _flow: recognition.expect_new_hsms(), self.connect_now)
+
     def _on_log_in(self) -> None:
         who = self.login.who()
         if not self.log_in.isEnabled() or who is None:
@@ -595,7 +601,7 @@ class ConnectPage(Page):
             then()
 
         self.trouble.show_trouble(None)
-        self.meant.hide()
+        self._choices.hide()
         self._working = True
         self._enable()
         self._context.do(step, done, failed or self._fail)
@@ -613,7 +619,8 @@ class ConnectPage(Page):
 
     def _fail(self, error: ApproverError) -> None:
         self._done()
-        self.meant.setVisible(isinstance(error, OtherClusterError))
+        self._choices.setVisible(isinstance(error, OtherClusterError))
+        self.same.setVisible(isinstance(error, UnknownHsmsError))
         self.trouble.fail(error)
 
     # --- Rendering ---
