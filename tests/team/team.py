@@ -51,6 +51,7 @@ class Invariant(Enum):
     STOP_REMAINS = "A stop does not disappear without a person's action"
     REPEAT_IS_WARNED = "An approver is warned about the next token of a decided operation"
     NO_FALSE_ALARM = "Honest people cause no stop"
+    CLUSTER_OUTLIVES_HSMS = "Only the replacement of all HSMs needs a confirmation, once"
     FILE_IS_DELIVERED = "A reply or receipt is saved when its drive or folder is available"
 
 
@@ -125,7 +126,7 @@ class Team:
         self.ledger = Ledger((self.shared, *self.drives))
         installed = installation(rejection_blocks=rejection_blocks)
         installed.copy_to(folder)
-        cluster = TeamCluster(folder, self.clock, self._on_sign)
+        cluster = self._cluster = TeamCluster(folder, self.clock, self._on_sign)
         self.coordinators = self._set_up_coordinators(folder, cluster, installed)
         self.approvers = {
             name: ApproverComputer(self._home(folder / name), self.shared.path)
@@ -209,6 +210,21 @@ class Team:
         self._begin(f"{coordinator} renames the cluster")
         self.coordinators[coordinator].rename_cluster(f"Cluster {len(self.story)}")
         self.restart(coordinator)
+
+    def replace_hsms(self, *, are_all: bool) -> None:
+        """Let AWS replace HSMs between two sessions. The rejections must outlast this."""
+        for name in self.coordinators:
+            self.restart(name)
+        self._begin("all HSMs are replaced" if are_all else "one HSM is replaced")
+        self._cluster.replace_hsms(2 if are_all else 1)
+        for computer in self.coordinators.values():
+            options = [(), ("--new-hsms",), ()] if are_all else [()]
+            runs = [computer.run_public_key(*it) for it in options]
+            self.require(
+                [run.code == 0 for run in runs] == ([False, True, True] if are_all else [True]),
+                Invariant.CLUSTER_OUTLIVES_HSMS,
+                [run.output for run in runs],
+            )
 
     def new_job(self, coordinator: str, subject: Subject, *, has_request: bool) -> Job:
         reason = f"Job {len(self.ledger.jobs) + 1}"
@@ -548,6 +564,10 @@ class Team:
     def _check_review(self, approver: str, handout: Handout, checks: ShownChecks) -> None:
         context = f"{approver} opens {handout}"
         self.require(not checks.stops, Invariant.NO_FALSE_ALARM, f"{context}: {checks.stops}")
+        about_hsms = [
+            it for it in map(str, checks.warnings.values()) if "HSMs" in it or "EMBED" in it
+        ]
+        self.require(not about_hsms, Invariant.NO_FALSE_ALARM, f"{context}: {about_hsms}")
         if handout.is_token and (why := self.ledger.due_warning(approver, handout)):
             self.require(
                 checks.warnings.keys() & REPEAT_CHECKS,

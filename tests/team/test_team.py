@@ -345,6 +345,10 @@ class TeamMachine(RuleBasedStateMachine):
     def rename_cluster(self, coordinator):
         self.team.rename_cluster(coordinator)
 
+    @rule(are_all=st.booleans())
+    def replace_hsms(self, are_all):
+        self.team.replace_hsms(are_all=are_all)
+
 
 POLICIES = Rules(3), Rules(excludes_requester=True), Rules(required=("user4",)), Rules()
 either_coordinator = st.sampled_from(["south", "north"])
@@ -499,3 +503,26 @@ def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
         team.look("user4", [red])
 
         assert "Objection" in team.ask_status(job, red)
+
+
+@pytest.mark.parametrize("team_type", [Team, ExecutorTeam])
+def test_request_rejection_and_policy_outlast_one_new_hsm_and_all(tmp_path, team_type):
+    with closing(team_type(tmp_path, rejection_blocks=True, shares_mount=False)) as team:
+        job = team.new_job("north", RENT, has_request=True)
+        team.send_request(job, FrontEnd.COMMAND, [team.shared])
+        for approver in APPROVERS[1:]:
+            team.reply(approver, *team.ledger.latest(job), rejects=approver == "user4")
+        team.ask_status(job, team.shared)
+        for are_all, approvers in (
+            (False, APPROVERS[1:3]),
+            (True, APPROVERS[1:3]),
+            (True, APPROVERS[:0:-1]),
+        ):
+            assert job.is_open
+            team.replace_hsms(are_all=are_all)
+            team.issue_token(job, FrontEnd.COMMAND, [team.shared])
+            for approver in approvers:
+                team.reply(approver, team.ledger.latest(job)[-1], front_end=FrontEnd.FLOW)
+            team.execute(job, overrides=False)
+
+        assert job.signed

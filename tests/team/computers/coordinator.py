@@ -3,6 +3,7 @@
 
 import shutil
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
 from dataclasses import dataclass, replace
 from functools import cache
 from itertools import count
@@ -33,10 +34,16 @@ from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.flows.setup.runner import SetupRunner
 from approver_gui.flows.setup.stops import ApprovalsStop, FinishedStop, PasswordStop
-from approver_gui.headless import execute_command, request_command, setup_command
+from approver_gui.headless import (
+    execute_command,
+    public_key_command,
+    request_command,
+    setup_command,
+)
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Hash, Mechanism, Role
 from approver_gui.keys.cluster_keys import ClusterKeys
@@ -98,6 +105,10 @@ class TeamCluster:
 
     def __init__(self, folder: Path, clock: Clock, on_sign: Callable[[bytes], None]) -> None:
         self.path, self.clock, self._on_sign = folder / _CLUSTER_FILE, clock, on_sign
+
+    def replace_hsms(self, count: int) -> None:
+        with closing(Cluster.open(self.path, clock=self.clock, safe=ClusterKeys(QUICK))) as it:
+            it.set_fault(Fault(FaultKind.HSM_REPLACED, count))
 
     def session(self, _connection: object = None) -> ToolSession:
         on_sign = self._on_sign
@@ -371,6 +382,8 @@ class CoordinatorComputer:
         def start(terminal, arguments, pause):
             recognition = self._recognition()
             recognition.approach(self._connection)
+            if arguments.new_hsms:
+                recognition.expect_new_hsms()
             context = execute_command.ExecuteContext(
                 self._open_hsm,
                 recognition.journal,
@@ -387,6 +400,12 @@ class CoordinatorComputer:
 
         login = "--connect", to_text(self._connection), "--as", self._user
         return RunningCommand(start, *argv, *login, "--role", "crypto-user")
+
+    def run_public_key(self, *options: str) -> RunningCommand:
+        """Run a short command that logs in, as an unattended script would."""
+        out = self.desk / f"key-{next(self._numbers)}.pem"
+        argv = "hsm", "public-key", "--key", FILE_KEY, "--out", out, *options
+        return self._in_session(public_key_command.run, *argv)
 
     def _options(self, job: Job) -> tuple[object, ...]:
         paths, kind = self._payloads(job.subject), job.subject.kind

@@ -67,6 +67,19 @@ def test_different_cluster_is_accepted_only_after_confirmation(stage):
     assert stage.context.state.face.hsms == {"3.0B0", "3.0B1"}
 
 
+def test_same_cluster_with_new_hsms_keeps_its_record(stage):
+    first = stage.open_window().log_in().face
+    stage.do(lambda flow: flow.close())
+    stage.backstage.troubles[DescribeHsms] = as_cluster("B")
+    page = stage.controller.connecting
+    page.connect_to(WAY)
+    stage.settle()
+    stage.press(page.same)
+    assert not page.same.isVisible()
+    face = stage.log_in().face
+    assert (face.ident, face.hsms) == (first.ident, {"3.0B0", "3.0B1"})
+
+
 def test_window_offers_to_save_the_signature_of_a_closed_ceremony_until_it_is_saved(
     stage, tmp_path
 ):
