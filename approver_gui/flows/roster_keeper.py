@@ -169,7 +169,10 @@ def _require_cluster(roster: Roster, cluster: SheetCluster | None) -> None:
         raise RefusedError(
             say("This roster belongs to another cluster"),
             message.put(theirs=named(step.change.cluster), ours=named(cluster)),
-            say("Nothing was changed. Use this cluster's roster."),
+            say(
+                "Nothing was changed. Use this cluster's roster. If all its HSMs were replaced,"
+                " run a command once with --roster and --new-hsms."
+            ),
         )
 
 
