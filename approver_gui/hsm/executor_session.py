@@ -214,6 +214,12 @@ class ExecutorSession:
             "On the host, check that authorized_keys has the line that executor init printed"
             " for your SSH key, and that ssh uses this key."
         )
+        if isinstance(error, TimeoutError):  # A login shell is as silent as a slow login.
+            hint = say(
+                "The executor may still be waiting for a slow cluster, so try again. If the"
+                " cluster responds promptly on the host, ssh may have started a shell instead."
+                " {hint}"
+            ).put(hint=hint)
         return HsmUnreachableError(say("No executor responded"), why, hint)
 
     def _write(self, line: bytes, until_s: float) -> None:

@@ -164,7 +164,9 @@ def test_login_shell_receives_nothing_and_error_names_authorized_keys(tmp_path):
     (tmp_path / "sent").touch()  # On a busy computer, the shell may be stopped before it runs.
     with (
         session(f"cat > {tmp_path}/sent", limits=QUICK) as hsm,
-        pytest.raises(HsmUnreachableError, match=r"within the time limit.*authorized_keys"),
+        pytest.raises(
+            HsmUnreachableError, match=r"within the time limit.*slow.*authorized_keys"
+        ),
     ):
         hsm.ask(requests.ListUsers())
     assert (tmp_path / "sent").read_bytes() == b""

@@ -113,23 +113,25 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: 
         if recovered := tuple(map(str, recover_rejections(folder.journal))):
             facts["findings"] = recovered  # The journal was replaced.
         folder.journal.record(Act.SESSION_OPENED, coordinator=coordinator, **facts)
-        signer = ExecutorSigner(
-            folder,
-            hsm.ask,
-            ask_cluster_state(hsm.ask, who, ports.clock()),
-            ports.clock,
-            username=config.username,
-            coordinator=coordinator,
-            warn=ports.warn,
-            cluster_id=identity_of(connection, ()).cluster_id,
-        )
         is_embedded = isinstance(connection, Embedded)
         ports.send(
             protocol.encode(protocol.Greeting(protocol.FORMAT, who.username, is_embedded))
         )
         peer.is_greeted = True
+        signer = None  # A slow cluster must not delay the greeting.
         while untrusted := ports.read_line(protocol.MAX_LINE_BYTES + 1):
             request = _parse(untrusted)
+            peer.is_current |= request.ask == "features"
+            signer = signer or ExecutorSigner(
+                folder,
+                hsm.ask,
+                ask_cluster_state(hsm.ask, None, ports.clock()),  # without the keys
+                ports.clock,
+                username=config.username,
+                coordinator=coordinator,
+                warn=ports.warn,
+                cluster_id=identity_of(connection, ()).cluster_id,
+            )
             with ports.uninterrupted():
                 response = _respond(request, signer, hsm.ask, peer)
             ports.send(response)
@@ -173,7 +175,6 @@ def _respond(
 ) -> bytes:
     """Return the line with a request's answer, or record and return its refusal."""
     signer.subject = {}
-    peer.is_current |= request.ask == "features"
     try:
         answer = _answer(request, signer, ask)
     except (RefusedError, HsmRefusedError, TokenFileError) as error:
@@ -188,11 +189,13 @@ def _respond(
 
 
 def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> object:  # noqa: PLR0911
+    needs_keys = request.ask in ("public-key", "token") and not signer.state.keys
+    if needs_keys or (request.ask == "keys" and not request.key):
+        signer.state = replace(signer.state, keys=tuple(all_keys(ask)))
     match request.ask, request.key and KeyName(request.key):
         case "keys", KeyName() as key:
             return ask(requests.ListKeys(key.filter()))
         case "keys", _:
-            signer.state = replace(signer.state, keys=tuple(all_keys(ask)))
             return KeyPage(signer.state.keys, len(signer.state.keys))
         case "public-key", KeyName() as key:
             return export_public_key(ask, key, signer.state)

@@ -22,6 +22,7 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.executor_protocol import FailureKind, Greeting
 from approver_gui.hsm.refusals import Refusal
+from approver_gui.hsm.types import Role
 from approver_gui.journal import Act, examine
 from tests.flows.cluster_harness import before, refused
 from tests.flows.executor.harness import now
@@ -69,6 +70,15 @@ def test_session_greets_and_ends_its_tokens_when_the_input_ends(host, session):
     for act in (Act.SESSION_OPENED, Act.SESSION_CLOSED):
         assert host.last(act).text("coordinator") == "carol"
     assert password(OWNER).reveal() not in host.journal.path.read_bytes()
+
+
+def test_greeting_waits_only_for_the_login_and_keys_are_listed_once(host, session):
+    assert [type(request) for request in host.asked] == [requests.LogIn]
+    session.ask("features")
+    assert not host.sent(requests.ListKeys)
+    session.ask("keys")
+    assert session.ask("public-key", host.key()) == host.public_pem()
+    assert len(host.sent(requests.ListKeys)) == 1
 
 
 def test_queries_are_answered_without_journal_entries(host, session):
@@ -332,3 +342,10 @@ def test_fault_while_signing_has_unknown_outcome_and_ends_the_token(executor, ki
         assert list(executor.folder.path.glob("*.receipt.json")) == []
         proposal = session.propose_operation(SignPayload(key, PAYLOAD), pem, cluster, now())
         session.sign(proposal.approved())
+
+
+def test_session_starts_although_the_cluster_is_slow_to_list_keys(executor):
+    executor.cluster.set_fault(slow := Fault(FaultKind.SLOW, 90, "key list"))
+    with closing(dependencies.open_hsm(dependencies.connection(executor.via))) as hsm:
+        assert hsm.ask(requests.LogIn(OWNER, Role.CRYPTO_USER, password(OWNER))).is_current
+    assert slow in executor.cluster.status().faults
