@@ -112,6 +112,7 @@ class _InstallationCommand:
             coordinator,
             arguments.dry_run,
             self._non_approvers(),
+            hsms=arguments.hsms,
         )
         if installation.is_initialised:
             installation.check_pinned(arguments.roster)
@@ -156,6 +157,7 @@ class _InstallationCommand:
                 lock,
                 non_approvers=self._non_approvers(),
                 reset_reason=reason,
+                hsms=arguments.hsms,
             )
         )
 
@@ -250,10 +252,21 @@ class _InstallationCommand:
             )
         except FileAccessError as error:  # its hint says that nothing was changed
             raise FileAccessError(error.title, error.detail, RESUME) from error
+        except RefusedError:  # its hint says whether to run the command again
+            raise
         except BaseException:
             terminal.remark("Unfinished. Run the same command again to continue.")
             raise
-        terminal.remark("The executor is ready." if request.is_init else "Executor updated.")
+        if count := installation.assumed_hsms:
+            terminal.remark(
+                "Finished, but the users are locked only if the number of HSMs that AWS lists"
+                f" is {count}. If it is higher, have the admins reset the passwords, and run"
+                " 'executor update' with --lock and --hsms."
+            )
+        else:
+            terminal.remark(
+                "The executor is ready." if request.is_init else "Executor updated."
+            )
 
     def _passwords(self) -> Callable[[str], Iterator[Secret]]:
         descriptor, given = self.arguments.secrets_fd, {}

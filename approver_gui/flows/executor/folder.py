@@ -57,6 +57,7 @@ class ExecutorConfig:
     registered: Annotated[Mapping[str, bool] | None, Omitted()] = None
     # each user's last pinned key, which is remembered if the user leaves the roster
     fingerprints: Annotated[Mapping[str, str] | None, Omitted()] = None
+    hsms: Annotated[int | None, Omitted()] = None  # how many HSMs must respond during locking
 
 
 class ExecutorFolder:

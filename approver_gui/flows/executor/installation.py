@@ -30,13 +30,20 @@ from approver_gui.flows.executor.folder import (
     ExecutorFolder,
     require_admin_quorum,
 )
-from approver_gui.flows.executor.locking import RESUME, UserLocker, key_lost
+from approver_gui.flows.executor.locking import (
+    AFTER_KEY_LOSS,
+    RESUME,
+    UserLocker,
+    key_lost,
+    missing_hsms,
+)
 from approver_gui.flows.executor.readiness import key_fault
 from approver_gui.flows.files import writing
 from approver_gui.flows.people.policy import history_warnings
 from approver_gui.flows.people.roster import read_roster
 from approver_gui.flows.setup.login import Login, log_in, log_out
 from approver_gui.hsm.answers import Key
+from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.requests import ListTokens
@@ -65,6 +72,7 @@ class InstallationRequest:
     is_dry_run: bool = False
     non_approvers: frozenset[str] = frozenset()  # coordinators, in addition to the stored ones
     reset_reason: str = ""  # if set, the roster's policy need not follow the pinned one
+    hsms: int | None = None  # the number of HSMs that AWS lists for the cluster
 
 
 class Installation:
@@ -82,7 +90,9 @@ class Installation:
         self.cluster = SheetCluster("")
         self.changes: Changes | None = None  # to the pinned roster
         self.to_lock: frozenset[str] = frozenset()
+        self.assumed_hsms: int | None = None  # set if AWS's number of HSMs is unknown
         self._logins: dict[str, Secret] = {}  # the passwords that worked
+        self._hint = RESUME  # for failed checks
 
     def __enter__(self) -> "Installation":
         with self._stack as stack:  # releases the lock if a file cannot be read
@@ -145,7 +155,7 @@ class Installation:
         config = _with_coordinators(request)
         config = replace(config, fingerprints={**earlier, **(config.fingerprints or {})})
         unlocked = readiness.no_longer_locked(config, roster, self._state)
-        config = replace(config, locked=config.locked - unlocked)
+        config = replace(config, locked=config.locked - unlocked, hsms=self._check_hsms(roster))
         self._request = request = replace(request, config=config)
         self._check_coordinator(request, config, roster)
         progress, lock = self._locker.progress, request.lock
@@ -170,6 +180,7 @@ class Installation:
         lost = (progress.registered & progress.remaining & existing) - registered
         if lost and (request.is_init or lock):
             self.failures.append(key_lost(lost))
+            self._hint = AFTER_KEY_LOSS
         if keyless := tuple(sorted((self.to_lock & existing) - registered - lost - {owner})):
             message = say("No quorum key is registered for {users}, and locking prevents it.")
             self.warnings.append(message.put(users=keyless))
@@ -238,6 +249,35 @@ class Installation:
                 self.cluster, name=roster.steps[-1].change.cluster.name or name
             )
         return roster
+
+    def _check_hsms(self, roster: Roster) -> int | None:
+        """Check that every HSM responds, and return their number.
+
+        cloudhsm-cli lists only the HSMs that it reaches. A number from an earlier run or from
+        the policy may be outdated, so it can reveal a missing HSM but cannot rule one out.
+        """
+        request, responding = self._request, len(self._state.hsms)
+        if not (request.is_init or request.lock or request.hsms):
+            return request.config.hsms
+        connection, expected = cluster_connection.parse(request.config.connect), request.hsms
+        if not expected and isinstance(connection, cluster_connection.Embedded):
+            with Cluster.open(connection.state_file) as cluster:
+                expected = len(cluster.status().units)
+        if not expected:
+            in_policy = len(roster.steps[-1].change.cluster.hsms) if roster.steps else 0
+            expected = self.assumed_hsms = max(request.config.hsms or in_policy, responding)
+        if responding < expected:
+            self.failures.append(missing_hsms(responding, expected))
+        elif responding > expected:
+            message = say("HSMs that respond: {responding}. --hsms specifies only {expected}.")
+            self.failures.append(message.put(responding=responding, expected=expected))
+        elif self.assumed_hsms:
+            message = say(
+                "HSMs that respond: {responding}. Without --hsms, it is not checked that these"
+                " are all. An unreachable HSM would keep the old passwords."
+            )
+            self.warnings.append(message.put(responding=responding))
+        return expected
 
     def _check_coordinator(
         self, request: InstallationRequest, config: ExecutorConfig, roster: Roster
@@ -331,7 +371,7 @@ class Installation:
                 failure = say("Cannot log in as {user}: {why}").put(why=error.detail)
                 if isinstance(error, HsmRefusedError) and error.code in _NO_PASSWORD_HELPS:
                     break
-                if self._may_write and password == self._locker.pending():
+                if self._may_write and password in self._locker.candidates()[-1:]:
                     self._locker.save(replace(self._locker.progress, may_have_changed=False))
                 continue
             self._logins[name] = password
@@ -355,9 +395,9 @@ class Installation:
     def _candidates(self, name: str, passwords: Passwords) -> Iterator[Secret]:
         """Yield a user's possible passwords, most likely first: five failures lock a user."""
         progress, is_owner = self._locker.progress, name == self._request.config.username
-        pending = self._locker.pending() if name == progress.changing else None
-        if pending and progress.may_have_changed:
-            yield pending
+        pending = self._locker.candidates() if name == progress.changing else []
+        if progress.may_have_changed:
+            yield from pending
         if is_owner and name not in self.to_lock:
             yield from self._stored_password()
             if not self._request.is_init:
@@ -369,8 +409,8 @@ class Installation:
             yield password
         if is_owner:
             yield from self._stored_password()
-        if is_given and pending:
-            yield pending
+        if is_given:
+            yield from pending
 
     def _stored_password(self) -> Iterator[Secret]:
         if (self._folder.path / PASSWORD).exists():
@@ -386,7 +426,7 @@ class Installation:
                 say("Failed checks: {count}. No password was changed.").put(
                     count=len(self.failures)
                 ),
-                RESUME,
+                self._hint,
             )
 
     def apply(

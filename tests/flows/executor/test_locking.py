@@ -8,14 +8,17 @@ import shutil
 import stat
 from contextlib import closing, contextmanager
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
+from approver_gui.tokens.sheet import SheetCluster
 from tests.flows.cluster_harness import after, before, refused, unknown
-from tests.flows.executor.harness import APPROVERS, OWNER, USERS, secrets_of
+from tests.flows.executor.harness import APPROVERS, CLUSTER_NAME, OWNER, USERS, secrets_of
 from tests.headless.codes import DONE, REFUSED, UNKNOWN
 from tests.headless.console import Console, everything_below, piped
 from tests.hsm.harness import as_user, password, register
@@ -32,6 +35,23 @@ def assert_finished(host, users=USERS) -> None:
     assert not any(
         (host.folder.path / n).exists() for n in ("password.pending", "locking.json")
     )
+
+
+def set_faults(host, *kinds) -> None:
+    """Replace the cluster's faults. ``HSM_MISSING`` affects one of the two HSMs."""
+    host.cluster.clear_faults()
+    for kind in kinds:
+        host.cluster.set_fault(Fault(kind, 1 if kind is FaultKind.HSM_MISSING else 0))
+
+
+def hide_one_hsm(host) -> None:
+    set_faults(host, FaultKind.PARTIAL_PASSWORD_HIDDEN, FaultKind.HSM_MISSING)
+
+
+def init_with_driver(host):
+    with piped(secrets_of(*USERS)) as descriptor:
+        arguments = (*host.init_arguments(), "--secrets-fd", descriptor)
+        return Console(host.home).run("executor", *arguments)
 
 
 def on_change_of(host, name, fault) -> None:
@@ -110,9 +130,10 @@ def test_update_is_resumed_after_an_interruption_of_any_write(executor, monkeypa
     ("fault", "failures"),
     [(before(unknown()), 1), (after(unknown()), 0), (before(refused()), 0)],
 )
-def test_resumed_run_sends_the_same_password_and_needs_none_for_locked_users(
+def test_resumed_run_sends_a_new_password_and_needs_none_for_locked_users(
     host, name, fault, failures
 ):
+    set_faults(host, FaultKind.SAME_PASSWORD_REFUSED)
     on_change_of(host, name, fault)
     ended = host.init()
     assert (ended.code != DONE, ended.out) == (True, "")
@@ -122,7 +143,7 @@ def test_resumed_run_sends_the_same_password_and_needs_none_for_locked_users(
     assert host.run("update", "--lock", "user3").code == REFUSED
     assert host.init(secrets=secrets_of(*USERS[USERS.index(name) :])).code == DONE
     assert failed_logins(host) == failures
-    assert host.can_log_in(name, saved)
+    assert not host.can_log_in(name, saved)
     assert_finished(host)
 
 
@@ -162,15 +183,126 @@ def test_change_that_takes_effect_late_is_still_recovered(host):
     assert_finished(host)
 
 
-def test_change_that_misses_an_hsm_is_repeated_until_it_reaches_all(host):
-    host.cluster.set_fault(Fault(FaultKind.HSM_MISSING, 1))
-    for _ in range(2):
-        assert host.init().code == UNKNOWN
-        assert not host.folder.config().locked
-    host.cluster.clear_faults()
-    assert host.init().code == DONE
-    assert {len(account.on) for account in host.cluster.status().accounts} == {2}
+def test_owners_password_survives_an_interruption_of_any_write_of_a_resumed_run(
+    executor, monkeypatch
+):
+    set_faults(executor, FaultKind.SAME_PASSWORD_REFUSED)
+    rotate = partial(executor.run, "update", "--lock", OWNER, secrets=secrets_of())
+    for number in itertools.count():
+        on_change_of(executor, OWNER, after(unknown()))
+        assert rotate().code == UNKNOWN
+        with failing_sync(monkeypatch, number, KeyboardInterrupt()) as failures:
+            rotate()
+        ended = rotate()
+        assert ended.code == DONE, (number, ended.err)
+        assert executor.can_log_in(OWNER, executor.folder.password())
+        if not failures:
+            break
+    assert number > 10
+
+
+def test_password_that_works_is_tried_after_several_changes_that_were_not_sent(host):
+    for fault in (after(unknown()), before(unknown()), before(refused()), before(unknown())):
+        on_change_of(host, OWNER, fault)
+        assert host.init().code != DONE
+    assert host.init(secrets=secrets_of(*APPROVERS)).code == DONE
     assert_finished(host)
+
+
+# --- Unreachable HSMs ---
+
+LIVE = ("--connect", "local:")  # no file with the number of HSMs; the harness still answers
+
+
+@pytest.mark.parametrize("options", [(), LIVE, (*LIVE, "--hsms", 2)])
+def test_init_changes_nothing_while_an_hsm_is_unreachable(host, options):
+    hide_one_hsm(host)
+    ended = host.init(*options)
+    assert (ended.code, ended.out, "--hsms" in ended.err) == (REFUSED, "", True)
+    assert not any(isinstance(request, requests.ChangePassword) for request in host.asked)
+
+
+def test_only_a_known_number_of_hsms_makes_the_executor_ready(host):
+    hide_one_hsm(host)
+    first_hsm = SheetCluster(CLUSTER_NAME, "", host.identity.hsms[:1])
+    roster = ("--roster", host.write_roster("one.json", cluster=first_hsm))
+    assert host.init(*roster).code == REFUSED  # The embedded cluster's file has both.
+    ended = host.init(*roster, *LIVE)
+    assert (ended.code, "is ready" in ended.err) == (DONE, False)
+    assert "Without --hsms, it is not checked" in ended.err
+    assert "only if the number of HSMs that AWS lists is 1." in ended.err
+
+
+def test_update_expects_the_stored_number_of_hsms_until_another_is_specified(host):
+    assert "The executor is ready." in host.init(*LIVE, "--hsms", 2).err
+    rotate = partial(host.run, "update", "--lock", OWNER, secrets=secrets_of())
+    assert "specifies only 1" in rotate("--hsms", 1).err
+    host.cluster.set_fault(Fault(FaultKind.HSM_REPLACED, 1))
+    assert rotate().code == DONE
+    hide_one_hsm(host)
+    assert rotate().code == REFUSED
+    assert host.run("update", "--not-an-approver", "dave", secrets=secrets_of()).code == DONE
+    assert "Executor updated." in rotate("--hsms", 1).err
+    assert rotate().code == DONE
+
+
+@pytest.mark.parametrize("name", [OWNER, "user2"])
+def test_change_that_misses_an_hsm_is_repeated_when_all_respond(host, name):
+    def lose_hsm(hsm, request):
+        hide_one_hsm(host)
+        return hsm.ask(request)
+
+    on_change_of(host, name, lose_hsm)
+    assert host.init().code == UNKNOWN
+    assert name not in host.folder.config().locked
+    assert host.init().code == REFUSED
+    set_faults(host, FaultKind.PARTIAL_PASSWORD_HIDDEN, FaultKind.SAME_PASSWORD_REFUSED)
+    assert host.can_log_in(name)
+    assert host.init().code == DONE
+    assert_finished(host)
+
+
+def test_no_change_is_sent_after_an_hsm_is_lost_between_two_users(host):
+    def lose_hsm(hsm, request):
+        if host.folder.config():  # The checks are over.
+            hide_one_hsm(host)
+        return hsm.ask(request)
+
+    host.troubles[requests.LogOut] = lose_hsm
+    assert host.init().code == REFUSED
+    assert host.folder.config().locked == {OWNER}
+    assert all(map(host.can_log_in, APPROVERS))
+
+
+# --- Other behaviour of a password change ---
+
+
+@pytest.mark.parametrize("first", [OWNER, "user1"])
+def test_password_is_restored_if_its_change_removes_the_quorum_key(host, first):
+    if first != OWNER:
+        with closing(as_user(host, OWNER)) as hsm:
+            change = requests.ChangePassword(OWNER, Role.CRYPTO_USER, password(OWNER))
+            hsm.ask(replace(change, deregister_quorum=True))
+    set_faults(host, FaultKind.PASSWORD_DROPS_KEY, FaultKind.PASSWORD_ENDS_SESSION)
+    for advice in (f"{first} has the earlier password again", "cannot be used with this"):
+        ended = host.init()
+        assert (ended.code, ended.out, advice in ended.err) == (REFUSED, "", True), ended.err
+        assert "same command" not in ended.err
+        assert all(map(host.can_log_in, USERS))
+    assert not list(host.folder.path.glob("password*"))
+    assert len(host.journal.find("password_restoring_done")) == 1
+
+
+def test_new_password_is_kept_if_the_earlier_one_cannot_be_restored(host):
+    def change_once(hsm, request):
+        host.troubles[requests.ChangePassword] = before(refused())
+        return hsm.ask(request)
+
+    set_faults(host, FaultKind.PASSWORD_DROPS_KEY)
+    host.troubles[requests.ChangePassword] = change_once
+    ended = host.init()
+    assert (ended.code, "earlier password again" in ended.err) == (REFUSED, False)
+    assert host.can_log_in(OWNER, host.folder.password("password.pending"))
 
 
 @pytest.mark.parametrize("name", [OWNER, "user1"])
@@ -192,6 +324,15 @@ def test_lost_quorum_key_stops_every_run_until_it_is_registered(host, name, is_r
     with closing(as_user(host, name)) as hsm:
         register(hsm, name)
     assert host.init().code == DONE
+    assert_finished(host)
+
+
+def test_driver_resumes_if_errors_are_unknown_and_changes_end_the_session(host):
+    set_faults(host, FaultKind.OTHER_WORDING, FaultKind.PASSWORD_ENDS_SESSION)
+    host.cluster.set_fault(Fault(FaultKind.DROP_BEFORE, command="user change-password"))
+    assert init_with_driver(host).code == UNKNOWN
+    ended = init_with_driver(host)
+    assert (ended.code, failed_logins(host)) == (DONE, 1), ended.err
     assert_finished(host)
 
 
@@ -217,17 +358,17 @@ def test_pending_password_is_kept_if_another_file_is_missing(host, name):
 
 
 def test_driver_faults_are_resumed_and_no_password_is_written_elsewhere(host):
-    console, output, new_passwords = Console(host.home), "", set()
+    output, new_passwords = "", set()
     kinds = (FaultKind.DROP_BEFORE, FaultKind.DROP_AFTER, FaultKind.ERROR_AFTER)
     for kind in (*kinds, None):
         if kind:
             host.cluster.set_fault(Fault(kind, command="user change-password"))
-        with piped(secrets_of(*USERS)) as descriptor:
-            ended = console.run("executor", *host.init_arguments(), "--secrets-fd", descriptor)
+        ended = init_with_driver(host)
         assert (ended.code, bool(ended.out)) == (UNKNOWN if kind else DONE, not kind), ended.err
         output += ended.out + ended.err
-        new_passwords |= {path.read_bytes() for path in host.folder.path.glob("password*")}
-    assert new_passwords == {host.folder.password().reveal()}
+        for path in host.folder.path.glob("password*"):
+            new_passwords.update(path.read_bytes().split())
+    assert len(new_passwords) == len(kinds) + 1
     assert_finished(host)
     files = everything_below(host.base)
     assert any("transcripts/" in name for name in files)
