@@ -25,7 +25,6 @@ from approver_gui.keys.pem import public_der
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.signatures import digester, sent_digest, verifies
 from approver_gui.signing.checks import (
-    SERVICE_CODES,
     TOKEN_LIFE,
     Finding,
     Verdict,
@@ -414,9 +413,7 @@ def _token_findings(receipt: ReceiptFile, tally: ApprovalCount) -> Iterator[Find
         if finding.check_id == "S2":
             yield finding
     # An unpublished service code causes a warning before signing, but is normal in a receipt.
-    is_published = all(
-        record.service_code in SERVICE_CODES for record in read_records(token.approval_data)
-    )
+    is_published = all(record.service for record in read_records(token.approval_data))
     for finding in check(token, sheet.made_at, lambda _digest, _signature: None):
         if finding.check_id in ("T3", "T4", "T5") and (
             is_published or finding.verdict is _STOP

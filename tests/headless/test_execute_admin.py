@@ -14,6 +14,7 @@ import pytest
 from approver_gui.errors import CertificateError, HsmRefusedError, RefusedError, UsageError
 from approver_gui.flows.approving.sheet import SHEET_ENDING
 from approver_gui.hsm import requests
+from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import MtlsLevel, Role
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.operation_file import parse_operation
@@ -174,6 +175,14 @@ def test_change_password_sets_the_new_password(terminal):
     terminal.cluster.session().ask(
         requests.LogIn("user2", Role.CRYPTO_USER, Secret(NEW_PASSWORD))
     )
+
+
+def test_change_password_reports_a_removed_quorum_key(terminal):
+    terminal.cluster.set_fault(Fault(FaultKind.PASSWORD_DROPS_KEY))
+    approvals = [terminal.hand_in(*ADMINS)]
+    ended = terminal.run("--change-password", "user2", who="admin", meanwhile=approvals)
+    assert ended.code == DONE
+    assert "removed the quorum key of user2" in ended.out + ended.err
 
 
 def test_remove_mfa_allows_login_with_only_the_new_password(terminal):

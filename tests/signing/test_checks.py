@@ -265,12 +265,13 @@ CLAIMS = {
     DOUBT: {
         0: ["cluster"],
         3: ["release"],
+        4: ["key-management"],
         6: ["key-management"],
         7: ["quorum", "", "release"],
     },
     STOP: {
         3: ("key-usage", "quorum", "registration"),
-        4: ("key-usage", "user", "key-management"),
+        4: ("key-usage", "user"),
         5: ("user", "key-management", "quorum_management", "User-Management"),
     },
 }

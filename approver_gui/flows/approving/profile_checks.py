@@ -105,6 +105,14 @@ def _check_requester(
         yield doubt("T16", message, requester=others, key=references, expected=allowed)
     elif expected:
         yield good("T16", say("The requester is the one in your profile for this key."))
+    elif profiles and related.enclosed is None and (others := _unexpected(named, profiles)):
+        message = say(
+            "The requester is {requester}, but your key profiles allow only {expected}. Key"
+            " {key} has no profile with a requester, but without a sheet it could be one of"
+            " those keys with a new reference."
+        )
+        allowed = _requesters(profiles)
+        yield doubt("T16", message, requester=others, key=references, expected=allowed)
 
 
 def _in_claimed_cluster(

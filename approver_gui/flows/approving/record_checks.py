@@ -33,7 +33,6 @@ from approver_gui.flows.files import portable_file_name
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.payloads.payments import format_sums, sums_by_currency
 from approver_gui.signing.checks import (
-    SERVICE_CODES,
     Finding,
     Record,
     Verdict,
@@ -91,9 +90,7 @@ def _asked_facts(token: Token) -> dict[str, Fact]:
         shown = (entry for entry in read_entries(token) if entry.is_shown)
         decoded = tuple(record for entry in shown for record in entry.records)
     values: dict[str, Iterable[str]] = {
-        "service": (
-            SERVICE_CODES.get(r.service_code, f"code {r.service_code}") for r in decoded
-        ),
+        "service": (r.service or f"code {r.service_code}" for r in decoded),
         "hsm_key": (f"0x{r.key_handle:x}" for r in decoded if r.key_handle),
         "requester": (r.requester for r in decoded),
         "issued_at": (utc(r.issued_at) for r in decoded if r.issued_at),

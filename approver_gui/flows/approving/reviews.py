@@ -276,10 +276,10 @@ def _replaceable(
 
 def _has_undocumented_code(token: ServiceToken, sheet: OperationRequest) -> bool:
     """Return whether both the sheet's service and the token's service code are undocumented."""
-    codes = {record.service_code for record in read_records(token.approval_data)}
+    records = read_records(token.approval_data)
     return (
         sheet.service not in SERVICE_CODES.values()
-        and codes.isdisjoint(SERVICE_CODES)
+        and not any(record.service for record in records)
         and service_of(token) == sheet.service
     )
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The stage in which an execution ends, derived from the cluster's response."""
 
+import hashlib
 from dataclasses import replace
 from datetime import datetime
 
@@ -13,6 +14,7 @@ from approver_gui.flows.ceremony.ceremony import (
     SignatureUnverified,
 )
 from approver_gui.flows.ceremony.operations import (
+    CredentialChange,
     MakeKey,
     Operation,
     Payload,
@@ -21,7 +23,9 @@ from approver_gui.flows.ceremony.operations import (
     other_label_error,
 )
 from approver_gui.flows.ceremony.signatures import KeptSignature, OutputForm
+from approver_gui.flows.cluster_state import REGISTERED, ClusterState
 from approver_gui.hsm.answers import KeyPair, Signature, TrustAnchor, UserRef
+from approver_gui.journal import Fact
 from approver_gui.keys.signatures import forms, verifies
 from approver_gui.text import Sentence, say
 
@@ -52,6 +56,45 @@ def outcome(
                 Receipt(at, message, encodings, OutputForm.BASE64, finish_error=error)
             )
     return Executed(Receipt(at, message, encodings, operation.output))
+
+
+def with_lost_key(
+    stage: Executed | SignatureUnverified,
+    operation: Operation,
+    before: ClusterState | None,
+    after: ClusterState | None,
+) -> Executed | SignatureUnverified:
+    """Add a warning to the result if a credential change removed the user's quorum key.
+
+    ``after`` is None if the cluster could not be queried.
+    """
+    if not (isinstance(operation, CredentialChange) and isinstance(stage, Executed)):
+        return stage
+
+    def is_registered(cluster_state: ClusterState | None) -> bool:
+        user = cluster_state.user(operation.username, operation.role) if cluster_state else None
+        return user is not None and REGISTERED in user.quorum
+
+    if (before and not is_registered(before)) or is_registered(after):
+        return stage
+    message = say(
+        "{done} The cluster removed the quorum key of {user}, who cannot approve until they log"
+        " in with the new password and register it again."
+    )
+    if before is None or after is None:
+        message = say("{done} Check in the list of users that {user} still has a quorum key.")
+    words = message.put(done=stage.receipt.words, user=operation.username)
+    return replace(stage, receipt=replace(stage.receipt, words=words))
+
+
+def outcome_facts(stage: Executed | SignatureUnverified) -> dict[str, Fact]:
+    if isinstance(stage, SignatureUnverified):
+        digest = hashlib.sha256(stage.signature).hexdigest()
+        return {"made_sha256": digest, "why": str(stage.words)}
+    facts: dict[str, Fact] = {"result": str(stage.receipt.words)}
+    if made_forms := stage.receipt.forms:
+        facts |= {"made_sha256": hashlib.sha256(made_forms.raw).hexdigest(), "verified": True}
+    return facts
 
 
 def unknown(operation: Operation, why: Sentence) -> OutcomeUnknown:

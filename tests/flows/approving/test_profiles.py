@@ -165,6 +165,19 @@ def test_requester_check_follows_the_key_in_the_signed_data(approver, sent, expe
     assert marks(open_next(approver, sent), "T16") == expected
 
 
+@pytest.mark.parametrize(
+    ("token", "expected"),
+    [
+        (token_of("key-usage", 5, 0x220F, "user9"), ["doubt"]),
+        (token_of("key-usage", 5, 0x220F, "Owner"), []),
+        (token_of("user", 3, 0, "admin"), []),
+    ],
+)
+def test_unknown_requester_gets_a_warning_if_references_change(approver, token, expected):
+    approver.flow.profiles.set(OWN_KEY, ProfileChange(requester="owner"))
+    assert marks(open_next(approver, alone(token)), "T16") == expected
+
+
 def test_keys_with_one_reference_in_two_clusters_can_have_different_requesters(approver):
     other = ClusterKey("cluster-xyz567", "0x220d", "other-key", (b"b" * 32).hex())
     approver.flow.profiles.set(OWN_KEY, ProfileChange(requester="owner"))

@@ -48,7 +48,7 @@ from approver_gui.hsm.audit_log import SIGNATURES_ARE_NOT_LOGGED, AuditEvent, re
 from approver_gui.hsm.embedded import audit
 from approver_gui.hsm.embedded.audit import LogEvent
 from approver_gui.hsm.embedded.cluster import Cluster
-from approver_gui.hsm.embedded.state import Session
+from approver_gui.hsm.embedded.state import Fault, FaultKind, Session
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.requests import Activate
 from approver_gui.hsm.requests import CreateUser as CreateUserRequest
@@ -445,6 +445,29 @@ def test_audit_log_of_a_signing_shows_the_token_and_approvals_but_no_signature(
         ("MATCHED", "CN_APPROVE_TOKEN", "execution_done"),
         ("MATCHED", "CN_LOGOUT", "logged_out"),
     ]
+
+
+def test_quorum_events_with_other_names_are_not_reported_as_discrepancies(logged_coordinator):
+    harness = logged_coordinator
+    harness.cluster.set_fault(Fault(FaultKind.OTHER_AUDIT_EVENTS))
+    harness.perform(harness.log_in)
+    ceremony = harness.perform(harness.ready)
+    harness.perform(lambda: harness.flow.execute(ceremony.id))
+    harness.perform(harness.flow.log_out)
+    timeline = harness.timeline()
+    kinds = [kind for kind, _opcode, _act in shown(timeline)]
+    assert kinds == ["MATCHED", *["NOT_MATCHED"] * 3, "MATCHED"]
+    assert "not matched: 3" in " ".join(map(str, timeline.notes()))
+
+
+@pytest.mark.parametrize(
+    "opcodes",
+    [("CN_DESTROY_OBJECT",), ("CN_UNKNOWN", "CN_UNKNOWN"), ("CN_GET_TOKEN", "CN_UNKNOWN")],
+)
+def test_token_request_does_not_account_for_other_events(opcodes):
+    events = log(1, *((20, about(opcode)) for opcode in opcodes))
+    timeline = match_logs(events, journal(1, (20, "token_issued", {})))
+    assert timeline.counts[MatchKind.ONLY_THERE] == 1
 
 
 OPERATIONS: dict[str, Callable[[LoggedCoordinator], object]] = {

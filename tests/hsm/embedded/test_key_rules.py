@@ -423,3 +423,15 @@ def test_ed25519_enforces_its_data_size_limit():
         assert hsm.ask(whole).signature
         more = replace(whole, payload=bytes(mechanism.most_bytes + 1))
         assert hsm.refusal(more) == messages.TOO_MUCH_DATA
+
+
+def test_only_hsm2m_can_make_a_key_non_extractable_and_never_the_reverse(stage):
+    hsm, key = stage.user("user1"), KeyFilter(label="key")
+    hsm.ask(replace(a_pair(), is_extractable=True))
+    change = r.SetKeyAttribute(key, "extractable", "false")
+    assert hsm.refusal(change) == messages.BAD_ATTRIBUTE
+    stage.state = replace(stage.state, quorum_values={"user": 1, "quorum": 1, "cluster": 1})
+    hsm.ask(change)
+    assert hsm.refusal(replace(change, value="true")) == messages.BAD_ATTRIBUTE
+    (listed,) = hsm.ask(r.ListKeys(key)).keys
+    assert (listed.is_extractable, listed.is_never_extractable) == (False, False)

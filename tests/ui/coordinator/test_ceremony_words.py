@@ -42,7 +42,7 @@ from tests.flows.cluster_harness import CoordinatorHarness, a_who, ecdsa
 
 KEY, WHY = KeyName("0x000000000000220d", "release-key"), say("So it was.")
 SIGNING = SignPayload(KEY, ecdsa())
-LIVE = "Nothing has been executed yet. The token is still valid."
+LIVE = "Nothing has been executed yet. The token has not expired."
 NOTHING = "Nothing was executed. So it was."
 NOBODY = f"The outcome is unknown, and the operation will not be retried. Cause: {WHY}"
 AGAIN = (RefusedError, "Start a new ceremony. All approvals must be given again.")
