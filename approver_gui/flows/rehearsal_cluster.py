@@ -131,13 +131,13 @@ def register(connect: Connect, username: str, password: Secret, sign: Signed) ->
     return public_pem
 
 
-def make_key(connect: Connect, password: Secret) -> MadeKey:
-    """Generate the first user's key pair, with a quorum value of 2.
+def make_key(connect: Connect, password: Secret, config: NewKeyConfig = KEY) -> MadeKey:
+    """Generate a key pair as its owner.
 
-    The key is shared with the other users.
+    By default, the first user owns it, the others share it, and its quorum values are 2.
     """
     with _temporary_setup(connect) as setup:
-        return setup.make_key(Login(USERS[0], Role.CRYPTO_USER, password), KEY)
+        return setup.make_key(Login(config.owner, Role.CRYPTO_USER, password), config)
 
 
 @contextmanager
