@@ -103,8 +103,11 @@ def unknown(operation: Operation, why: Sentence) -> OutcomeUnknown:
 
 def done(operation: Operation, answer: object) -> Sentence:
     """Return a message about the completed operation and the cluster's response."""
-    is_new_key = isinstance(operation, MakeKey) and isinstance(answer, KeyPair)
-    if is_new_key and (error := other_label_error(operation.wish, answer)):
+    if (
+        isinstance(operation, MakeKey)
+        and isinstance(answer, KeyPair)
+        and (error := other_label_error(operation.wish, answer))
+    ):
         return say("{detail} {advice}").put(detail=error.detail, advice=error.hint)
     response: object = say("no further details")
     if isinstance(answer, UserRef):

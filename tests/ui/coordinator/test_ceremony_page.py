@@ -59,7 +59,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     assert view.headline.accessibleDescription().startswith("with key release-key (0x220e)")
     assert view.counted.text() == "0 of 2 approvals"
     assert view.clock.face.text() == "10:00"
-    until = "Expires 12:10:00 UTC (calculated by this computer)"
+    until = "Expires 12:10:00 UTC (assuming 10 minutes)"
     assert view.clock.face.accessibleName() == f"10:00 left, {until}"
     assert view.act.text() == "Sign with release-key"
     assert (
