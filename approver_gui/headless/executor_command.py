@@ -113,6 +113,7 @@ class _InstallationCommand:
             arguments.dry_run,
             self._non_approvers(),
             hsms=arguments.hsms,
+            has_new_hsms=arguments.new_hsms,
         )
         if installation.is_initialised:
             installation.check_pinned(arguments.roster)
@@ -158,6 +159,7 @@ class _InstallationCommand:
                 non_approvers=self._non_approvers(),
                 reset_reason=reason,
                 hsms=arguments.hsms,
+                has_new_hsms=arguments.new_hsms,
             )
         )
 

@@ -13,6 +13,7 @@ from approver_gui.files import lock_folder, make_private_folder
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.checks import extraction_caution
 from approver_gui.flows.ceremony.operations import require_password
+from approver_gui.flows.cluster_comparison import earlier_hsms
 from approver_gui.flows.cluster_identity import identity_of
 from approver_gui.flows.cluster_state import (
     KeyName,
@@ -73,6 +74,7 @@ class InstallationRequest:
     non_approvers: frozenset[str] = frozenset()  # coordinators, in addition to the stored ones
     reset_reason: str = ""  # if set, the roster's policy need not follow the pinned one
     hsms: int | None = None  # the number of HSMs that AWS lists for the cluster
+    has_new_hsms: bool = False  # whether the roster's policy may name only replaced HSMs
 
 
 class Installation:
@@ -220,7 +222,10 @@ class Installation:
         # HSMs are replaced over time, so the cluster's earlier identity remains acceptable.
         pinned = roster.steps[-1].change.cluster if self.config and roster.steps else None
         ident = identity.cluster_id or (pinned.ident if pinned else "")
-        hsms = tuple(sorted({*identity.hsms, *(pinned.hsms if pinned else ())}))
+        earlier = pinned.hsms if pinned else ()
+        if path and self._request.has_new_hsms:
+            earlier += earlier_hsms(read_roster(path), self._state)
+        hsms = tuple(sorted({*identity.hsms, *earlier}))
         name = (pinned and pinned.name) or ident or min(hsms, default="cluster")
         keeper.cluster = self.cluster = SheetCluster(name, ident, hsms)
         self.warnings += history_warnings(roster)
