@@ -84,7 +84,7 @@ def with_lost_key(
     if before is None or after is None:
         message = say("{done} Check in the list of users that {user} still has a quorum key.")
     words = message.put(done=stage.receipt.words, user=operation.username)
-    return replace(stage, receipt=replace(stage.receipt, words=words))
+    return replace(stage, receipt=replace(stage.receipt, words=words, has_warning=True))
 
 
 def outcome_facts(stage: Executed | SignatureUnverified) -> dict[str, Fact]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import HsmRefusedError
-from approver_gui.flows.ceremony.ceremony import Executed, TokenUnusable
+from approver_gui.flows.ceremony.ceremony import Executed, TokenUnusable, status_of
 from approver_gui.flows.ceremony.operations import (
     ChangePasswordOperation,
     RemoveMfaOperation,
@@ -39,6 +39,7 @@ def test_password_change_reports_a_removed_quorum_key_once(coordinator):
     assert "quorum key" not in result_of(coordinator, new_password())
     coordinator.cluster.set_fault(Fault(FaultKind.PASSWORD_DROPS_KEY))
     assert "removed the quorum key of user2" in result_of(coordinator, new_password())
+    assert status_of(coordinator.state.runs[-1].stage).verdict is Verdict.DOUBT
     assert "quorum key" not in result_of(coordinator, new_password())
 
 
