@@ -461,6 +461,28 @@ def test_plan_without_id_creates_one_cluster_and_gets_its_id(empty_site):
     assert (len(plane.created), plane.zones) == (1, ["zone-a"])
 
 
+def test_second_hsm_is_added_in_the_same_run_once_aws_reports_active(empty_site):
+    site, plane = empty_site, move_to_aws(empty_site, f'id = "{NAME}"\nhsms = 2\n')
+    plane.create_hsm(NAME, "zone-a")
+    plane.delay = 0
+    for root, pem in plane.roots(NAME).items():
+        table = f'[[roots]]\nroot = "{root.value}"\nfingerprint = "{fingerprint(pem).hex()}"\n'
+        site.plan.write_text(site.plan.read_text() + table)
+    site.run()
+    host(Embedded(site.state)).place(site.deed().anchor)
+    describe, lag = plane.describe, iter(range(10))
+
+    def lagging(cluster_id):
+        plane.is_lagging = next(lag, None) is not None
+        return describe(cluster_id)
+
+    plane.describe = lagging
+    ended = site.run("--wait", 0)
+    assert ended.err.index("Waiting: cluster state ACTIVE") < ended.err.index("Adding an HSM")
+    assert ("done   Users and roles" in ended.out, plane.zones) == (True, ["zone-a", "zone-b"])
+    assert "configure-cli -a 192.0.2.11 192.0.2.12" in ended.err
+
+
 def test_plan_pays_for_hsms_only_if_it_states_their_number(empty_site):
     site, plane = empty_site, move_to_aws(empty_site, f'id = "{NAME}"\n')
     assert (site.run().code, plane.zones) == (TOO_FEW, [])

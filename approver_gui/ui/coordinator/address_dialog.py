@@ -64,7 +64,9 @@ class AddressDialog(TaskDialog):
                 " which is not an HSM. A practice cluster is deleted on exit."
             )
             self.put_above(MessagePanel("doubt", words=warning))
-        self.note(f"{translate(TEST_BEFORE_FUNDING)} {cosigner_advice()}")
+        else:
+            self.note(translate(TEST_BEFORE_FUNDING))
+        self.note(cosigner_advice())
         self.network = NetworkChoice()
         self.captioned(tr("Network"), self.network, self.network.list)
         self.network.changed.connect(self._render)

@@ -41,7 +41,8 @@ def test_setup_fails_if_the_cluster_refuses_secp256k1_digests(tmp_path):
     run = wallet_run(tmp_path, FaultKind.NO_SECP256K1_DIGEST)
     run.until(stops.ApprovalsStop)
     files = [path.read_bytes() for path in run.drive.iterdir()]
-    (sheet,) = (parse_operation(data).sheet for data in files if b"sent as digest" in data)
+    (sheet,) = (parse_operation(p.read_bytes()).sheet for p in run.drive.glob("*.sheet.json"))
+    assert sheet.argument("sent_as") == "data sent as digest"
     assert any(map(is_setup_test, files))
     assert {f.verdict for f in check_operation(sheet, PayloadFacts.SAME)} == {Verdict.GOOD}
     progress = run.until(stops.FailureStop)

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QApplication, QMessageBox
 from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.coins.transactions import finish_transaction, key_addresses
 from approver_gui.flows.ceremony.operations import KeyKind
+from approver_gui.flows.cluster_state import KeyName
 from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.flows.root_ca import CaFolder
 from approver_gui.hsm.requests import GenerateToken, Sign
@@ -476,6 +477,15 @@ def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(known, network
 
 
 # --- Keys ---
+
+
+@pytest.mark.parametrize("is_embedded", [False, True])
+def test_addresses_advise_a_test_payment_only_on_a_real_cluster(qtbot, is_embedded):
+    point = bytes.fromhex("0281742f005555954e17e5e8990d2cfd8c57f6f7c75a38e183de8789342405545d")
+    dialog = AddressDialog(KeyName("0x220d", "wallet"), point, None, is_embedded=is_embedded)
+    qtbot.addWidget(dialog)
+    dialog.show()
+    assert ("Before you fund this key" in told(dialog)) is not is_embedded
 
 
 def test_cluster_page_shows_full_addresses_for_the_chosen_network(window):

@@ -399,7 +399,7 @@ def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
     stage.press()
     view = stage.view
     assert f"cloudhsm-{CLUSTER}-sg" in told(view)
-    assert view.commands.lines[-1].endswith("192.0.2.1")
+    assert view.commands.lines[-2].endswith("192.0.2.1")
     click(stage, "Show the commands for sudo")
     view.manual.copy.click()
     assert QApplication.clipboard().text().startswith("sudo install ")
