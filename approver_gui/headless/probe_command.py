@@ -114,30 +114,30 @@ class ProbeCommand:
         self, users: ProbeUsers, admin: Login, hsms: Sequence[HsmInfo], stops: SignalHandler
     ) -> ExitCode:
         probe = Probe(lambda: stops.guard(self._open()), admin, users, self.clock, stops.go_on)
-        is_interrupted = False
         with stops.whole():  # a signal aborts the current request, but never the clean-up
             try:
                 probe.run(self.terminal.remark, self._report)
             except StoppedError:
-                is_interrupted = True
+                probe.is_interrupted = True
                 self.terminal.remark("Interrupted. The result is incomplete.")
             finally:
                 remaining = self._clean_up(users, admin)
             is_real = not (self.connect or isinstance(self.connection, Embedded))
-            details = {
-                "cloudhsm_cli": self._driver().read_version() if is_real else None,
-                "interrupted": is_interrupted,
-                "errors": [error_fields(error) for error in self._errors],
-                "remaining": list(remaining),
-                "transcripts": [item.text().splitlines() for item in self._transcripts],
-            }
-            out = self.arguments.out
-            write_private_file(out, result_file(probe, self.connection, hsms, details))
+            result = result_file(
+                probe,
+                self.connection,
+                hsms,
+                version=self._driver().read_version() if is_real else None,
+                errors=[error_fields(error) for error in self._errors],
+                remaining=remaining,
+                transcripts=self._transcripts,
+            )
+            write_private_file(self.arguments.out, result)
         for assumption, verdict in probe.verdicts.items():
             self.terminal.show(f"{verdict:<9}{assumption}")
-        self.terminal.show(f"Saved the result to {safe_text(str(out))}.")
+        self.terminal.show(f"Saved the result to {safe_text(str(self.arguments.out))}.")
         code = self._finish(remaining, hsms)
-        if is_interrupted:
+        if probe.is_interrupted:
             return ExitCode.INTERRUPTED
         return ExitCode.CLUSTER if self._errors else code
 

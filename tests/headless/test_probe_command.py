@@ -442,6 +442,7 @@ def test_probe_through_ssh_reveals_nothing_and_keeps_the_home_folder(
     assert having("assumed", json.loads(text)) == PROBED
     assert "> crypto sign ecdsa" in text
     assert "<serial-2>" in text
+    assert "attr.label=" in text  # not mistaken for a host name
     for secret in (PASSWORD, "PRIVATE KEY", "EMBEDDED-0", "127.0.0.1", "/tmp", tmp_path.name):
         assert secret not in text
     assert not re.search(r"\b[a-z2-9]{4}(-[a-z2-9]{4}){3}\b", text)  # a temporary password

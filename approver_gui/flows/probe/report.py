@@ -13,6 +13,7 @@ from approver_gui import __version__
 from approver_gui.flows.cluster_connection import DirectConnection, Embedded, OverSsh
 from approver_gui.flows.probe.steps import Probe
 from approver_gui.hsm.answers import HsmInfo
+from approver_gui.hsm.transcript import Transcript
 from approver_gui.signing.token_file import base64_bytes
 
 _FORMAT = "approver-gui/hsm-probe/1"
@@ -23,7 +24,7 @@ _PATTERNS = {
     "id": r"\b(?:cluster|hsm)-(?=[a-z]*\d|[a-z]{11})[a-z0-9]{6,}\b"
     r"|\b(?:i|eni|sg|vpc|subnet)-[0-9a-f]{8,}\b",
     "host": r"\b[\w.-]+@[\w.-]+|\bip(?:-\d+){4}[\w.-]*"
-    r"|\b(?!hsm\w+\.medium\b)(?:[\w-]+\.)+[a-z]{2,}\b",
+    r"|\b(?!hsm\w+\.medium\b|attr\.[\w-]+=)(?:[\w-]+\.)+[a-z]{2,}\b",
     "address": r"\b\d{1,3}(?:\.\d{1,3}){3}\b|\b(?:[0-9a-f]{1,4}:){7}[0-9a-f]{1,4}\b"
     r"|(?<!\w)(?:[0-9a-f]{1,4}(?::[0-9a-f]{1,4})*)?::[0-9a-f][0-9a-f:.]*(?!\w)",
 }
@@ -33,19 +34,27 @@ def result_file(
     probe: Probe,
     connection: DirectConnection,
     hsms: Sequence[HsmInfo],
-    details: Mapping[str, object],
+    *,
+    version: str | None,
+    errors: Sequence[Mapping[str, str]],
+    remaining: Sequence[str],
+    transcripts: Sequence[Transcript],
 ) -> bytes:
-    """Return the result as JSON. ``details`` has further fields, such as the transcripts."""
+    """Return the result as JSON. ``version`` is that of cloudhsm-cli, if known."""
     redactor = _Redactor(connection, hsms)
     untrusted = {
         "hsms": [{"vendor": h.vendor, "model": h.model, "mode": h.fips_state} for h in hsms],
         "observations": probe.observations,
-        **details,
+        "errors": list(errors),
+        "remaining": list(remaining),
+        "transcripts": [transcript.text().splitlines() for transcript in transcripts],
     }
     document = {
         "format": _FORMAT,
         "approver_gui": __version__,
         "python": platform.python_version(),
+        "cloudhsm_cli": version,
+        "interrupted": probe.is_interrupted,
         "connection": {Embedded: "embedded", OverSsh: "ssh"}.get(type(connection), "local"),
         "assumptions": probe.verdicts,
         "tokens": [redactor.token(token) for token in probe.tokens],

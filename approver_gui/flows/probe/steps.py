@@ -118,6 +118,7 @@ class Probe:
         self.verdicts = dict.fromkeys(_ASSUMPTIONS, "unknown")
         self.observations: dict[str, object] = {}
         self.tokens: list[bytes] = []
+        self.is_interrupted = False
 
     def run(
         self, progress: Callable[[str], None], on_error: Callable[[ApproverError], None]
