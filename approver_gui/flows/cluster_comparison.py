@@ -6,20 +6,12 @@ evidence, but only a crypto user who has the key can export it. The users are co
 remembered key is in reach.
 """
 
-import hashlib
-from collections.abc import Collection, Iterable, Mapping
-from contextlib import suppress
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
-from approver_gui.errors import HsmRefusedError, RefusedError
-from approver_gui.flows.ceremony.collecting import export_public_key
-from approver_gui.flows.cluster_state import CanAsk, ClusterState, KeyName
-from approver_gui.hsm.types import KeyClass
-from approver_gui.keys.pem import public_der
+from approver_gui.flows.cluster_state import ClusterState
 from approver_gui.keys.roster import Roster
 from approver_gui.text import Sentence, say
-
-_MOST_EXPORTS = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,19 +56,6 @@ def compare(
     added = {*users} - {*remembered_users, *roster_users} if remembered_users else set()
     has_key = not {*remembered_keys.values()}.isdisjoint(keys.values())
     return ClusterComparison(has_key, *(tuple(sorted(it)) for it in (other, missing, added)))
-
-
-def key_fingerprints(ask: CanAsk, state: ClusterState, first: Iterable[str]) -> dict[str, str]:
-    """Return the SHA-256 of the user's public keys by reference, starting with ``first``."""
-    wanted, found = set(first), {}
-    names = [
-        KeyName(k.reference, k.label) for k in state.keys if k.key_class == KeyClass.PRIVATE
-    ]
-    for name in sorted(names, key=lambda name: name.short not in wanted)[:_MOST_EXPORTS]:
-        with suppress(HsmRefusedError, RefusedError):  # Its public half may be out of reach.
-            pem = export_public_key(ask, name, state)
-            found[name.short] = hashlib.sha256(public_der(pem)).hexdigest()
-    return found
 
 
 def earlier_hsms(roster: Roster, state: ClusterState) -> tuple[str, ...]:
