@@ -23,13 +23,12 @@ from approver_gui.flows.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.flows.cluster_identity import (
     ClusterIdentity,
     ClusterPurpose,
-    ClusterRecognition,
     Colour,
     KnownClusters,
-    first_roster,
     identity_of,
     require_same,
 )
+from approver_gui.flows.cluster_recognition import ClusterRecognition, first_roster
 from approver_gui.flows.evidence.history import ceremonies_in_journal
 from approver_gui.flows.evidence.report import ReportContext, report_of
 from approver_gui.hsm.answers import HsmInfo, User

@@ -11,11 +11,11 @@ from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.cluster_identity import (
     ClusterIdentity,
     ClusterPurpose,
-    ClusterRecognition,
     Colour,
     KnownCluster,
     SeenKey,
 )
+from approver_gui.flows.cluster_recognition import ClusterRecognition
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.journal import Act, examine
 from approver_gui.keys.roster import Roster, RosterUser, dump
