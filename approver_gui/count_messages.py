@@ -252,6 +252,9 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
             " {use}. Require the same number for both."
         ),
     ),
+    "{name} ({size} bytes, {mechanism}, {hash}; its digest is sent)": (
+        say("{name} (1 byte, {mechanism}, {hash}; its digest is sent)"),
+    ),
     "{name} ({size} bytes, {mechanism}, {hash})": (
         say("{name} (1 byte, {mechanism}, {hash})"),
     ),

@@ -116,7 +116,7 @@ def open_coordinator(
 
     def add_controller(window: CoordinatorWindow) -> None:
         from approver_gui.flows.ceremony.signatures import SignatureStore
-        from approver_gui.flows.cluster_recognition import ClusterRecognition
+        from approver_gui.flows.cluster_selection import ClusterRecognition
         from approver_gui.ui.coordinator.context import CoordinatorContext
         from approver_gui.ui.coordinator.controller import CoordinatorController
 

@@ -20,7 +20,7 @@ from approver_gui.cluster.port import ControlPlane
 from approver_gui.errors import HsmRefusedError, RefusedError
 from approver_gui.flows.ceremony.operations import NewKeyConfig
 from approver_gui.flows.cluster_connection import Embedded, tool
-from approver_gui.flows.cluster_recognition import ClusterJournal
+from approver_gui.flows.cluster_selection import ClusterJournal
 from approver_gui.flows.files import write_private_file
 from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConfig

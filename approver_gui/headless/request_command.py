@@ -40,7 +40,7 @@ from approver_gui.flows.ceremony.review_requests import (
 )
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.cluster_connection import Connection, ViaExecutor
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.flows.files import media, writing
 from approver_gui.flows.roster_keeper import PolicyMemory
 from approver_gui.headless.execute_command import (

@@ -33,6 +33,7 @@ MAX_REJECTIONS, MAX_REJECTION_BYTES = 16, 64 * 1024
 _MAX_SEPARATORS = 64  # A valid request has at most 21. Millions would take seconds to parse.
 _MAX_SHOWN = 2000  # characters of a message
 _MAX_MESSAGE = 16 * 1024  # characters of its templates and values
+_message_of = say  # for a template that is collected for translation where it is written
 _PLACEHOLDER = re.compile(r"\{[a-z_]+\}")
 
 
@@ -173,7 +174,9 @@ def _read_message(untrusted: object) -> object:
         case {"template": str() as template, "values": dict() as values}:
             if "{" in _PLACEHOLDER.sub("", template) or not template.isprintable():
                 raise ValueError("not a template")
-            words = say(template).put(**{k: _read_message(v) for k, v in values.items()})
+            words = _message_of(template).put(
+                **{k: _read_message(v) for k, v in values.items()}
+            )
             if len(str(words)) > _MAX_SHOWN:  # Repeated placeholders multiply at each level.
                 raise ValueError("too long")
             return words

@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, Executed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import KeyName, SignPayload, of_data
 from approver_gui.flows.cluster_connection import Connection
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.flows.rehearsal_cluster import (
     ADMINS,
     USERS,

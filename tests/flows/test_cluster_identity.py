@@ -28,7 +28,7 @@ from approver_gui.flows.cluster_identity import (
     identity_of,
     require_same,
 )
-from approver_gui.flows.cluster_recognition import ClusterRecognition, first_roster
+from approver_gui.flows.cluster_selection import ClusterRecognition, first_roster
 from approver_gui.flows.evidence.history import ceremonies_in_journal
 from approver_gui.flows.evidence.report import ReportContext, report_of
 from approver_gui.hsm.answers import HsmInfo, User

@@ -15,7 +15,7 @@ from approver_gui.flows.cluster_identity import (
     KnownCluster,
     SeenKey,
 )
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.journal import Act, examine
 from approver_gui.keys.roster import Roster, RosterUser, dump

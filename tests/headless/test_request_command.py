@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives import serialization
 from approver_gui.errors import RefusedError, UsageError
 from approver_gui.flows.ceremony.review_requests import RequestStore
 from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.headless import execute_command, request_command
 from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.hsm.requests import GenerateToken

@@ -31,7 +31,7 @@ from approver_gui.flows.ceremony.review_requests import (
 )
 from approver_gui.flows.ceremony.transactions import transaction_operations
 from approver_gui.flows.cluster_connection import Connection, Embedded
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.flows.cluster_state import KeyName
 from approver_gui.flows.exchange.operation_names import receipt_name, token_name
 from approver_gui.flows.files import read_file

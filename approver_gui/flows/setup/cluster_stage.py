@@ -27,7 +27,7 @@ from approver_gui.files import make_private_folder
 from approver_gui.flows.authority_management import free_backup_path
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.cluster_recognition import CLUSTER
+from approver_gui.flows.cluster_selection import CLUSTER
 from approver_gui.flows.files import names_in, read_file, writing
 from approver_gui.flows.key_management import require_written_down
 from approver_gui.flows.setup import by_hand

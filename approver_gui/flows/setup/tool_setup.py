@@ -30,7 +30,7 @@ from approver_gui.flows.ceremony.operations import (
     require_possible_kind,
     require_users,
 )
-from approver_gui.flows.cluster_recognition import ClusterJournal, ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterJournal, ClusterRecognition
 from approver_gui.flows.cluster_state import (
     CanAsk,
     ClusterState,

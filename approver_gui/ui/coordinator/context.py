@@ -16,7 +16,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn, SignedOut
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster_connection import Connection, Embedded
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     FolderContent,

@@ -16,7 +16,7 @@ from approver_gui.flows.approving.flow import TokenSaved
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.ceremony.ceremony import Ceremony, Connected, LoggedIn, SignedOut
 from approver_gui.flows.cluster_connection import Connection
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.flows.evidence.hsm_log import LogBesideJournal
 from approver_gui.flows.people.policy import PolicyChanging
 from approver_gui.flows.people.roster import read_roster

@@ -19,7 +19,7 @@ from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
 from approver_gui.flows.cluster_connection import Embedded, Local
-from approver_gui.flows.cluster_recognition import ClusterJournal
+from approver_gui.flows.cluster_selection import ClusterJournal
 from approver_gui.flows.embedded_cluster import EmbeddedPlane
 from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.cluster_info import SetupServices

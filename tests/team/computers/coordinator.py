@@ -23,7 +23,7 @@ from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.ceremony.transactions import transaction_operations
 from approver_gui.flows.cluster_connection import Embedded, ViaExecutor, to_text
 from approver_gui.flows.cluster_identity import ClusterPurpose, Colour, cluster_of
-from approver_gui.flows.cluster_recognition import ClusterRecognition
+from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.flows.embedded_cluster import EmbeddedPlane
 from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.flow import SetupPorts
