@@ -40,6 +40,8 @@ from approver_gui.flows.cluster_identity import (
     cluster_of,
     identity_of,
     is_later_duplicate,
+    offering_new_hsms,
+    other_cluster_error,
     recognise,
     require_same,
 )
@@ -96,6 +98,7 @@ class ClusterRecognition:
         self._unproven: ClusterIdentity | None = None  # reported, but not yet compared
         self._is_replaced = self._is_other = False  # what the user stated about a connection
         self._given: Roster | None = None
+        self._foreign: tuple[str, ...] = ()  # HSMs with another key, until that is recorded
 
     @cached_property
     def keeper(self) -> "FileRosterKeeper":
@@ -185,8 +188,8 @@ class ClusterRecognition:
             keys = export(_keys_of(face)) if face.keys else {}
             with self._recording_other():
                 settled = self._settle(marks, keys)
-            is_blind = {*_keys_of(face).values()}.isdisjoint(keys.values())
-            if is_blind and settled.ident == face.ident and face.hsms.isdisjoint(marks.hsms):
+            is_blind = not face.keys and face.hsms.isdisjoint(marks.hsms)
+            if settled.ident == face.ident and (settled.unproven_hsms or is_blind):
                 notices.append(_ONLY_USERS)
         elif face and (self._is_replaced or not face.keys) and not self.keeper.stored().steps:
             others = [it for it in self.book.faces() if it.keys and it.ident != face.ident]
@@ -215,7 +218,10 @@ class ClusterRecognition:
         try:
             yield
         except OtherClusterError as error:
-            self.journal.record(Act.OTHER_CLUSTER_ANSWERED, why=str(error.detail))
+            # An admin cannot export keys, so the HSMs that had another key are remembered.
+            facts = {"hsms": self._foreign} if self._foreign else {}
+            self._foreign = ()
+            self.journal.record(Act.OTHER_CLUSTER_ANSWERED, why=str(error.detail), **facts)
             raise
 
     def _record_new(self, cluster: KnownCluster) -> None:
@@ -234,8 +240,7 @@ class ClusterRecognition:
             return next(it for it in known if way in it.ways)
         if cluster is None or marks.cluster_id == cluster.cluster_id != "":
             return None
-        is_unknown = marks.hsms - cluster.hsms - {*(cluster.former_hsms or ())}
-        return cluster if cluster.hsms and is_unknown else None
+        return cluster if cluster.hsms and _doubtful(cluster, marks) else None
 
     def _settle(self, marks: ClusterIdentity, keys: Mapping[str, str]) -> KnownCluster:
         """Accept or refuse the candidate. ``keys`` has fingerprints by reference."""
@@ -244,20 +249,32 @@ class ClusterRecognition:
         face, connection = cast("KnownCluster", self.face), self._connection
         members = {member.username for member in self.keeper.stored().members}
         result = compare(_keys_of(face), keys, face.users or (), members, marks.users)
-        why = result.difference
+        if self._is_replaced:  # Another computer may have changed the users.
+            missing = result.missing_users if face.hsms.isdisjoint(marks.hsms) else ()
+            result = replace(result, added_users=(), missing_users=missing)
+        doubtful, why = _doubtful(face, marks), result.difference
+        refusals = self.journal.find(
+            Act.OTHER_CLUSTER_ANSWERED, cluster=self.journal.cluster_id
+        )
+        if not result.has_key and any({*it.texts("hsms")} & {*doubtful} for it in refusals):
+            why = why or say("They had another public key earlier.")
+            result = replace(result, other_keys=result.other_keys or tuple(_keys_of(face)))
         is_expected = cluster_connection.to_text(connection) in face.ways
         has_other_id = len({marks.cluster_id, face.cluster_id} - {""}) > 1
         is_other = has_other_id or (why and (result.other_keys or self._is_other))
         if is_other and not is_expected:  # It only shares a serial number with the candidate.
-            self._unproven, cluster = (
-                None,
-                self.book.assign("", connection, marks, self._clock()),
-            )
+            self._unproven = None
+            cluster = self.book.assign("", connection, marks, self._clock())
             self._turn(cluster)
             self._record_new(cluster)
             return cluster
         if why:
-            raise _mismatch_error(face, marks, why)
+            reached = say("the cluster has unknown HSMs: {hsms}").put(hsms=doubtful)
+            error = other_cluster_error(face, reached, why)
+            if not result.other_keys:
+                raise offering_new_hsms(error)
+            self._foreign = doubtful
+            raise error
         return self._accept(face, marks, keys)
 
     def _accept(
@@ -265,6 +282,7 @@ class ClusterRecognition:
     ) -> KnownCluster:
         """Record that a known cluster has new HSMs. A restore may also have moved its keys."""
         moved = {sha256: reference for reference, sha256 in keys.items()}
+        doubtful = _doubtful(cluster, marks) or None
 
         def with_references(it: KnownCluster) -> KnownCluster:
             found = [
@@ -272,11 +290,13 @@ class ClusterRecognition:
             ]
             others = [k for k in it.keys if k.sha256 not in moved]
             taken = {key.reference for key in found}
-            return replace(it, keys=(*found, *(k for k in others if k.reference not in taken)))
+            kept = (*found, *(key for key in others if key.reference not in taken))
+            return replace(it, keys=kept, unproven_hsms=None if found or not kept else doubtful)
 
         self._turn(cluster)
         serials = {"old": tuple(sorted(cluster.hsms)), "new": tuple(sorted(marks.hsms))}
-        self.journal.record(Act.HSMS_CHANGED, **serials)
+        if marks.hsms != cluster.hsms:
+            self.journal.record(Act.HSMS_CHANGED, **serials)
         self.book.assign(cluster.ident, self._connection, marks, self._clock())
         self._unproven, accepted = None, self.book.update(cluster.ident, with_references)
         self._turn(accepted)
@@ -460,19 +480,10 @@ class ClusterRecognition:
         )
 
 
-def _mismatch_error(
-    expected: KnownCluster, marks: ClusterIdentity, why: Sentence
-) -> OtherClusterError:
-    message = say("{expected} was expected, but the cluster has unknown HSMs: {hsms}. {why}")
-    hsms = tuple(sorted(marks.hsms - expected.hsms))
-    return OtherClusterError(
-        say("Connected to a different cluster"),
-        message.put(expected=expected.words(), hsms=hsms, why=why),
-        say(
-            "Nothing was changed. Check which cluster cloudhsm-cli is configured for. If it is"
-            " the same cluster, log in as a crypto user whose key has signed on this computer."
-        ),
-    )
+def _doubtful(cluster: KnownCluster, marks: ClusterIdentity) -> tuple[str, ...]:
+    """Return the reported serial numbers that are not known to be the cluster's."""
+    known = {*cluster.hsms, *(cluster.former_hsms or ())} - {*(cluster.unproven_hsms or ())}
+    return tuple(sorted(marks.hsms - known))
 
 
 def _keys_of(cluster: KnownCluster) -> dict[str, str]:
@@ -480,8 +491,9 @@ def _keys_of(cluster: KnownCluster) -> dict[str, str]:
 
 
 _ONLY_USERS = say(
-    "The cluster's new HSMs were accepted because its users are the remembered ones. No key"
-    " could be compared. Each key is still checked when it is next used."
+    "The cluster has new HSMs, and no key could be compared. It was accepted because it has the"
+    " remembered users. If another cluster has the same users, check the configuration of"
+    " cloudhsm-cli before you change anything."
 )
 _SAME_KEYS = say(
     "This cluster has the keys of {cluster}, but not its roster and policy on this computer. If"

@@ -11,7 +11,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from approver_gui.errors import ApproverError, FileAccessError, RefusedError, UsageError
+from approver_gui.errors import (
+    ApproverError,
+    FileAccessError,
+    HsmOutcomeUnknownError,
+    RefusedError,
+    UsageError,
+)
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.cluster_connection import Connection, Local, ViaExecutor
 from approver_gui.flows.executor import authorized_keys
@@ -254,6 +260,9 @@ class _InstallationCommand:
             )
         except FileAccessError as error:  # its hint says that nothing was changed
             raise FileAccessError(error.title, error.detail, RESUME) from error
+        except HsmOutcomeUnknownError as error:  # its hint forbids repeating the command
+            hint = say("When all HSMs are reachable, run the same command again to continue.")
+            raise HsmOutcomeUnknownError(error.title, error.detail, hint) from error
         except RefusedError:  # its hint says whether to run the command again
             raise
         except BaseException:

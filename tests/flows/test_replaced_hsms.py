@@ -72,8 +72,9 @@ def team(tmp_path):
 def test_routine_replacements_need_no_confirmation(team, name):
     for serials in ("AC", "C", "CD", "DE"):
         state = team.reach(serials, name)
-        assert (team.is_same(state), state.notices) == (True, ())
+        assert (team.is_same(state), len(state.notices)) == (True, name == "admin")
     assert team.stored_hsms == [["D", "E"]]
+    assert team.reach("DE").notices == team.reach("DE", name).notices == ()
     assert team.meeting.journal.find(Act.HSMS_CHANGED)[0].texts("new") == ("A", "C")
 
 
@@ -104,6 +105,27 @@ def test_twin_with_another_public_key_is_refused(team, serials, are_new):
     assert team.stored_hsms == [["A", "B"]]
 
 
+@pytest.mark.parametrize("is_admin_first", [False, True])
+def test_twin_that_a_key_has_revealed_is_refused_for_an_admin_too(team, is_admin_first):
+    team.become_twin()
+    if is_admin_first:
+        assert "no key could be compared" in str(team.reach("AX", "admin").notices[0])
+    with pytest.raises(OtherClusterError, match="another public key for"):
+        team.reach("AX")
+    with pytest.raises(OtherClusterError, match="had another public key earlier"):
+        team.reach("AX", "admin", are_new=True)
+    assert team.is_same(team.reach("AB", "admin"))
+
+
+def test_admin_can_confirm_a_new_hsm_after_another_computer_changed_the_users(team):
+    team.drop_user("user3")
+    with pytest.raises(UnknownHsmsError):
+        team.reach("AC", "admin")
+    with pytest.raises(UnknownHsmsError, match="missing: user3"):
+        team.reach("XY", "admin", are_new=True)
+    assert team.is_same(team.reach("AC", "admin", are_new=True))
+
+
 def test_twin_on_another_connection_gets_its_own_record_and_both_stay_usable(team):
     team.become_twin()
     twin = team.reach("AX", way=OTHER_WAY)
@@ -126,7 +148,7 @@ def test_new_hsms_are_accepted_only_on_request_and_keep_the_policy(team):
 
 def test_admin_is_told_that_only_the_users_were_compared(team):
     (notice,) = team.reach("XY", "admin", are_new=True).notices
-    assert "No key could be compared" in str(notice)
+    assert "no key could be compared" in str(notice)
 
 
 def test_sheets_keep_a_link_to_the_first_and_the_previous_hsms(team):

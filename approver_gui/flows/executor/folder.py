@@ -58,6 +58,8 @@ class ExecutorConfig:
     # each user's last pinned key, which is remembered if the user leaves the roster
     fingerprints: Annotated[Mapping[str, str] | None, Omitted()] = None
     hsms: Annotated[int | None, Omitted()] = None  # how many HSMs must respond during locking
+    # how many responded when users were locked without AWS's number, until that is confirmed
+    assumed_hsms: Annotated[int | None, Omitted()] = None
 
 
 class ExecutorFolder:

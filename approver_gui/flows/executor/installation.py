@@ -131,6 +131,7 @@ class Installation:
     def admit(self, request: InstallationRequest) -> None:
         """Check and store a coordinator after ``init`` has finished, without the cluster."""
         config = _with_coordinators(request)
+        config = replace(config, assumed_hsms=self._check_assumed_hsms(request, 0))
         self._check_coordinator(request, config, self._folder.keeper.stored())
         self.require_passed()
         if config != self.config and not request.is_dry_run:
@@ -158,6 +159,9 @@ class Installation:
         config = replace(config, fingerprints={**earlier, **(config.fingerprints or {})})
         unlocked = readiness.no_longer_locked(config, roster, self._state)
         config = replace(config, locked=config.locked - unlocked, hsms=self._check_hsms(roster))
+        config = replace(
+            config, assumed_hsms=self._check_assumed_hsms(request, len(self._state.hsms))
+        )
         self._request = request = replace(request, config=config)
         self._check_coordinator(request, config, roster)
         progress, lock = self._locker.progress, request.lock
@@ -254,6 +258,20 @@ class Installation:
                 self.cluster, name=roster.steps[-1].change.cluster.name or name
             )
         return roster
+
+    def _check_assumed_hsms(self, request: InstallationRequest, responding: int) -> int | None:
+        """Report if an earlier run may have missed an HSM, and return the number to store."""
+        earlier, locks_all = request.config.assumed_hsms, request.lock >= request.config.locked
+        if not earlier or locks_all or request.hsms == earlier:
+            return self.assumed_hsms
+        if (actual := max(responding, request.hsms or 0)) > earlier:
+            message = say(
+                "HSMs that responded when users were locked: {earlier}. The cluster has"
+                " {actual}. Unless the others were added later, they still accept the old"
+                " passwords: have the admins reset them, and lock all users again with --hsms."
+            )
+            self.warnings.append(message.put(earlier=earlier, actual=actual))
+        return earlier
 
     def _check_hsms(self, roster: Roster) -> int | None:
         """Check that every HSM responds, and return their number.

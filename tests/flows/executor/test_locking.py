@@ -231,6 +231,10 @@ def test_only_a_known_number_of_hsms_makes_the_executor_ready(host):
     assert (ended.code, "is ready" in ended.err) == (DONE, False)
     assert "Without --hsms, it is not checked" in ended.err
     assert "only if the number of HSMs that AWS lists is 1." in ended.err
+    missed = "when users were locked: 1. The cluster has 2."
+    assert missed in host.init(*roster, *LIVE, "--hsms", 2).err
+    set_faults(host, FaultKind.PARTIAL_PASSWORD_HIDDEN)
+    assert missed in host.run("update", *roster, secrets=secrets_of()).err
 
 
 def test_update_expects_the_stored_number_of_hsms_until_another_is_specified(host):
