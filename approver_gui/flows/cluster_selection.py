@@ -238,7 +238,9 @@ class ClusterRecognition:
             if not self._is_replaced:
                 raise
             return next(it for it in known if way in it.ways)
-        if cluster is None or marks.cluster_id == cluster.cluster_id != "":
+        if cluster is None:
+            return None
+        if marks.cluster_id == cluster.cluster_id != "" and marks.hsms & cluster.hsms:
             return None
         return cluster if cluster.hsms and _doubtful(cluster, marks) else None
 

@@ -60,20 +60,15 @@ class Record:
 
     @property
     def service(self) -> str | None:
-        """The service that the code stands for, or None if it is undocumented."""
-        return _coded_service(self.service_code, self.key_handle)
+        """The service that the code stands for, if known. A quorum value has no key."""
+        name = SERVICE_CODES.get(self.service_code)
+        return None if self.key_handle and name == "quorum" else name
 
     @property
     def issued_at(self) -> datetime | None:
         if self.issued_s > _LAST_DAY_S:
             return None
         return _EPOCH + timedelta(seconds=self.issued_s)  # avoids OS limits at year 3000
-
-
-def _coded_service(code: int, key_handle: int) -> str | None:
-    name = SERVICE_CODES.get(code)
-    # A quorum value has no key, so a token for a key shows that code 4 means something else.
-    return None if key_handle and name not in _SERVICES_SEEN else name
 
 
 def is_hsm_name(name: str) -> bool:
@@ -133,8 +128,8 @@ def service_of(token: ServiceToken) -> str:
     return signed or known_service(token.service) or token.service
 
 
-def service_name(code: int, key_handle: int = 0) -> str | Sentence:
-    return _coded_service(code, key_handle) or say("code {code}").put(code=code)
+def service_name(code: int) -> str | Sentence:
+    return SERVICE_CODES.get(code) or say("code {code}").put(code=code)
 
 
 def key_name(handle: int) -> str | Sentence:
@@ -268,11 +263,10 @@ class RecordDifference(NamedTuple):
 
 
 def differences(records: Sequence[Record]) -> tuple[RecordDifference, ...]:
-    seconds = say("{seconds} s after 1970")
-    records = with_earliest_time(records)
+    seconds, records = say("{seconds} s after 1970"), with_earliest_time(records)
     times = [record.issued_at or seconds.put(seconds=record.issued_s) for record in records]
     compared = (
-        (say("service"), [service_name(it.service_code, it.key_handle) for it in records]),
+        (say("service"), [service_name(record.service_code) for record in records]),
         (say("key"), [key_name(record.key_handle) for record in records]),
         (say("requester"), [record.requester for record in records]),
         (say("issue time"), times),
@@ -300,8 +294,8 @@ def _agreement(records: tuple[Record, ...]) -> Iterator[Finding]:
 def _service(claim: ServiceToken, record: Record) -> Finding:
     # Files use several names for one service, or omit it, so the signed code is authoritative.
     # Only the name of a different known service counts as a contradiction.
-    signed, named = record.service, known_service(claim.service)
-    code, shown = record.service_code, service_name(record.service_code, record.key_handle)
+    signed, named, code = record.service, known_service(claim.service), record.service_code
+    shown = signed or say("code {code}").put(code=code)
     values = {"claimed": claim.service, "signed": shown, "code": code}
     if named and named != signed and (signed in _SERVICES_SEEN or named in _SERVICES_SEEN):
         message = say(
@@ -319,12 +313,7 @@ def _service(claim: ServiceToken, record: Record) -> Finding:
             "The file calls the service {claimed}; the signed data says {signed}, which is the"
             " same service."
         )
-    elif signed and named:
-        message = say(
-            "The file claims service {claimed}, but the signed data contains service code"
-            " {code}, which probably means {signed}."
-        )
-    elif signed:
+    elif signed and not named:
         message = say(
             "The file claims an unknown service, {claimed}; the signed data says {signed}."
         )
@@ -588,10 +577,8 @@ def _describe_request(number: int, request: Record) -> Sentence:
             "This is not a registration: entry {number} approves service {service} on key {key}"
             " for {requester}."
         )
-    service, key = (
-        service_name(request.service_code, request.key_handle),
-        f"0x{request.key_handle:x}",
-    )
+    service = request.service or say("code {code}").put(code=request.service_code)
+    key = f"0x{request.key_handle:x}"
     return message.put(number=number, service=service, key=key, requester=request.requester)
 
 

@@ -213,8 +213,9 @@ class Team:
 
     def replace_hsms(self, *, are_all: bool) -> None:
         """Let AWS replace HSMs between two sessions. The rejections must outlast this."""
-        for name in self.coordinators:
+        for name, computer in self.coordinators.items():
             self.restart(name)
+            computer.run_public_key()  # A computer's first connection expects no cluster.
         self._begin("all HSMs are replaced" if are_all else "one HSM is replaced")
         self._cluster.replace_hsms(2 if are_all else 1)
         for computer in self.coordinators.values():
