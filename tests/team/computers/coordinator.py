@@ -334,6 +334,8 @@ class CoordinatorComputer:
         assert self.window.page.board.trouble is None, text_of(self.window.page.trouble)
 
     def poll(self) -> None:
+        self.window.page.requests.reload()  # as in ``_select``
+        self.window.settle()
         self.window.poll(SCANS)
 
     def add_files(self, job: Job, files: dict[str, bytes]) -> bool:
