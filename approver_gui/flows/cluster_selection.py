@@ -240,7 +240,8 @@ class ClusterRecognition:
             return next(it for it in known if way in it.ways)
         if cluster is None:
             return None
-        if marks.cluster_id == cluster.cluster_id != "" and marks.hsms & cluster.hsms:
+        has_id = marks.cluster_id == cluster.cluster_id != ""
+        if has_id and (marks.hsms & cluster.hsms or self._is_other):
             return None
         return cluster if cluster.hsms and _doubtful(cluster, marks) else None
 
