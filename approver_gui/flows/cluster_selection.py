@@ -52,6 +52,7 @@ from approver_gui.text import Sentence, say
 
 if TYPE_CHECKING:
     from approver_gui.flows.cluster_state import ClusterState
+    from approver_gui.flows.known_keys import KnownKeysStore
     from approver_gui.flows.roster_keeper import FileRosterKeeper
     from approver_gui.hsm.answers import HsmInfo, User
     from approver_gui.keys.roster import Roster, RosterUser
@@ -106,6 +107,15 @@ class ClusterRecognition:
         from approver_gui.flows.roster_keeper import FileRosterKeeper
 
         return FileRosterKeeper(self._places.roster_file, self.journal)
+
+    @property
+    def known_keys(self) -> "KnownKeysStore":
+        """The record of the selected cluster's keys. It is empty if no cluster is selected."""
+        from approver_gui.flows.known_keys import KnownKeysStore
+
+        face, folder = self.face, self._places.clusters_file.with_name("known-keys")
+        path = folder / f"{face.ident}.json" if face else None
+        return KnownKeysStore(path, self.journal, face.idents if face else frozenset())
 
     def approach(self, connection: Connection) -> KnownCluster | None:
         """Select the cluster that a connection last reached, before connecting."""

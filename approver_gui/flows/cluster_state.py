@@ -133,6 +133,7 @@ class ClusterState:
     # Both are None unless an admin is logged in and the cluster reports them.
     trust_anchors: tuple[TrustAnchor, ...] | None = None
     mtls_level: str | None = None
+    keys_listed_by: str = ""  # the user whose keys are all in ``keys``, if there is one
 
     def quorum_value(self, service: str) -> int | None:
         return dict(self.quorum_values).get(service)
@@ -294,13 +295,17 @@ def ask_cluster_state(
     # Only hsm2m.medium supports mTLS, and only it has a quorum value for this service.
     has_mtls = Service.CLUSTER in dict(quorum_values)
     manages_mtls = has_mtls and who is not None and who.role == Role.ADMIN
+    earlier_gaps = len(gaps)
+    keys = tuple(all_keys(lambda page: fetch(page, _NO_KEYS))) if is_crypto_user else ()
+    is_complete = is_crypto_user and len(gaps) == earlier_gaps
     return ClusterState(
         taken_at=now,
         hsms=hsms,
         users=users,
         quorum_values=quorum_values,
         timeouts=timeouts,
-        keys=tuple(all_keys(lambda page: fetch(page, _NO_KEYS))) if is_crypto_user else (),
+        keys=keys,
+        keys_listed_by=who.username.lower() if who and is_complete else "",
         tokens=fetch(requests.ListTokens(), ()) if who else (),
         trust_anchors=fetch(requests.ListTrustAnchors(), None) if manages_mtls else None,
         mtls_level=fetch(requests.GetMtlsEnforcement(), None) if manages_mtls else None,

@@ -153,7 +153,7 @@ class ApprovalSession:
 
     def _wants_approvals(self, operation: Operation, state: LoggedIn) -> bool:
         """Print any cautions, and return whether the operation needs approvals."""
-        for caution in cautions(operation, state.survey):
+        for caution in cautions(operation, state.survey, state.known_keys, state.roster):
             self._remark(f"Caution: {caution}")
         return needed(operation, state.survey, state.who) > 0
 

@@ -101,10 +101,11 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
         requested = _operations(options, flow, state)
         if transaction := transaction_of(requested[0]):
             show_review(terminal, transaction)
-        for caution in cautions(requested[0], state.survey):
+        abandon = getattr(arguments, "abandon_key", None) or ()  # absent from older callers
+        for caution in cautions(requested[0], state.survey, state.known_keys, state.roster):
             terminal.remark(f"Caution: {caution}")
         period = timedelta(days=arguments.days)
-        requests = reviews.create(flow, requested, arguments.reason, period)
+        requests = reviews.create(flow, requested, arguments.reason, period, abandon=abandon)
     finally:
         with suppress(JournalError):  # a journal error here would hide an earlier error
             flow.close()

@@ -149,6 +149,16 @@ class Key:
         """
         return self._switch("never-extractable")
 
+    @property
+    def can_sign(self) -> bool | None:
+        """The attribute ``sign``, or None if it is not reported or the HSMs disagree."""
+        return self._switch("sign")
+
+    @property
+    def is_modifiable(self) -> bool | None:
+        """The attribute ``modifiable``, or None if it is not reported or the HSMs disagree."""
+        return self._switch("modifiable")
+
     def _switch(self, name: str) -> bool | None:
         value = dict(self.attributes).get(name, "").strip('"')
         return {"true": True, "false": False}.get(value)

@@ -112,7 +112,9 @@ def request_again(flow: CoordinateFlow, ceremony: Ceremony) -> object:
     if isinstance(ceremony.operation, Drill):
         return flow.start_drill(ceremony.operation)
     return flow.request(
-        ceremony.operation, ceremony.sheet.sheet.reason if ceremony.sheet else ""
+        ceremony.operation,
+        ceremony.sheet.sheet.reason if ceremony.sheet else "",
+        abandon=ceremony.abandon,
     )
 
 

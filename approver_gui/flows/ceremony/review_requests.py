@@ -15,7 +15,7 @@
 """
 
 import secrets
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
@@ -35,6 +35,7 @@ from approver_gui.flows.ceremony.key_purposes import purpose_facts
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import KeyName, Operation, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, payload_of, read_source
+from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
 from approver_gui.flows.ceremony.request_replies import (
     ReplyState,
@@ -164,6 +165,8 @@ class ReviewRequests:
         requested: Sequence[Operation],
         reason: str = "",
         period: timedelta = DEFAULT_REVIEW,
+        *,
+        abandon: Collection[str] = (),
     ) -> tuple[StoredRequest, ...]:
         """Store a request for one operation, or for each file of a batch.
 
@@ -177,7 +180,7 @@ class ReviewRequests:
             )
         if transaction_of(requested[0]):
             requested = requested[:1]  # Approvers compute all digests from the file.
-        state = flow.prepared(requested[0])
+        state = flow.prepared(requested[0], abandon)
         count = needed(requested[0], state.survey, state.who)
         if not count:
             raise not_done(
@@ -189,7 +192,7 @@ class ReviewRequests:
         batch = secrets.token_hex(6) if len(requested) > 1 else ""
         created = []
         for operation in requested:
-            require_allowed(operation, state.survey, state.who)
+            require_allowed(operation, state.survey, state.who, state.known_keys, abandon)
             require_offered(state.who, operation)
             if public_pem and isinstance(operation, SignPayload):
                 require_finishable(operation, public_pem)
@@ -219,6 +222,7 @@ class ReviewRequests:
                 reason=reason,
                 open_until=utc(stored.sheet.valid_until),
                 **purpose_facts(operation),
+                **({"abandoned_keys": tuple(abandon)} if abandon else {}),
                 **scope_of(operation, stored.sheet).facts(),
             )
             source = operation.payload.source if isinstance(operation, SignPayload) else None
@@ -331,7 +335,12 @@ class ReviewRequests:
         return current
 
     def issue(
-        self, flow: CoordinateFlow, stored: StoredRequest, password: Secret | None = None
+        self,
+        flow: CoordinateFlow,
+        stored: StoredRequest,
+        password: Secret | None = None,
+        *,
+        abandon: Collection[str] = (),
     ) -> LoggedIn:
         """Request the first or a replacement token for a stored request.
 
@@ -343,7 +352,10 @@ class ReviewRequests:
         state = flow.require_login()
         link = self._link(stored, state)
         operation = self.operation(stored, state, password)
-        return flow.request(operation, stored.sheet.reason, review=link)
+        for request in index_of(flow.journal).record(content_digest(stored.sheet)).requests:
+            if request.digest == stored.request.digest.hex():
+                abandon = (*abandon, *request.created.texts("abandoned_keys"))
+        return flow.request(operation, stored.sheet.reason, review=link, abandon=abandon)
 
     def batch(self, requests: Sequence[StoredRequest], state: LoggedIn) -> Batch:
         """Build a batch from stored requests, to be passed to ``batch.request_next_token``."""

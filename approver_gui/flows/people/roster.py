@@ -12,14 +12,15 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
-from approver_gui.flows.ceremony.checks import approvers_of_key
+from approver_gui.flows.ceremony.consequences import consequences, warnings_of
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.operations import LEAST_M, join_names
-from approver_gui.flows.cluster_state import ClusterState, largest_quorum, users_with_key
+from approver_gui.flows.ceremony.operations import LEAST_M, DeleteUserOperation, join_names
+from approver_gui.flows.cluster_state import ClusterState
 from approver_gui.flows.files import read_file
+from approver_gui.flows.known_keys import KnownKeys
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
 from approver_gui.flows.roster_keeper import FileRosterKeeper, PolicyMemory, keys_at
-from approver_gui.hsm.types import KeyClass, Role, Service
+from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import (
     MAX_FILE_BYTES,
@@ -27,7 +28,6 @@ from approver_gui.keys.roster import (
     Roster,
     RosterUser,
     changes,
-    low_reserve_warning,
     parse,
     plain_roster,
 )
@@ -55,6 +55,7 @@ class RosterReview:
     old: Roster  # the stored roster when the review started
     proposed: Changes
     source: Path | None = None  # the imported roster file; None if a single key is changed
+    warnings: tuple[Sentence, ...] = ()  # what the change would cost
 
     def member(self, ident: str, *, new: bool) -> RosterUser | None:
         roster = self.proposed.new if new else self.old
@@ -240,49 +241,20 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
             yield message.put(users=tuple(member.username for member in members))
 
 
-def loss_consequences(member: RosterUser, survey: ClusterState) -> tuple[Sentence, ...]:
-    """Return the consequences of losing a user, worst first. Empty if none is known."""
-    ranked = sorted(_losses(member, survey), key=lambda loss: loss[0])
-    return tuple(message for _spare, message in ranked)
-
-
-def _losses(member: RosterUser, cluster_state: ClusterState) -> Iterator[tuple[int, Sentence]]:
-    name = member.username
-    if member.role == Role.ADMIN:
-        able = cluster_state.able_admins()
-        for service, value in cluster_state.quorum_values if name in able else ():
-            if value > 1:
-                message = say("Approvals for {service}").put(service=service)
-                yield _left(message, len(able) - 1, value)
-        return
-    for key in cluster_state.keys:
-        if key.key_class != KeyClass.PRIVATE:
-            continue
-        needed = largest_quorum(key)
-        if name in users_with_key(key) and needed > 1:
-            left = len(approvers_of_key(key, cluster_state, name))
-            yield _left(say("Key {label}").put(label=key.label), left, needed)
-        if name in {owner.lower() for owner in key.owners}:
-            message = say(
-                "{user} owns the key {label}, and the cluster cannot delete a user who owns a"
-                " key. Generate a replacement key that another user owns, and delete this key"
-                " first."
-            )
-            yield 0, message.put(user=name, label=key.label)
-
-
-def _left(what: Sentence, able: int, needed: int) -> tuple[int, Sentence]:
-    message = say(
-        "{what}: {able} users could still approve, and {needed} approvals are required."
+def loss_consequences(
+    member: RosterUser,
+    survey: ClusterState,
+    known_keys: KnownKeys | None = None,
+    roster: Roster | None = None,
+) -> tuple[Sentence, ...]:
+    """Return the consequences of losing a user, worst first."""
+    role = Role.ADMIN if member.role == Role.ADMIN else Role.CRYPTO_USER
+    deletion = DeleteUserOperation(member.username, role)
+    found = consequences([deletion], survey, known_keys or KnownKeys(), roster or Roster())
+    return (
+        *warnings_of(found),
+        *dict.fromkeys(it.words for it in found if it.verdict is Verdict.GOOD),
     )
-    if able < needed:
-        message = say(
-            "{what}: only {able} users could still approve, but {needed} approvals are"
-            " required. The lockout would be permanent."
-        )
-    elif caution := low_reserve_warning(what, able, needed):
-        return able - needed, caution
-    return able - needed, message.put(what=what, able=able, needed=needed)
 
 
 def read_roster(

@@ -413,6 +413,7 @@ class ToolSetup:
                     raise error
                 message = say("The key {label} ({key}) was generated.")
                 private, public, owned = pair.private, pair.public, (*owned, pair.private)
+        self._note_keys(owner, owned)
         message = message.put(label=wish.label, key=private.reference)
         how = existing is not None, key_cautions(wish, users), extractable(owned)
         return MadeKey(private, public, message, *how)
@@ -420,12 +421,19 @@ class ToolSetup:
     def find_key(self, owner: Login, label: str) -> MadeKey | None:
         with self._sessions.logged_in(owner) as hsm:
             pair = find(hsm.ask, label)
-            extractable_keys = extractable(all_keys(hsm.ask, _PRIVATE)) if pair else ()
+            owned = tuple(all_keys(hsm.ask, _PRIVATE))
+        self._note_keys(owner, owned)
         if pair is None:
             return None
         message = say("The key {label} ({key}) exists.")
         message = message.put(label=label, key=pair[0].reference)
-        return MadeKey(*pair, message, was_there=True, extractable=extractable_keys)
+        return MadeKey(*pair, message, was_there=True, extractable=extractable(owned))
+
+    def _note_keys(self, login: Login, keys: tuple[Key, ...]) -> None:
+        """Record all private keys of a user, so that later changes can be checked."""
+        state = ClusterState(self._clock(), keys=keys, keys_listed_by=login.username.lower())
+        if self._recognition:
+            self._recognition.known_keys.update(lambda known: known.seen(state))
 
     def abort(self) -> None:
         """Abort the running action's session from any thread. The action then raises."""

@@ -1,0 +1,521 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The effect of changes on everything that needs approvals: keys, admins and the policy.
+
+The changes are applied in order to a copy, and the approvers are counted after each one. Only a
+change that causes a loss is a stop. A user who has no registered key can register one without
+approvals, so a key is lost only if too few of its users exist.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from enum import Enum
+
+from approver_gui.errors import KeyLossError, RefusedError
+from approver_gui.flows.ceremony.operations import (
+    ChangeKeyAttribute,
+    CreateUserOperation,
+    CredentialChange,
+    DeleteUserOperation,
+    Operation,
+    SetQuorum,
+    ShareKeyWith,
+    UnshareKeyFrom,
+    join_names,
+)
+from approver_gui.flows.cluster_state import REGISTERED, ClusterState, registered_users
+from approver_gui.flows.known_keys import KeyRecord, KnownKeys
+from approver_gui.hsm.answers import FULL, INCONSISTENT, User
+from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import (
+    SPARE,
+    Roster,
+    RosterUser,
+    low_reserve_warning,
+    present_terms,
+    terms_of,
+)
+from approver_gui.signing import rsa_key
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.policy import PolicyApprover, QuorumPolicy
+from approver_gui.tokens.voters import Policy
+
+
+@dataclass(frozen=True, slots=True)
+class KeyRegistration:
+    """A user registers an approval key. ``key`` is None if it is new and not yet known."""
+
+    username: str
+    role: str
+    key: rsa_key.PublicKey | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class RosterEdit:
+    """The roster is replaced."""
+
+    roster: Roster
+
+
+@dataclass(frozen=True, slots=True)
+class PolicyEdit:
+    """The policy is changed or renewed. A ``Policy`` names everyone who then has a key."""
+
+    policy: Policy | QuorumPolicy
+
+
+Change = Operation | KeyRegistration | RosterEdit | PolicyEdit
+CostlyOperation = (
+    DeleteUserOperation | UnshareKeyFrom | ChangeKeyAttribute | CredentialChange | SetQuorum
+)
+"""The operations that can cause a loss."""
+
+
+class Subject(Enum):
+    """Something that needs approvals."""
+
+    KEY_USE = "key use"
+    KEY_MANAGEMENT = "key management"
+    ADMIN_SERVICE = "admin service"
+    POLICY = "meeting the policy"
+    POLICY_CHANGE = "changing the policy"
+
+
+@dataclass(frozen=True, slots=True)
+class Consequence:
+    """The approvers who remain for one subject, or a warning about it."""
+
+    subject: Subject
+    verdict: Verdict
+    words: Sentence
+    name: str = ""  # the key's label or the service
+    remaining: tuple[str, ...] = ()  # the users who can approve
+    needed: int = 0  # 0 if this is a warning without a count
+    key: KeyRecord | None = None
+    known_at: datetime | None = None  # when the keys were listed
+    is_unknown: bool = False  # this computer cannot check the change
+    step: int = 0  # the position of the change
+
+    @property
+    def spare(self) -> int:
+        return len(self.remaining) - self.needed
+
+    def includes(self, member: RosterUser) -> bool:
+        """Return whether a user can approve this key's or admin service's operations."""
+        role = Role.ADMIN if self.subject is Subject.ADMIN_SERVICE else Role.CRYPTO_USER
+        return member.role in (role, "") and member.username in self.remaining
+
+
+def consequences(
+    changes: Sequence[Change],
+    cluster_state: ClusterState,
+    known_keys: KnownKeys,
+    roster: Roster,
+) -> tuple[Consequence, ...]:
+    """Return the consequences of each change for the subjects that it affects."""
+    if not any(
+        isinstance(it, CostlyOperation) or not isinstance(it, Operation) for it in changes
+    ):
+        return ()
+    before, found = _Team.of(cluster_state, known_keys, roster), list[Consequence]()
+    for step, change in enumerate(changes):
+        after = before.after(change)
+        items = (
+            *_quorum_effects(change, before, after),
+            *_key_effects(change, before, after),
+            *_policy_effects(change, before, after),
+        )
+        found += (replace(item, step=step) for item in items)
+        before = after
+    return tuple(found)
+
+
+def standing(
+    cluster_state: ClusterState | None, known_keys: KnownKeys, roster: Roster
+) -> tuple[Consequence, ...]:
+    """Return the present approvers of each admin service and each known key with a quorum."""
+    team = _Team.of(cluster_state or NO_CLUSTER_STATE, known_keys, roster)
+    return tuple(team.quorums().values())
+
+
+NO_CLUSTER_STATE = ClusterState(datetime.fromtimestamp(0, UTC))
+"""The state without a session. The roster's users are then assumed to be the cluster's."""
+
+
+def warnings_of(found: Iterable[Consequence]) -> tuple[Sentence, ...]:
+    """Return the messages to show, worst first, with one count per key and for the admins."""
+    return tuple(dict.fromkeys(item.words for item in worst_of(found)))
+
+
+def worst_of(found: Iterable[Consequence]) -> tuple[Consequence, ...]:
+    """Return the consequences behind :func:`warnings_of`."""
+    ranks = (Verdict.STOP, Verdict.DOUBT)
+    shown = (item for item in found if item.verdict in ranks)
+    worst: dict[object, Consequence] = {}
+    for item in sorted(shown, key=lambda it: (ranks.index(it.verdict), it.spare)):
+        is_count = item.needed and item.subject not in (Subject.POLICY, Subject.POLICY_CHANGE)
+        worst.setdefault((item.key and item.key.reference,) if is_count else item.words, item)
+    return tuple(worst.values())
+
+
+def require_no_loss(
+    found: Iterable[Consequence], abandon: Collection[str] = ()
+) -> tuple[str, ...]:
+    """Return the labels in ``abandon`` whose keys are lost.
+
+    Raises KeyLossError if another key is lost, and RefusedError if the admins are locked out.
+    """
+    stops = [item for item in worst_of(found) if item.verdict is Verdict.STOP]
+    if lockout := next((item for item in stops if item.key is None), None):
+        hint = say("Have more users register their keys first.")
+        raise RefusedError(say("This would lock out all admins"), lockout.words, hint)
+    if lost := [item for item in stops if item.name not in abandon]:
+        labels = tuple(dict.fromkeys(item.name for item in lost))
+        hint = say(
+            "Keep enough approvers and a usable key. To abandon {labels} deliberately, type the"
+            " label when you start the operation, or add --abandon-key LABEL to the command."
+        )
+        raise KeyLossError(
+            say("This would block key use or management"),
+            _joined(*(item.words for item in lost[:_MOST_LOSSES])),
+            hint.put(labels=join_names(labels)),
+            labels=labels,
+        )
+    return tuple(dict.fromkeys(item.name for item in stops))
+
+
+def has_one_key(user: User | None) -> bool:
+    """Return whether a user has a single key for both MFA and approvals.
+
+    A password change can deregister such a key.
+    """
+    return user is not None and user.has_mfa is not False and REGISTERED in user.quorum
+
+
+# --- Applying changes and counting ---
+
+
+@dataclass(frozen=True, slots=True)
+class _Team:
+    """Everything that decides who can approve."""
+
+    cluster: ClusterState
+    known: KnownKeys
+    roster: Roster
+    terms: QuorumPolicy
+
+    @staticmethod
+    def of(cluster: ClusterState, known: KnownKeys, roster: Roster) -> "_Team":
+        known = known.seen(cluster)
+        if not cluster.users:
+            names = {(Role.CRYPTO_USER.value, n): True for key in known.keys for n in key.users}
+            names |= {(it.role, it.username): it.can_sign for it in roster.members}
+            users = (_user(name, role, signs) for (role, name), signs in names.items())
+            cluster = replace(cluster, users=tuple(users))
+        return _Team(cluster, known, roster, present_terms(roster))
+
+    def after(self, change: Change) -> "_Team":
+        team = self
+        match change:
+            case RosterEdit(roster):
+                team = replace(self, roster=roster)
+                if (roster.policy, roster.steps) != (self.roster.policy, self.roster.steps):
+                    team = replace(team, terms=present_terms(roster))
+            case PolicyEdit(QuorumPolicy() as terms):
+                team = replace(self, terms=terms)
+            case PolicyEdit(Policy() as policy):
+                terms = terms_of(policy, Roster(tuple(self.members())), self.terms.to_change)
+                team = replace(self, terms=terms)
+            case KeyRegistration(name, role, key):
+                member = RosterUser(name, role)
+                roster = self.roster
+                if all(it.ident != member.ident for it in roster.members):
+                    roster = replace(roster, members=(*roster.members, member))
+                team = replace(self, roster=roster.with_key(member.ident, key))
+                team = team.with_user(name, role, _user(name, role, signs=True))
+            case SetQuorum(target, value):
+                values = {**dict(self.cluster.quorum_values), target.value: value}
+                cluster = replace(self.cluster, quorum_values=tuple(values.items()))
+                team = replace(self, cluster=cluster)
+            case CreateUserOperation(name, role) if not self.cluster.user(name, role):
+                team = self.with_user(name, role, _user(name, role, signs=False))
+            case DeleteUserOperation(name, role):
+                team = self.with_user(name, role, None)
+                team = replace(team, known=self.known.after(change.facts()))
+            case ShareKeyWith() | UnshareKeyFrom() | ChangeKeyAttribute():
+                team = replace(self, known=self.known.after(change.facts()))
+            case _ if isinstance(change, CredentialChange):
+                user = self.cluster.user(change.username, change.role)
+                if user and has_one_key(user):
+                    team = self.with_user(user.username, change.role, replace(user, quorum=()))
+        return team
+
+    def with_user(self, name: str, role: str, user: User | None) -> "_Team":
+        old = self.cluster.user(name, role)
+        users = (*(it for it in self.cluster.users if it is not old), *filter(None, [user]))
+        return replace(self, cluster=replace(self.cluster, users=users))
+
+    def names(self, role: str) -> frozenset[str]:
+        users = self.cluster.users
+        return frozenset(it.username.lower() for it in users if it.role in (role, INCONSISTENT))
+
+    def members(self) -> Iterator[RosterUser]:
+        """Yield the roster's users who have a key and exist on the cluster."""
+        for member in self.roster.members:
+            roles = (member.role,) if member.role else tuple(Role)
+            if member.key and any(self.cluster.user(member.username, it) for it in roles):
+                yield member
+
+    def quorums(self) -> dict[tuple[Subject, str], Consequence]:
+        """Count the approvers, by subject and by service or key reference."""
+        counts, registered = {}, registered_users(self.cluster.users)
+        for service, value in self.cluster.quorum_values:
+            admins = self.cluster.able_admins() if value > 1 else self.names(Role.ADMIN)
+            subject = Subject.ADMIN_SERVICE
+            counts[subject, str(service)] = _count(subject, str(service), admins, max(value, 1))
+        for key in self.known.keys:
+            for subject, value in (
+                (Subject.KEY_USE, key.use),
+                (Subject.KEY_MANAGEMENT, key.manage),
+            ):
+                if value > 1:
+                    able = key.users & registered
+                    counts[subject, key.reference] = _count(subject, key.name, able, value, key)
+        return counts
+
+
+def _user(name: str, role: str, signs: bool) -> User:
+    quorum = (REGISTERED,) if signs else ()
+    return User(
+        name.lower(), role, is_locked=False, has_mfa=False, quorum=quorum, coverage=FULL
+    )
+
+
+def _what(name: str, key: KeyRecord | None) -> Sentence:
+    if key:
+        return say("Key {label}").put(label=name)
+    return say("Approvals for {service}").put(service=name)
+
+
+def _count(
+    subject: Subject,
+    name: str,
+    able: Collection[str],
+    needed: int,
+    key: KeyRecord | None = None,
+) -> Consequence:
+    what, verdict = _what(name, key), Verdict.GOOD
+    words = _ENOUGH.put(what=what, able=len(able), needed=needed)
+    if needed > 1 and len(able) < needed + SPARE:
+        verdict, words = Verdict.DOUBT, low_reserve_warning(what, len(able), needed) or words
+    elif needed == len(able) == 1:
+        verdict, words = Verdict.DOUBT, _ONE_ADMIN
+    names, at = tuple(sorted(able)), key.listed_at if key else None
+    return Consequence(subject, verdict, words, name, names, needed, key, at)
+
+
+def _joined(first: Sentence, *others: Sentence) -> Sentence:
+    for other in others:
+        first = Sentence("{first} {second}").put(first=first, second=other)
+    return first
+
+
+def _quorum_effects(change: Change, before: _Team, after: _Team) -> Iterator[Consequence]:
+    """Yield the count of each quorum that a change affects."""
+    earlier, users = before.quorums(), before.names(Role.CRYPTO_USER)
+    listed = {key.reference for key in KnownKeys().seen(before.cluster).keys}
+    for ident, new in after.quorums().items():
+        old, key = earlier.get(ident, new), new.key
+        old_users = old.key.users & users if old.key else frozenset()
+        new_users = key.users & users if key else frozenset()
+        is_target = (isinstance(change, SetQuorum) and ident[1] == change.target) or (
+            isinstance(change, UnshareKeyFrom) and ident[1] == change.key.short
+        )
+        if not (is_target or new.spare < old.spare or new_users < old_users):
+            if new.spare > old.spare:
+                yield replace(new, verdict=Verdict.GOOD)
+            continue
+        is_lost = new.spare < 0
+        if key and not is_target:
+            is_lost = len(new_users) < new.needed <= len(old_users) and not _is_frozen(key)
+        words = new.words
+        if is_lost:
+            words = _LOST.put(value=new.needed, able=len(new.remaining))
+            words = _LOST_WHAT[new.subject].put(name=new.name, loss=words)
+        if new.remaining:
+            words = _joined(words, _REMAINING.put(users=join_names(new.remaining)))
+        if key and new.spare < 0 and (idle := sorted(new_users - {*new.remaining})):
+            words = _joined(words, _UNREGISTERED.put(users=join_names(idle)))
+        if key and key.reference not in listed:
+            owners = join_names(sorted(key.owners))
+            words = _joined(words, _STORED.put(date=f"{key.listed_at:%Y-%m-%d}", owner=owners))
+        yield replace(new, words=words, verdict=Verdict.STOP if is_lost else new.verdict)
+
+
+def _is_frozen(key: KeyRecord) -> bool:
+    return key.can_sign is False and key.is_modifiable is False
+
+
+def _key_effects(change: Change, before: _Team, after: _Team) -> Iterator[Consequence]:
+    """Yield the effects on keys that are not a count, and the limits of the knowledge."""
+
+    def about(key: KeyRecord, words: Sentence, verdict: Verdict = Verdict.DOUBT) -> Consequence:
+        words, at = words.put(label=key.name), key.listed_at
+        return Consequence(Subject.KEY_USE, verdict, words, key.name, key=key, known_at=at)
+
+    if isinstance(change, ChangeKeyAttribute | UnshareKeyFrom):
+        is_closing = isinstance(change, ChangeKeyAttribute) and change.value.lower() == "false"
+        name = change.name.lower() if isinstance(change, ChangeKeyAttribute) else ""
+        for old, new in zip(before.known.keys, after.known.keys, strict=True):
+            if new.reference != change.key.short:
+                continue
+            if _is_frozen(new) and not _is_frozen(old):
+                yield about(new, _FROZEN, Verdict.STOP)
+            elif is_closing and name == "modifiable":
+                yield about(new, _UNMODIFIABLE)
+            is_switch = is_closing and name in ("sign", "modifiable")
+            if (is_switch and None in (new.can_sign, new.is_modifiable)) or not (
+                name or new.is_consistent
+            ):
+                yield replace(about(new, _UNCERTAIN), is_unknown=True)
+    if isinstance(change, DeleteUserOperation) and change.role is Role.CRYPTO_USER:
+        user = change.username.lower()
+        for key in before.known.keys:
+            if user in key.owners:
+                yield about(key, _OWNER.put(user=user))
+            elif not key.is_consistent:
+                yield replace(about(key, _UNCERTAIN), is_unknown=True)
+        if at := before.known.covered_at(user, before.cluster):
+            words = _SEEN.put(user=user, date=f"{at:%Y-%m-%d}")
+            yield Consequence(Subject.KEY_USE, Verdict.DOUBT, words, known_at=at)
+        else:
+            words = _PARTLY_SEEN if any(user in k.users for k in before.known.keys) else _UNSEEN
+            yield Consequence(
+                Subject.KEY_USE, Verdict.DOUBT, words.put(user=user), is_unknown=True
+            )
+
+
+# --- The policy ---
+
+
+def _policy_effects(change: Change, before: _Team, after: _Team) -> Iterator[Consequence]:
+    """Yield the policy's problems that a change causes or makes worse."""
+    earlier = dict(_policy_problems(before))
+    for ident, problem in _policy_problems(after):
+        old = earlier.get(ident)
+        is_new = old is None or (problem != old and problem.spare <= old.spare)
+        if is_new or (isinstance(change, PolicyEdit) and not after.terms.is_free):
+            yield problem
+
+
+def _shortfall(
+    people: Sequence[RosterUser | PolicyApprover], policy: Policy
+) -> tuple[tuple[str, ...], list[str]]:
+    """Return one user name for each vote, and the required persons and roles who have none."""
+    votes = {
+        (it.person if policy.one_vote_a_person else "") or (it.role, it.username): it.username
+        for it in people
+    }
+    missing = policy.required_persons - {it.person for it in people}
+    missing |= policy.required_roles - {it.role for it in people}
+    return tuple(sorted(votes.values())), sorted(missing)
+
+
+def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
+    terms, policy, members = team.terms, team.terms.policy, list(team.members())
+    persons = {it.fingerprint: it.person for it in terms.people if it.person}
+    by_key = [(it.key.fingerprint(), it) for it in members if it.key]
+    members = [replace(it, person=persons.get(mark, it.person)) for mark, it in by_key]
+    if absent := _shortfall(members, policy)[1]:
+        words = _POLICY_NEEDS.put(people=join_names(absent))
+        yield Subject.POLICY, Consequence(Subject.POLICY, Verdict.DOUBT, words)
+    for ident, count in team.quorums().items():
+        names, missing = _shortfall([it for it in members if count.includes(it)], policy)
+        requesters = count.key.users if count.key else team.names(Role.ADMIN)
+        if count.key and count.subject is Subject.KEY_MANAGEMENT:
+            requesters = count.key.owners
+        needed = max(count.needed, policy.needed or 0)
+        needed += policy.excludes_requester and requesters <= {*names}
+        what = _what(count.name, count.key)
+        if missing := [name for name in missing if name not in absent]:
+            words = _POLICY_NEEDS_FOR.put(what=what, people=join_names(missing))
+        elif len(names) < needed and count.spare >= 0:
+            words = _POLICY_SHORT.put(what=what, needed=needed, users=join_names(names) or "-")
+        else:
+            continue
+        if count.needed > 1:
+            problem = replace(count, subject=Subject.POLICY, verdict=Verdict.DOUBT, words=words)
+            yield ident, replace(problem, remaining=names, needed=needed)
+    if not terms.is_free:
+        present = {mark for mark, _member in by_key}
+        staying = [it for it in terms.people if it.fingerprint in present]
+        names, missing = _shortfall(staying, policy)
+        needed, subject = terms.to_change + policy.excludes_requester, Subject.POLICY_CHANGE
+        gone = sorted({it.username for it in terms.people if it.fingerprint not in present})
+        words = _CHANGE_AT_RISK.put(needed=needed, users=join_names(names) or "-")
+        if gone and (missing or len(names) < needed):
+            words = _CHANGE_NEEDS.put(users=join_names(missing or gone))
+        if missing or len(names) <= needed:
+            yield subject, Consequence(subject, Verdict.DOUBT, words, "", names, needed)
+
+
+_MOST_LOSSES = 5
+_ENOUGH = say("{what}: {able} users could still approve, and {needed} approvals are required.")
+_ONE_ADMIN = say(
+    "There would be only one admin. If that password is lost, users can never be managed again."
+)
+_LOST = say(
+    "{value} approvals would be required, but only {able} users could approve. The lockout"
+    " would be permanent."
+)
+_LOST_WHAT = {
+    Subject.KEY_USE: say("Use of key {name}: {loss}"),
+    Subject.KEY_MANAGEMENT: say("Management of key {name}: {loss}"),
+    Subject.ADMIN_SERVICE: say("Approvals for {name}: {loss}"),
+}
+_REMAINING = say("Remaining: {users}.")
+_UNREGISTERED = say("Without a registered key: {users}.")
+_STORED = say("This is the state of {date}. To refresh it, have {owner} log in here.")
+_FROZEN = say(
+    "Key {label} could never sign again, because sign and modifiable would both be false."
+)
+_UNMODIFIABLE = say("No attribute of key {label} can ever be changed again.")
+_UNCERTAIN = say(
+    "The effect on key {label} cannot be checked, because the HSMs did not all report the same"
+    " users and attributes."
+)
+_OWNER = say(
+    "{user} owns the key {label}, and the cluster cannot delete a user who owns a key. Generate"
+    " a replacement key that another user owns, and delete this key first."
+)
+_SEEN = say(
+    "The keys of {user} were last listed on {date}. Later changes on other computers cannot be"
+    " checked."
+)
+_UNSEEN = say(
+    "This computer has not seen the keys of {user}. Have {user} or each key's owner log in"
+    " first."
+)
+_PARTLY_SEEN = say(
+    "This computer has not seen the keys of {user} in full, so other keys may be lost. To check"
+    " them all, have {user} log in first."
+)
+_POLICY_NEEDS = say(
+    "The policy requires an approval from {people}, who could not give one. Change the policy"
+    " first."
+)
+_POLICY_NEEDS_FOR = say(
+    "{what}: the policy could not be met, because it requires an approval from {people}."
+)
+_POLICY_SHORT = say(
+    "{what}: the roster and its policy need {needed} approvers, but only these would count:"
+    " {users}."
+)
+_CHANGE_NEEDS = say(
+    "The policy could be changed only with the present or an earlier key of {users}. Change the"
+    " policy first, while that key can still sign."
+)
+_CHANGE_AT_RISK = say(
+    "Changing the policy needs {needed} people, and there would be none to spare: {users}."
+)
