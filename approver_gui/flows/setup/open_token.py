@@ -16,10 +16,10 @@ from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.receipt_file import dump
 from approver_gui.flows.setup.cluster_info import ClusterInfo
+from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.registration import (
-    FirstSignatureFlow,
+    OpenCeremony,
     Registration,
-    UserQuorumChange,
     VerifiedReply,
     token_of,
     verified_pair,
@@ -39,7 +39,7 @@ class TokenExchange:
 
     def __init__(
         self,
-        pending: Registration | UserQuorumChange | FirstSignatureFlow,
+        pending: Registration | OpenCeremony | PolicyRenewal,
         cluster: ClusterInfo,
         folder: Path,
         *,
@@ -68,7 +68,7 @@ class TokenExchange:
 
     def view(self) -> OpenToken:
         pending = self.pending
-        if isinstance(pending, Registration):
+        if not isinstance(pending, OpenCeremony):
             digest = comparison_digest(pending.token)
         else:
             sheet = pending.ceremony.sheet if pending.attached() else None
@@ -139,11 +139,7 @@ class TokenExchange:
     def final_check(self, drives: Callable[[], Sequence[Path]]) -> FinalFindings | None:
         """Run the final check. Returns None unless the token has its quorum."""
         pending = self.pending
-        if (
-            isinstance(pending, Registration)
-            or self.is_expired
-            or pending.ceremony.tally.missing
-        ):
+        if not isinstance(pending, OpenCeremony) or self.is_expired or pending.missing:
             return None
         watched = [folder.absolute() for folder in self._watched]
         pending.reader = FinalReader(None, watched=watched, drives=drives, names=self._names)
@@ -155,7 +151,7 @@ class TokenExchange:
         A token without a sheet gets no receipt, which would only cause a warning.
         Returns a message for each folder that could not be written.
         """
-        ceremony = None if isinstance(self.pending, Registration) else self.pending.executed
+        ceremony = self.pending.executed if isinstance(self.pending, OpenCeremony) else None
         receipt = receipt_of(ceremony) if ceremony else None
         if ceremony is None or receipt is None or not self._has_sent_sheet:
             return ()
@@ -214,7 +210,9 @@ class TokenExchange:
         if isinstance(self.pending, Registration):
             entries = journal.about(**self.pending.user_facts)
             return sum(entry.act == _REGISTERING for entry in entries)
-        return sum(entry.act == Act.EXECUTION_BEGUN for entry in journal.about())
+        is_policy = isinstance(self.pending, PolicyRenewal)
+        act = Act.RULES_CHANGED if is_policy else Act.EXECUTION_BEGUN
+        return sum(entry.act == act for entry in journal.about())
 
 
 def remove_stale_files(cluster: ClusterInfo, *, with_replies: bool, keep: bytes = b"") -> None:

@@ -103,7 +103,12 @@ def add_cluster_id(file: Path, cluster_id: str, now: datetime) -> SetupPlan:
 
 def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
     config, host = plan.wishes, plan.host
-    yield "", {"version": VERSION, "rehearse": plan.rehearse or None}
+    people: _Settings = {
+        "leaving": plan.leaving or None,
+        "acting_admin": plan.acting_admin or None,
+        "executor": plan.has_executor or None,
+    }
+    yield "", {"version": VERSION, "rehearse": plan.rehearse or None, **people}
     yield "[cluster]", _cluster(plan, folder)
     yield "[authority]", _authority(plan.authority, folder)
     for root in plan.roots:
@@ -115,8 +120,9 @@ def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
     skip, prefix, address = host.skip or None, host.prefix or None, host.address or None
     yield "[host]", {"skip": skip, "prefix": prefix, "address": address}
     for user in config.users:
-        signer = plan.signers.get(user.username)
-        yield "[[users]]", {"name": user.username, "role": user.role.value, "key": signer}
+        name = user.username
+        keys = {"key": plan.signers.get(name), "lost_key": plan.lost_keys.get(name)}
+        yield "[[users]]", {"name": name, "role": user.role.value, **keys}
     declined = config.declined if config.admin_quorum is None else None
     yield "[quorum]", {"admins": config.admin_quorum, "declined": declined}
     yield "[key]", _key(plan)

@@ -19,6 +19,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
+from typing import cast
 
 from approver_gui.errors import ApproverError, HsmOutcomeUnknownError, RefusedError
 from approver_gui.files import make_public_folder
@@ -43,6 +44,7 @@ from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
 from approver_gui.flows.setup.login import Login
 from approver_gui.flows.setup.open_token import TokenExchange, remove_stale_files
+from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.registration import (
     FirstSignatureFlow,
@@ -51,6 +53,7 @@ from approver_gui.flows.setup.registration import (
     UserQuorumChange,
     approvals_of,
     pick_registration_files,
+    token_of,
 )
 from approver_gui.flows.setup.run_state import (
     ADMIN,
@@ -144,7 +147,7 @@ class SetupRunner(ClusterStage):
         """Query the cluster without changing anything, and return the progress."""
         self.flow.look()
         if self._stop is None or isinstance(self._stop, FinishedStop):
-            self._stop = None if self._next_view() else self._finished()
+            self._stop = self._finished() if self._is_finished() else None
         return self._report()
 
     def run(self) -> Progress:
@@ -251,7 +254,7 @@ class SetupRunner(ClusterStage):
         self.close()
         if had_token:
             self.flow.look()
-        if self._next_view() is None:
+        if self._is_finished():
             self._stop = self._finished()
         return self._report()
 
@@ -292,6 +295,9 @@ class SetupRunner(ClusterStage):
     def _report(self) -> Progress:
         self.progress = self._progress()
         return self.progress
+
+    def _is_finished(self) -> bool:
+        return self._next_view() is None
 
     def _finished(self) -> FinishedStop:
         warnings = (view.warning for view in planned_views(self.plan, self.facts))
@@ -438,7 +444,7 @@ class SetupRunner(ClusterStage):
 
     # --- Tokens ---
 
-    def _hand_out(self, pending: Registration | UserQuorumChange | FirstSignatureFlow) -> None:
+    def _hand_out(self, pending: Registration | OpenCeremony | PolicyRenewal) -> None:
         if isinstance(pending, UserQuorumChange):
             # An approver can match a receipt only with an approval of its sheet.
             pending.sends_sheet = not self.options.is_scripted
@@ -460,12 +466,10 @@ class SetupRunner(ClusterStage):
         pending = token.pending
         if token.check_expiry():
             self._remove_stale_files()
-        if isinstance(pending, Registration) or token.is_expired:
+        if not isinstance(pending, OpenCeremony) or token.is_expired:
             return self._token_stop(token)
         stop = self._token_stop(token)
-        if pending.ceremony.tally.missing or (
-            isinstance(stop, ApprovalsStop) and stop.findings
-        ):
+        if pending.missing or (isinstance(stop, ApprovalsStop) and stop.findings):
             return stop
         try:
             if token.is_superseded:
@@ -481,7 +485,7 @@ class SetupRunner(ClusterStage):
         self.flow.look()
         return None
 
-    def _token_stop(self, token: TokenExchange) -> RegistrationStop | ApprovalsStop:
+    def _token_stop(self, token: TokenExchange) -> Stop:
         pending = token.pending
         if isinstance(pending, Registration):
             user, key = (
@@ -496,9 +500,14 @@ class SetupRunner(ClusterStage):
                 pending.doubts(key) if key else None,
                 self._others(user),
             )
+        step = SetupStep.QUORUM if isinstance(pending, UserQuorumChange) else SetupStep.REHEARSE
+        return self._approvals_stop(token, cast("OpenCeremony", pending), step)
+
+    def _approvals_stop(
+        self, token: TokenExchange, pending: OpenCeremony, step: SetupStep
+    ) -> ApprovalsStop:
         tally = pending.ceremony.tally
         approved = tuple(vote.voter.username for vote in tally.votes)
-        step = SetupStep.QUORUM if isinstance(pending, UserQuorumChange) else SetupStep.REHEARSE
         findings = self._open_findings(token.final_check(self._ports.drives), pending)
         users, rejections = self.approvers(step), pending.ceremony.verified_rejections
         return ApprovalsStop(step, users, approved, tally, token.view(), rejections, findings)
@@ -566,7 +575,7 @@ class SetupRunner(ClusterStage):
 
     def _open_ceremony(self) -> OpenCeremony:
         token = self._token
-        if token is None or token.is_expired or isinstance(token.pending, Registration):
+        if token is None or token.is_expired or not isinstance(token.pending, OpenCeremony):
             raise wrong_state_error(
                 say("No approvals are being collected."), say("Start it again.")
             )
@@ -579,7 +588,11 @@ class SetupRunner(ClusterStage):
             pending = self._token.pending
             if not isinstance(pending, Registration):
                 is_reply = any(is_rejection(data) for _name, data in files)
-                if not (is_reply or approvals_of(pending.ceremony.original, files)):
+                if isinstance(pending, PolicyRenewal):
+                    is_reply |= any(token_of(data) == pending.digest for _name, data in files)
+                else:
+                    is_reply |= bool(approvals_of(pending.ceremony.original, files))
+                if not is_reply:
                     raise wrong_state_error(
                         say("These files do not approve the open token."),
                         say("Choose the files that were saved after signing this token."),
@@ -595,7 +608,7 @@ class SetupRunner(ClusterStage):
         token.add(files)
         if isinstance(token.pending, Registration):
             return token.reply is not None
-        return not token.pending.ceremony.tally.missing
+        return not token.pending.missing
 
     def findings_for_script(self, files: Files) -> tuple[bool, tuple[Sentence, ...]]:
         """Accept files, and return whether the operation can run and what must be reported.
@@ -603,7 +616,7 @@ class SetupRunner(ClusterStage):
         Raises RefusedError if a rejection blocks the operation.
         """
         has_quorum, token = self.offer(files), self._token
-        if token is None or token.is_expired or isinstance(token.pending, Registration):
+        if token is None or token.is_expired or not isinstance(token.pending, OpenCeremony):
             return has_quorum, ()
         pending, findings = token.pending, token.final_check(self._ports.drives)
         if not self.options.override_reason:

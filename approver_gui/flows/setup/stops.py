@@ -25,7 +25,7 @@ from approver_gui.hsm.host import HostPlan
 from approver_gui.signing.checks import Finding
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, first_words
-from approver_gui.tokens.approval_count import ApprovalCount
+from approver_gui.tokens.approval_count import ApprovalCount, FileFinding
 from approver_gui.tokens.rejection import RejectionFile
 
 # --- Stops in any stage ---
@@ -54,11 +54,12 @@ class PasswordUse(Enum):
     QUORUM = "quorum"
     KEY = "key"
     TEST_SIGNATURE = "test signature"
+    SHARING = "sharing"  # a key's owner lists, shares and unshares keys
 
 
 @dataclass(frozen=True, slots=True)
 class PasswordStop:
-    """The first admin or the key's owner must enter a password: ``give_password``."""
+    """An admin or a key's owner must enter a password: ``give_password``."""
 
     user: UserConfig
     use: PasswordUse
@@ -278,19 +279,54 @@ class RaiseQuorumStop:
     cautions: tuple[Sentence, ...]
 
 
+class ChangeStep(Enum):
+    """The kinds of step in a change of people, in order."""
+
+    RESET = "reset password"  # of a user whom an executor has locked
+    CREATE = "create"
+    REGISTER = "register"
+    SHARE = "share"
+    DRILL = "drill"
+    POLICY = "policy"
+    UNSHARE = "unshare"
+    HOST = "executor"
+    DELETE = "delete"
+    FORGET = "roster"
+    PIN = "pin"
+
+
+@dataclass(frozen=True, slots=True)
+class SimpleTally:
+    """The count of a policy change or a drill, neither of which the cluster executes."""
+
+    needed: int
+    missing: int
+    findings: tuple[FileFinding, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class ReviewStop:
+    """Warnings about a change of people must be confirmed: ``PeopleRunner.confirm``."""
+
+    warnings: tuple[Sentence, ...]
+    needs_reason: bool = False  # True if a rejection must be overridden
+
+
 @dataclass(frozen=True, slots=True)
 class ApprovalsStop:
     """A token needs approvals. Its operation then runs, unless the final check objects."""
 
-    step: SetupStep  # QUORUM or REHEARSE
+    step: SetupStep  # QUORUM or REHEARSE; USERS in a change of people
     approvers: tuple[UserConfig, ...]
     approved: tuple[str, ...]  # user names
-    tally: ApprovalCount
+    tally: ApprovalCount | SimpleTally
     token: OpenToken
     rejections: tuple[RejectionFile, ...] = ()
     # Set if there are enough approvals, but the final check has findings. ``execute_anyway`` or
     # ``replace_token`` continues.
     findings: FinalFindings | None = None
+    operation: Sentence | None = None  # set only in a change of people, like ``kind``
+    kind: ChangeStep | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -327,6 +363,7 @@ Stop = (
     | VisitStop
     | RegistrationStop
     | RaiseQuorumStop
+    | ReviewStop
     | ApprovalsStop
     | KeyStop
     | FinishedStop
@@ -362,7 +399,7 @@ class PartState(Enum):
     """The state of a stage, a milestone or a person's visit."""
 
     DONE = "done"
-    SKIPPED = "skipped"  # only for the CA backup
+    SKIPPED = "skipped"  # the CA backup, or an impossible step in a change of people
     CURRENT = "current"
     LATER = "later"
 
@@ -387,6 +424,16 @@ class PersonProgress:
 
 
 @dataclass(frozen=True, slots=True)
+class ChangeRow:
+    """The state of one step in a change of people."""
+
+    kind: ChangeStep
+    title: Sentence
+    state: PartState
+    note: Sentence | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class Progress:
     """The state of a set-up, derived from the facts. It is never stored."""
 
@@ -400,6 +447,7 @@ class Progress:
     passwords_held: tuple[str, ...] = ()  # the users whose passwords are in memory
     is_passphrase_held: bool = False
     notes: tuple[Sentence, ...] = ()  # results and cautions of the last change
+    changes: tuple[ChangeRow, ...] = ()  # only in a change of people
 
     @property
     def is_paused(self) -> bool:

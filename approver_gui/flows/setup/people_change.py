@@ -1,0 +1,673 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A change of people, its record in the journal, and the steps that follow from the facts.
+
+People are added before the policy is renewed, and the policy is renewed before anyone is
+removed, so every approval is requested while the most people can give it.
+"""
+
+import shlex
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from hashlib import shake_256
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.consequences import (
+    Change,
+    KeyRegistration,
+    PolicyEdit,
+    RosterEdit,
+    consequences,
+    worst_of,
+)
+from approver_gui.flows.ceremony.operations import (
+    ChangePasswordOperation,
+    CreateUserOperation,
+    DeleteUserOperation,
+    Operation,
+    ShareKeyWith,
+    UnshareKeyFrom,
+    join_names,
+    name_fault,
+)
+from approver_gui.flows.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster_state import REGISTERED, ClusterState, KeyName, number_in
+from approver_gui.flows.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.people.policy import renewed_policy, require_changeable
+from approver_gui.flows.setup.by_hand import Instruction
+from approver_gui.flows.setup.config import FIRST_ADMIN, UserConfig
+from approver_gui.flows.setup.stops import ChangeRow, ChangeStep, PartState
+from approver_gui.hsm.types import Role, Service
+from approver_gui.journal import Act, Entry, Fact
+from approver_gui.keys.roster import Roster, RosterUser, present_terms, terms_of
+from approver_gui.signing import rsa_key
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, say
+
+# --- The change ---
+
+
+@dataclass(frozen=True, slots=True)
+class Newcomer:
+    """A person who joins, and the references of the keys to share with them."""
+
+    user: UserConfig
+    keys: tuple[str, ...] = ()
+    person: str = ""  # the name for the roster
+    registers: bool = True  # an admin registers a key only under an admin quorum
+
+
+@dataclass(frozen=True, slots=True)
+class LostKey:
+    """An approval key to replace. ``key`` is its hex fingerprint, or empty if it is unknown."""
+
+    user: UserConfig
+    key: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class PeopleChange:
+    """The people who join, leave or need a new approval key."""
+
+    joining: tuple[Newcomer, ...] = ()
+    leaving: tuple[UserConfig, ...] = ()
+    lost: tuple[LostKey, ...] = ()
+    admin: str = ""  # the acting admin; if empty, one who stays is chosen
+    owners: tuple[str, ...] = ()  # further crypto users who list their keys first
+    has_executor: bool = False  # keys are then shared by commands on the executor's host
+
+    def title(self) -> Sentence:
+        new, old, lost = (
+            join_names([user.username for user in users])
+            for users in (
+                [it.user for it in self.joining],
+                self.leaving,
+                [it.user for it in self.lost],
+            )
+        )
+        if new and old:
+            return say("Replace {old} with {new}").put(old=old, new=new)
+        if new or old:
+            return (say("Add {users}") if new else say("Remove {users}")).put(users=new or old)
+        return say("Replace the approval key of {users}").put(users=lost)
+
+    def facts(self) -> dict[str, Fact]:
+        return {
+            "joining": tuple(it.user.ident for it in self.joining),
+            "keys": tuple(" ".join(it.keys) for it in self.joining),
+            "persons": tuple(it.person for it in self.joining),
+            "registering": tuple(it.user.ident for it in self.joining if it.registers),
+            "leaving": tuple(user.ident for user in self.leaving),
+            "lost": tuple(it.user.ident for it in self.lost),
+            "lost_keys": tuple(it.key for it in self.lost),
+            "admin": self.admin,
+            "owners": self.owners,
+            "executor": self.has_executor,
+        }
+
+
+def _user(ident: str) -> UserConfig:
+    role, _, name = ident.partition("/")
+    return UserConfig(name, Role(role))
+
+
+def _change_in(entry: Entry) -> PeopleChange | None:
+    texts = entry.texts
+    joining = zip(texts("joining"), texts("keys"), texts("persons"), strict=True)
+    lost = zip(texts("lost"), texts("lost_keys"), strict=True)
+    with suppress(ValueError):
+        return PeopleChange(
+            tuple(
+                Newcomer(
+                    _user(ident), tuple(keys.split()), person, ident in texts("registering")
+                )
+                for ident, keys, person in joining
+            ),
+            tuple(map(_user, texts("leaving"))),
+            tuple(LostKey(_user(ident), key) for ident, key in lost),
+            entry.text("admin"),
+            texts("owners"),
+            entry.facts.get("executor") is True,
+        )
+    return None
+
+
+# --- Its record ---
+
+_ACTS = (Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_NOTED, Act.PEOPLE_CHANGE_ENDED)
+
+
+def _entries(journal: ClusterJournal, *acts: Act) -> tuple[Entry, ...]:
+    return journal.find(*acts, cluster=journal.cluster_id) if journal.cluster_id else ()
+
+
+def _latest(journal: ClusterJournal) -> tuple[Entry, ...]:
+    """Return the entries of the cluster's latest change, beginning with its start."""
+    entries = _entries(journal, *_ACTS)
+    starts = [at for at, entry in enumerate(entries) if entry.act == Act.PEOPLE_CHANGE_STARTED]
+    return entries[starts[-1] :] if starts else ()
+
+
+def pending_change(journal: ClusterJournal) -> PeopleChange | None:
+    """Return the cluster's unfinished change of people, or None if there is none."""
+    entries = _latest(journal)
+    is_open = entries and all(entry.act != Act.PEOPLE_CHANGE_ENDED for entry in entries)
+    return _change_in(entries[0]) if is_open else None
+
+
+class ChangeRecord:
+    """The journal's entries about one change, for what the cluster does not show."""
+
+    def __init__(self, journal: ClusterJournal, change: PeopleChange) -> None:
+        self._journal, self._change = journal, change
+
+    @property
+    def is_started(self) -> bool:
+        return pending_change(self._journal) == self._change
+
+    @property
+    def has_ended(self) -> bool:
+        return any(entry.text("outcome") == "finished" for entry in self._own())
+
+    def start(self, shares: tuple[str, ...]) -> None:
+        """Record the start. ``shares`` identifies the steps that end a leaver's shares."""
+        facts = {**self._change.facts(), "words": str(self._change.title())}
+        self._journal.record(Act.PEOPLE_CHANGE_STARTED, **facts, unsharing=shares)
+
+    def note(self, **facts: Fact) -> None:
+        self._journal.record(Act.PEOPLE_CHANGE_NOTED, **facts)
+
+    def end(self, outcome: str) -> None:
+        if self.is_started:
+            self._journal.record(Act.PEOPLE_CHANGE_ENDED, outcome=outcome)
+
+    def done(self) -> frozenset[str]:
+        """Return the IDs of the noted steps."""
+        own = self._own()
+        shares = own[0].texts("unsharing") if own else ()
+        return frozenset((*shares, *(entry.text("done") for entry in own)))
+
+    def rejections(self) -> tuple[tuple[str, str], ...]:
+        """Return the user and message of each rejection since the policy last changed."""
+        found: list[tuple[str, str]] = []
+        for entry in _entries(self._journal, Act.PEOPLE_CHANGE_NOTED, Act.RULES_CHANGED):
+            if entry.act == Act.RULES_CHANGED:
+                found.clear()
+            elif entry.text("rejected_by") and entry.text("change") == str(
+                self._change.title()
+            ):
+                found.append((entry.text("rejected_by"), entry.text("words")))
+        return tuple(found)
+
+    def _own(self) -> tuple[Entry, ...]:
+        entries = _latest(self._journal)
+        return entries if entries and _change_in(entries[0]) == self._change else ()
+
+
+# --- Its steps ---
+
+_TITLES = {
+    ChangeStep.RESET: say("Reset the password of {user}"),
+    ChangeStep.CREATE: say("Create the user {user}"),
+    ChangeStep.REGISTER: say("Register the approval key of {user}"),
+    ChangeStep.SHARE: say("Share {key} with {user}"),
+    ChangeStep.DRILL: say("Test the approval key of {user}"),
+    ChangeStep.POLICY: say("Renew the approval policy"),
+    ChangeStep.UNSHARE: say("Stop sharing {key} with {user}"),
+    ChangeStep.HOST: say("Run the commands on the executor's host"),
+    ChangeStep.DELETE: say("Delete the user {user}"),
+    ChangeStep.FORGET: say("Remove {user} from the roster"),
+    ChangeStep.PIN: say("Pin the new roster on the executor's host"),
+}
+_NOBODY = UserConfig("", Role.ADMIN)
+_SHARING = (ChangeStep.SHARE, ChangeStep.UNSHARE)
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One step of a change of people."""
+
+    kind: ChangeStep
+    is_done: bool
+    user: UserConfig = _NOBODY  # the person whom it concerns
+    actor: UserConfig = _NOBODY  # the person who logs in
+    key: KeyName | None = None
+    note: Sentence | None = None
+    is_possible: bool = True  # if it is not, ``note`` says why
+
+    @property
+    def ident(self) -> str:
+        key = self.key.short if self.key and self.kind in _SHARING else ""
+        return f"{self.kind.value} {self.user.ident} {key}"
+
+    @property
+    def title(self) -> Sentence:
+        key = self.key.label or self.key.short if self.key else ""
+        return _TITLES[self.kind].put(user=self.user.username, key=key)
+
+    def operation(self, password: Secret) -> Operation:
+        """Return the step's operation. Only a creation and a reset use the password."""
+        name, role = self.user.username, self.user.role
+        if self.key:
+            return (ShareKeyWith if self.kind is ChangeStep.SHARE else UnshareKeyFrom)(
+                self.key, name
+            )
+        if self.kind is ChangeStep.DELETE:
+            return DeleteUserOperation(name, role)
+        is_new = self.kind is ChangeStep.CREATE
+        return (CreateUserOperation if is_new else ChangePasswordOperation)(
+            name, role, password
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Preview:
+    """The steps of a change, and what they would cost. It cannot run if there is a stop."""
+
+    rows: tuple[ChangeRow, ...]
+    warnings: tuple[Sentence, ...]
+    stops: tuple[Sentence, ...]
+
+
+def preview(
+    change: PeopleChange, cluster_state: ClusterState, known_keys: KnownKeys, roster: Roster
+) -> Preview:
+    """Check all steps of a change together, without querying or changing anything."""
+    return PeopleSteps(change, cluster_state, known_keys.seen(cluster_state), roster).preview()
+
+
+class PeopleSteps:
+    """The steps of a change according to the facts. ``noted`` is ``ChangeRecord.done``."""
+
+    def __init__(
+        self,
+        change: PeopleChange,
+        state: ClusterState,
+        known: KnownKeys,
+        roster: Roster,
+        noted: Collection[str] = (),
+    ) -> None:
+        self._change, self._state, self._known = change, state, known
+        self._roster, self._noted = roster, noted
+        self._members = {member.ident: member for member in roster.members}
+        self._leaving = [user.ident for user in change.leaving]
+        self._admin = self._acting_admin()
+        self.all = tuple(self._steps())
+        policy = next((it for it in self.all if it.kind is ChangeStep.POLICY), None)
+        if policy and policy.note and policy.is_possible:
+            # A leaver whom the policy requires may be unable to approve the earlier steps.
+            earlier = self.all[: self.all.index(policy)]
+            if any(self._unapprovable(it for it in earlier if not it.is_done)):
+                self.all = (replace(policy, user=change.leaving[0]), *self.all)
+        self.remaining = tuple(it for it in self.all if it.is_possible and not it.is_done)
+        self.next = next(filter(self._is_here, self.remaining), None)
+
+    def rows(self) -> tuple[ChangeRow, ...]:
+        def state_of(step: Step) -> PartState:
+            if step.is_done or not step.is_possible:
+                return PartState.DONE if step.is_done else PartState.SKIPPED
+            return PartState.CURRENT if step == self.next else PartState.LATER
+
+        here = filter(self._is_here, self.all)
+        return tuple(
+            ChangeRow(step.kind, step.title, state_of(step), step.note) for step in here
+        )
+
+    @property
+    def left_undone(self) -> tuple[Sentence, ...]:
+        """The reasons why steps are impossible."""
+        return tuple(step.note for step in self.all if step.note and not step.is_possible)
+
+    @property
+    def listers(self) -> tuple[UserConfig, ...]:
+        """The crypto users who list their keys before the first change."""
+        named = (UserConfig(name, Role.CRYPTO_USER) for name in self._change.owners)
+        owners = (step.actor for step in self.remaining if step.kind in _SHARING)
+        return () if self._change.has_executor else tuple(dict.fromkeys((*named, *owners)))
+
+    @property
+    def shares_of_leavers(self) -> tuple[str, ...]:
+        return tuple(step.ident for step in self.remaining if step.kind is ChangeStep.UNSHARE)
+
+    def omitted(self, step: Step) -> Collection[str]:
+        """Return the users whom a policy step omits. An early one only ends requirements."""
+        return self._leaving if step.user == _NOBODY else ()
+
+    @property
+    def requester(self) -> str:
+        """The user who is named as the requester of the policy change."""
+        is_by_admin = self._change.joining or self._change.leaving
+        return (self._admin if is_by_admin else self._change.lost[0].user).username
+
+    def approvers(self, step: Step) -> tuple[UserConfig, ...]:
+        """Return the users whose approvals of a step's operation can be counted."""
+        key = self._key(step.key.reference) if step.key else None
+        names = key.users if key else self._state.able_admins()
+        users = (UserConfig(name, step.actor.role) for name in sorted(names))
+        return tuple(filter(self._has_key, users))
+
+    def host_commands(self, step: Step, roster_file: str) -> tuple[Instruction, ...]:
+        """Return the commands for the executor's host, in order."""
+        is_first = step.kind is ChangeStep.HOST
+        update = ["approver-gui", "executor", "update", "--roster", roster_file]
+        for name in self._to_lock() if is_first else ():
+            update += ["--lock", name]
+        if "--lock" in update and self._state.hsms:
+            update += ["--hsms", str(len(self._state.hsms))]
+        remark = say("Confirm each new key's comparison words with its approver.")
+        found = [Instruction(say("Pin the roster"), (shlex.join(update),), remark)]
+        folder = "~/.local/share/approver-gui/executor"
+        for it in self.remaining if is_first else ():
+            if it.key and it.kind in _SHARING:
+                name, tokens = (
+                    it.user.username,
+                    f"{it.kind.value}-{it.user.username}-{it.key.short}",
+                )
+                line = (
+                    "approver-gui execute --connect local:"
+                    f" --as {shlex.quote(it.actor.username)}"
+                    f" --role crypto-user --{it.kind.value} {name} --key {it.key.short}"
+                    f" --roster {folder}/roster.json --out-token {tokens}/token.json"
+                    f" --watch {tokens} --password-fd 3 3< {folder}/password"
+                )
+                remark = say("The key's approvers approve the token as usual.")
+                found.append(Instruction(it.title, (f"mkdir -p {tokens}", line), remark))
+        return tuple(found)
+
+    # --- Checking all steps together ---
+
+    def preview(self) -> Preview:
+        if faults := tuple(self._faults()):
+            return Preview(self.rows(), (), faults)
+        try:
+            changes = list(self._changes())
+        except RefusedError as error:
+            return Preview(self.rows(), (), (error.detail,))
+        found = consequences(changes, self._state, self._known, self._roster)
+        worst = worst_of(found)
+        stops = [item.words for item in worst if item.verdict is Verdict.STOP]
+        warnings = [item.words for item in worst if item.verdict is not Verdict.STOP]
+        warnings += (step.note for step in self.all if step.note and not step.is_done)
+        return Preview(
+            self.rows(),
+            tuple(dict.fromkeys(warnings)),
+            tuple(stops or self._unapprovable(self.remaining)),
+        )
+
+    def _faults(self) -> Iterator[Sentence]:
+        change = self._change
+        users = [*(it.user for it in (*change.joining, *change.lost)), *change.leaving]
+        yield from filter(None, (name_fault(user.username) for user in users))
+        if len(set(users)) < len(users):
+            yield say("A user is listed twice.")
+        for user in (*(it.user for it in change.lost), *self.listers):
+            if not self._exists(user):
+                yield say("The cluster has no user {user}.").put(user=user.username)
+        if any(
+            step.actor.role is Role.ADMIN for step in self.remaining if step.kind in _BY_ADMIN
+        ):
+            if self._admin == _NOBODY or self._admin in change.leaving:
+                yield say("An admin who stays must make this change.")
+            elif not self._exists(self._admin):
+                yield say("The cluster has no user {user}.").put(user=self._admin.username)
+        for reference in (key for it in change.joining for key in it.keys):
+            if self._key(reference) is None:
+                message = say(
+                    "This computer has not seen the key {key}. Have its owner log in."
+                )
+                yield message.put(key=reference)
+
+    def _changes(self) -> Iterator[Change]:
+        """Yield the remaining steps as changes, with stand-ins for new keys and passwords."""
+        roster = self._roster
+        for step in self.remaining:
+            user = step.user
+            others = tuple(it for it in roster.members if it.ident != user.ident)
+            match step.kind:
+                case ChangeStep.REGISTER:
+                    key, person = _stand_in(user), self._person(user)
+                    member = RosterUser(user.username, user.role.value, person, key)
+                    roster = replace(roster, members=(*others, member))
+                    yield KeyRegistration(user.username, user.role.value, key)
+                    yield RosterEdit(roster)
+                case ChangeStep.POLICY:
+                    staying = tuple(
+                        it for it in roster.members if it.ident not in self.omitted(step)
+                    )
+                    policy, before = (
+                        renewed_policy(roster, self._leaving),
+                        present_terms(roster),
+                    )
+                    terms = terms_of(policy, replace(roster, members=staying), before.to_change)
+                    require_changeable(terms)
+                    yield PolicyEdit(terms)
+                case ChangeStep.FORGET:
+                    roster = replace(roster, members=others)
+                    yield RosterEdit(roster)
+                case (
+                    ChangeStep.CREATE
+                    | ChangeStep.SHARE
+                    | ChangeStep.UNSHARE
+                    | ChangeStep.DELETE
+                ):
+                    yield step.operation(Secret("-" * 8))
+                case _:
+                    pass
+
+    def _unapprovable(self, steps: Iterable[Step]) -> Iterator[Sentence]:
+        """Yield a message for each step whose approvals could not be collected."""
+        policy, gained = self._roster.policy, set[UserConfig]()
+        for step in steps:
+            key = self._key(step.key.reference) if step.key else None
+            needed = key.manage if key else self._state.quorum_value(Service.USER) or 0
+            if step.kind is ChangeStep.REGISTER:
+                gained.add(step.user)
+            elif step.kind is ChangeStep.POLICY:
+                policy = renewed_policy(self._roster, self._leaving)
+            elif step.kind in (*_SHARING, *_BY_ADMIN) and needed > 1:
+                able = {
+                    *self.approvers(step),
+                    *(u for u in gained if u.role is step.actor.role),
+                }
+                missing = policy.required_persons - set(map(self._person, able))
+                missing |= policy.required_roles - {step.actor.role.value}
+                if needed > len(able):
+                    yield _TOO_FEW_KEYS.put(step=step.title, needed=needed)
+                elif missing:
+                    yield _UNMET.put(step=step.title, people=join_names(sorted(missing)))
+
+    def _person(self, user: UserConfig) -> str:
+        named = (it.person for it in self._change.joining if it.user == user)
+        own = self._members.get(user.ident)
+        return next(named, "") or (own.person if own else "")
+
+    # --- Deriving the steps ---
+
+    def _steps(self) -> Iterator[Step]:
+        change = self._change
+        for lost in change.lost:
+            yield from self._new_key_steps(lost)
+        for new in change.joining:
+            yield Step(ChangeStep.CREATE, self._is_complete(new.user), new.user, self._admin)
+            if self._registers(new):
+                yield Step(ChangeStep.REGISTER, self._has_key(new.user), new.user, new.user)
+        for new in change.joining:
+            keys = [key for key in map(self._key, new.keys) if key]
+            for key in keys:
+                is_shared = self._exists(new.user) and new.user.username in key.users
+                yield self._sharing(ChangeStep.SHARE, new.user, key, is_done=is_shared)
+            if self._registers(new):
+                yield from self._drill(new.user, keys)
+        yield from self._policy()
+        for user in (lost.user for lost in change.lost):
+            keys = [key for key in self._known.keys if user.username in key.users]
+            yield from (replace(step, actor=user) for step in self._drill(user, keys))
+        yield from self._removal_steps()
+
+    def _new_key_steps(self, lost: LostKey) -> Iterator[Step]:
+        user, own = lost.user, self._members.get(lost.user.ident)
+        is_new = bool(
+            own and own.key and own.proven_at and own.key.fingerprint().hex() != lost.key
+        )
+        if self._change.has_executor and user.role is Role.CRYPTO_USER:
+            reset = self._as_noted(Step(ChangeStep.RESET, False, user, self._admin))
+            yield replace(reset, is_done=reset.is_done or is_new)
+        yield Step(ChangeStep.REGISTER, is_new and self._has_key(user), user, user)
+
+    def _removal_steps(self) -> Iterator[Step]:
+        change, has_shares = self._change, False
+        for user in (user for user in change.leaving if user.role is Role.CRYPTO_USER):
+            for key in self._known.keys:
+                is_shared = self._exists(user) and user.username in key.shared_with
+                step = self._sharing(ChangeStep.UNSHARE, user, key, is_done=not is_shared)
+                if is_shared or step.ident in self._noted:
+                    has_shares = True
+                    yield step
+        has_host_step = change.has_executor and (has_shares or bool(self._to_lock()))
+        if has_host_step:
+            yield self._as_noted(Step(ChangeStep.HOST, False))
+        for user in change.leaving:
+            owned = [key.name for key in self._known.keys if user.username in key.owners]
+            step = Step(ChangeStep.DELETE, not self._exists(user), user, self._admin)
+            if owned and user.role is Role.CRYPTO_USER and not step.is_done:
+                note = _OWNER.put(user=user.username, keys=join_names(owned))
+                yield replace(step, note=note, is_possible=False)
+            else:
+                yield step
+                yield Step(ChangeStep.FORGET, user.ident not in self._members, user)
+        if change.has_executor and (change.leaving or not has_host_step):
+            yield self._as_noted(Step(ChangeStep.PIN, False))
+
+    def _sharing(
+        self, kind: ChangeStep, user: UserConfig, key: KeyRecord, *, is_done: bool
+    ) -> Step:
+        is_done = is_done or Step(ChangeStep.HOST, False).ident in self._noted
+        return Step(kind, is_done, user, _owner(key), KeyName(key.reference, key.label))
+
+    def _drill(self, user: UserConfig, keys: list[KeyRecord]) -> Iterator[Step]:
+        if user.role is Role.ADMIN:
+            if (self._state.quorum_value(Service.USER) or 0) > 1:
+                yield self._as_noted(Step(ChangeStep.DRILL, False, user, self._admin))
+        elif not self._change.has_executor and (key := next((k for k in keys if k.use), None)):
+            name = KeyName(key.reference, key.label)
+            yield self._as_noted(Step(ChangeStep.DRILL, False, user, _owner(key), name))
+
+    def _policy(self) -> Iterator[Step]:
+        roster, change = self._roster, self._change
+        terms = present_terms(roster)
+        if terms.is_free:
+            return
+        named = {f"{it.role}/{it.username}": it.fingerprint for it in terms.people}
+        keys = {it.ident: it.key.fingerprint() for it in roster.members if it.key}
+        dropped = sorted(
+            roster.policy.required_persons
+            - renewed_policy(roster, self._leaving).required_persons
+        )
+        registering = [it.user.ident for it in change.joining if self._registers(it)]
+        registering += (it.user.ident for it in change.lost)
+        lost = {it.key for it in change.lost}
+        is_done = not (dropped or named.keys() & self._leaving) and all(
+            ident in keys and named.get(ident) == keys[ident] and keys[ident].hex() not in lost
+            for ident in registering
+        )
+        step = Step(ChangeStep.POLICY, is_done)
+        able = [
+            it
+            for it in terms.people
+            if it.fingerprint in keys.values() and it.fingerprint.hex() not in lost
+        ]
+        has_required = terms.policy.required_persons <= {it.person for it in able}
+        has_required &= terms.policy.required_roles <= {it.role for it in able}
+        if not is_done and not (has_required and len(able) >= terms.to_change):
+            step = replace(step, note=_UNCHANGEABLE, is_possible=False)
+        elif dropped:
+            message = say("The new policy no longer requires an approval from {persons}.")
+            step = replace(step, note=message.put(persons=join_names(dropped)))
+        yield step
+
+    def _acting_admin(self) -> UserConfig:
+        new = {it.user for it in self._change.joining}
+        admins = [
+            user
+            for it in self._state.users
+            if it.role == Role.ADMIN
+            and not it.is_locked
+            and (user := UserConfig(it.username, Role.ADMIN)) not in self._change.leaving
+        ]
+        admins.sort(key=lambda user: (user in new, user.username != FIRST_ADMIN))
+        if self._change.admin:
+            return UserConfig(self._change.admin, Role.ADMIN)
+        return admins[0] if admins else _NOBODY
+
+    def _as_noted(self, step: Step) -> Step:
+        return replace(step, is_done=step.ident in self._noted)
+
+    def _is_here(self, step: Step) -> bool:
+        return not (self._change.has_executor and step.kind in _SHARING)
+
+    def _to_lock(self) -> list[str]:
+        users = [it.user for it in self._change.joining if it.keys]
+        users += (it.user for it in self._change.lost)
+        return [user.username for user in users if user.role is Role.CRYPTO_USER]
+
+    def _key(self, reference: str) -> KeyRecord | None:
+        number = number_in(reference)
+        return next(
+            (key for key in self._known.keys if number_in(key.reference) == number), None
+        )
+
+    def _registers(self, new: Newcomer) -> bool:
+        return new.registers and (
+            new.user.role is not Role.ADMIN or self._state.largest_value > 1
+        )
+
+    def _exists(self, user: UserConfig) -> bool:
+        return self._state.user(user.username, user.role.value) is not None
+
+    def _is_complete(self, user: UserConfig) -> bool:
+        listed = self._state.user(user.username, user.role.value)
+        return listed is not None and not listed.is_repaired_by_repeating
+
+    def _has_key(self, user: UserConfig) -> bool:
+        listed, own = (
+            self._state.user(user.username, user.role.value),
+            self._members.get(user.ident),
+        )
+        own = own or self._members.get(f"/{user.username}")
+        return bool(listed and REGISTERED in listed.quorum and own and own.key)
+
+
+def _owner(key: KeyRecord) -> UserConfig:
+    return UserConfig(min(key.owners, default=""), Role.CRYPTO_USER)
+
+
+def _stand_in(user: UserConfig) -> rsa_key.PublicKey:
+    """Return a public key that represents a user's future key when approvers are counted."""
+    number = int.from_bytes(shake_256(user.ident.encode()).digest(256))
+    modulus = (number | 1 << 2047 | 1).to_bytes(256)
+    return rsa_key.public_from_spki(_BEFORE_MODULUS + modulus + _AFTER_MODULUS)
+
+
+_BEFORE_MODULUS = bytes.fromhex(
+    "30820122300d06092a864886f70d01010105000382010f003082010a0282010100"
+)
+_AFTER_MODULUS = bytes.fromhex("0203010001")
+_BY_ADMIN = (ChangeStep.CREATE, ChangeStep.RESET, ChangeStep.DELETE)
+_OWNER = say(
+    "{user} owns {keys} and cannot be deleted, because a key's owner never changes. The account"
+    " can still use and approve its own keys. Give it to someone else, with a new password and"
+    " approval key, or replace those keys and delete them."
+)
+_TOO_FEW_KEYS = say(
+    "{step}: {needed} approvals are required, but the roster has too few registered keys."
+    " Import the roster, or register the missing keys."
+)
+_UNMET = say(
+    "{step}: the policy requires an approval from {people}, who cannot approve this step."
+    " Change the policy first."
+)
+_UNCHANGEABLE = say(
+    "The approval policy cannot be renewed, because too few of its approvers still have the key"
+    " that it names. Its rules stay in effect."
+)

@@ -1,0 +1,537 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The runner that carries out a change of people, with the stops and tokens of the set-up.
+
+Before the first change, the owners list their keys and all steps are checked together. The
+remaining steps are checked again before each later one.
+"""
+
+from collections.abc import Collection, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import replace
+from hashlib import sha256
+from itertools import chain
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from approver_gui.errors import ApproverError, JournalError, RefusedError
+from approver_gui.files import make_public_folder
+from approver_gui.flows.ceremony.ceremony import require_done
+from approver_gui.flows.ceremony.checks import needed
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.operations import Operation, require_new_password
+from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.cluster_connection import Connection, Embedded, ViaExecutor
+from approver_gui.flows.cluster_state import ClusterState, Drill
+from approver_gui.flows.code_exchange import pack_with_payloads
+from approver_gui.flows.exchange.watched_folder import Files
+from approver_gui.flows.files import writing
+from approver_gui.flows.known_keys import KnownKeys
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
+from approver_gui.flows.setup.config import ClusterConfig, UserConfig
+from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
+from approver_gui.flows.setup.open_token import TokenExchange
+from approver_gui.flows.setup.people_change import ChangeRecord, PeopleChange, PeopleSteps, Step
+from approver_gui.flows.setup.people_tokens import PersonalDrill, PolicyRenewal
+from approver_gui.flows.setup.plan import AuthorityConfig, SetupPlan
+from approver_gui.flows.setup.registration import OpenCeremony, Registration
+from approver_gui.flows.setup.run_state import RunOptions
+from approver_gui.flows.setup.runner import SetupRunner
+from approver_gui.flows.setup.secret_holder import Holder
+from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.flows.setup.stops import (
+    ApprovalsStop,
+    ChangeStep,
+    FailureStop,
+    FinishedStop,
+    ManualStop,
+    PartState,
+    PasswordStop,
+    PasswordUse,
+    Progress,
+    ReviewStop,
+    SimpleTally,
+    Stage,
+    Stop,
+    VisitStop,
+)
+from approver_gui.flows.setup.target import ByHandChoice, EmbeddedChoice, SetupTarget
+from approver_gui.hsm.types import Role
+from approver_gui.journal import Act, Fact, TaskAct
+from approver_gui.keys.roster import RosterUser, dump
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.policy import change_of
+
+if TYPE_CHECKING:
+    from approver_gui.hsm.answers import Key
+
+_MOST_ATTEMPTS = 3
+
+
+class _PeopleFlow(SetupFlow):
+    """A flow that needs only cloudhsm-cli, so that it works with any activated cluster."""
+
+    def look(self) -> Facts:
+        if not self.registration:
+            self._asked_at = self.means.clock()
+            self._ask_tool()
+            if face := self.means.meeting and self.means.meeting.face:
+                self.adopt(face.cluster_id or face.ident)
+        return self.look_here()
+
+    def _ask_tool(self) -> None:
+        self._tool_info, self._tool_error = None, None
+        try:
+            info = self.at_tool.look()
+            if info.survey and self.means.meeting:
+                self.means.meeting.met(info.survey, self.target.cluster_id)
+            self._tool_info, self._tool_error = info, info.trouble
+        except JournalError:
+            raise
+        except ApproverError as error:
+            self._tool_error = error
+
+    def record(self, act: Act | TaskAct, **facts: Fact) -> None:
+        self.means.journal.record(act, **facts)
+
+
+class PeopleRunner(SetupRunner):
+    """A change of people on one cluster. Creating it changes nothing.
+
+    Tokens are first saved to ``folder``. ``shown`` has the warnings that a person has already
+    confirmed. ``plan`` is only a placeholder and is never stored.
+    """
+
+    def __init__(  # noqa: PLR0917 -- the last two are optional
+        self,
+        change: PeopleChange,
+        connection: Connection,
+        ports: SetupPorts,
+        folder: Path,
+        options: RunOptions | None = None,
+        shown: Collection[Sentence] = (),
+    ) -> None:
+        if isinstance(connection, ViaExecutor):
+            raise wrong_state_error(
+                say("An executor only signs, so it cannot change users."),
+                say("Connect to the cluster directly."),
+            )
+        plane = EmbeddedChoice() if isinstance(connection, Embedded) else ByHandChoice("")
+        target = SetupTarget(plane, connection)
+        plan = SetupPlan(target, ClusterConfig(), AuthorityConfig("", ""), folder)
+        flow = _PeopleFlow(target, open_setup(target, ports).means)
+        super().__init__(plan, ports, lambda _plan: None, options, flow)
+        self.change, self._shown = change, set(map(str, shown))
+        self._listed: dict[str, tuple[Key, ...]] = {}  # by the user who listed them
+        self._step: Step | None = None  # the latest one that was begun
+        self._session: CoordinateFlow | None = None
+        self._record = ChangeRecord(flow.means.journal, change)
+        self._known: tuple[Facts, PeopleSteps] | None = None
+
+    @property
+    def steps(self) -> PeopleSteps:
+        """The steps according to the latest known facts."""
+        facts = self.facts
+        if self._known is None or self._known[0] is not facts:
+            state = facts.survey or ClusterState(facts.asked_at)
+            if not self._record.is_started:  # afterwards, the listings become outdated
+                state = replace(state, keys=tuple(chain.from_iterable(self._listed.values())))
+            meeting = self.flow.means.meeting
+            keys = meeting.known_keys.load().with_users(state.users) if meeting else KnownKeys()
+            done = self._record.done()
+            self._known = facts, PeopleSteps(self.change, state, keys, facts.roster, done)
+        return self._known[1]
+
+    # --- Running ---
+
+    def _advance(self) -> Stop | None:  # noqa: PLR0911 -- one for each stop
+        if self._token:
+            return self._exchange(self._token)
+        if self.facts.tool_trouble:
+            raise self.facts.tool_trouble
+        self.flow.means.keeper.load()  # the facts do not report a damaged roster
+        steps, is_started = self.steps, self._record.is_started
+        if steps.next is None and self._record.has_ended:
+            return self._finished()
+        for owner in () if is_started else steps.listers:
+            if owner.username not in self._listed and self.facts.user(owner):
+                return self._ask(owner) or self._list_keys(owner)
+        review = steps.preview()
+        if review.stops:
+            self._listed.clear()
+            raise RefusedError(
+                say("Cannot make this change"),
+                say("{what}").put(what=review.stops),
+                say("Resolve this problem, then continue. Completed steps are not repeated."),
+            )
+        if (step := steps.next) is None:
+            self._record.end("finished")
+            return self._finished()
+        if not is_started:
+            if not self._shown.issuperset(map(str, review.warnings)):
+                return ReviewStop(review.warnings)
+            self._record.start(steps.shares_of_leavers)
+            self._known = None
+            return None  # an earlier record of the same change no longer applies
+        self._attempts[step.ident] += 1
+        if self._attempts[step.ident] > _MOST_ATTEMPTS:
+            self._attempts.clear()
+            message = say("The cluster does not show the result of this step: {step}.")
+            raise wrong_state_error(message.put(step=step.title), say("Try again."))
+        self._step = step
+        return self._take(step)
+
+    def _take(self, step: Step) -> Stop | None:
+        match step.kind:
+            case ChangeStep.REGISTER:
+                return self._ask_visit(step) or self._register(step.user)
+            case ChangeStep.POLICY:
+                self._renew_policy(step)
+            case ChangeStep.HOST | ChangeStep.PIN:
+                return self._host_commands(step)
+            case ChangeStep.FORGET:
+                keeper = self.flow.means.keeper
+                roster = keeper.load()
+                staying = (user for user in roster.members if user.ident != step.user.ident)
+                keeper.save(replace(roster, members=tuple(staying)))
+                self.flow.look_here()
+            case _:
+                is_new = step.kind in (ChangeStep.CREATE, ChangeStep.RESET)
+                stop = self._ask(step.actor) or (self._ask_visit(step) if is_new else None)
+                return stop or self._operate(step)
+        return None
+
+    def confirm(self, reason: str = "") -> None:
+        """Continue despite the warnings that were shown."""
+        with self._answering(ReviewStop) as stop:
+            if stop.needs_reason and not reason.strip():
+                raise wrong_state_error(
+                    say("An approver rejected this operation"),
+                    say("Give a reason for overriding the rejection."),
+                )
+            if self._token:
+                self._record.note(overridden=tuple(map(str, stop.warnings)), reason=reason)
+            self._shown.update(map(str, stop.warnings))
+
+    def acknowledge_advice(self) -> None:
+        """Continue after the commands were run on the executor's host."""
+        with self._answering(ManualStop):
+            self._note_done()
+
+    def abandon(self) -> None:
+        """Pause, and do not offer to resume this change. Nothing is undone."""
+        self.close()
+        self.flow.look()
+        self._record.end("abandoned")
+
+    def abort(self) -> None:
+        super().abort()
+        if session := self._session:
+            session.abort()
+
+    def _note_done(self) -> None:
+        if self._step:
+            self._record.note(done=self._step.ident)
+        self._known = None
+
+    # --- Progress ---
+
+    def _is_finished(self) -> bool:
+        return self._record.has_ended and self.steps.next is None
+
+    def _finished(self) -> FinishedStop:
+        return FinishedStop(self.steps.left_undone)
+
+    def _failed(self, error: ApproverError) -> FailureStop:
+        self._failure = FailureStop(SetupStep.USERS, error)
+        return self._failure
+
+    def _progress(self) -> Progress:
+        is_finished = isinstance(self._stop, FinishedStop)
+        return Progress(
+            self.facts,
+            (),
+            None if is_finished else Stage.PEOPLE,
+            {Stage.PEOPLE: PartState.DONE if is_finished else PartState.CURRENT},
+            (),
+            (),
+            self._stop,
+            self._secrets.usernames,
+            notes=self.flow.said,
+            changes=self.steps.rows() if self.facts.survey else (),
+        )
+
+    def _position(self) -> tuple[int, int]:
+        users = [person.user for person in (*self.change.lost, *self.change.joining)]
+        user = self._step.user if self._step else None
+        return users.index(user) + 1 if user in users else 1, len(users)
+
+    def _others(self, user: UserConfig) -> tuple[UserConfig, ...]:
+        del user
+        return ()
+
+    # --- Passwords and sessions ---
+
+    def _needed_secrets(self) -> Iterator[Holder]:
+        if self.flow.facts is not None:
+            for step in self.steps.remaining:
+                yield step.actor
+                if step.kind in (ChangeStep.CREATE, ChangeStep.RESET):
+                    yield step.user
+
+    def _ask(self, user: UserConfig) -> PasswordStop | None:
+        use = PasswordUse.USERS if user.role is Role.ADMIN else PasswordUse.SHARING
+        if any(lost.user == user for lost in self.change.lost) and self._is_drilling:
+            use = PasswordUse.TEST_SIGNATURE
+        return None if user in self._secrets else PasswordStop(user, use)
+
+    @property
+    def _is_drilling(self) -> bool:
+        return self._step is not None and self._step.kind is ChangeStep.DRILL
+
+    def _ask_visit(self, step: Step) -> VisitStop | None:
+        if step.user in self._secrets:
+            return None
+        kinds = {other.kind for other in self.steps.remaining if other.user == step.user}
+        return VisitStop(
+            step.user,
+            *self._position(),
+            is_new=step.kind is not ChangeStep.REGISTER,
+            needs_password=True,
+            registers=ChangeStep.REGISTER in kinds,
+            quorum=0,
+        )
+
+    def give_password(self, password: Secret) -> None:
+        """Check a password by logging in. This also lists a crypto user's keys."""
+        with self._answering(PasswordStop) as stop, self._secrets.trying(stop.user, password):
+            self._list_keys(stop.user)
+
+    def begin_visit(self, password: Secret | None = None) -> None:
+        """Accept a person's new or existing password. The next run uses it."""
+        with self._answering(VisitStop) as stop, self._secrets.trying(stop.user, password):
+            if not stop.is_new:
+                self._list_keys(stop.user)
+                return
+            with self._secrets.borrowed(stop.user) as new:
+                require_new_password(new, stop.user.username)
+
+    @contextmanager
+    def _logged_in(self, user: UserConfig) -> Iterator[CoordinateFlow]:
+        """Yield a new session, which ends afterwards unless it has the open token."""
+        session = self._session = self.flow.at_tool.ceremonies()
+        try:
+            session.open_session()
+            with self._secrets.borrowed(user) as password:
+                state = session.log_in(user.username, user.role, Secret(password.reveal()))
+            if user.role is Role.CRYPTO_USER:
+                self._listed[user.username] = state.survey.keys
+                self.flow.take_keys(user.username, state.survey.keys)
+            yield session
+        finally:
+            self._session = None
+            if self._token is None:
+                with suppress(ApproverError):  # an error here would hide the original error
+                    session.close()
+
+    def _list_keys(self, user: UserConfig) -> None:
+        with self._logged_in(user):
+            pass
+        self.flow.look()
+
+    # --- The steps ---
+
+    def _operate(self, step: Step) -> None:
+        """Execute a step's operation, or request its token."""
+        with self._logged_in(step.actor) as session, ExitStack() as stack:
+            self.flow.look()
+            if self.steps.next != step or self.steps.preview().stops:
+                return  # the login has shown a change that was made elsewhere
+            if step.kind is ChangeStep.DRILL:
+                ceremony = session.start_drill(Drill(step.key)).ceremonies[-1]
+                self._hand_out(PersonalDrill(session, ceremony.id, step.user.username))
+                return
+            password = Secret("")
+            if step.kind in (ChangeStep.CREATE, ChangeStep.RESET):
+                password = Secret(
+                    stack.enter_context(self._secrets.borrowed(step.user)).reveal()
+                )
+            self._request(session, step.operation(password))
+        if self._token is None:
+            self._executed(step)
+
+    def _request(self, session: CoordinateFlow, operation: Operation) -> None:
+        state, reason = session.require_login(), str(self.change.title())
+        if not needed(operation, state.survey, state.who):
+            self.flow.said = (require_done(session.run(operation, reason).runs[-1].stage),)
+            return
+        ceremony = session.request(operation, reason).ceremonies[-1]
+        pending = OpenCeremony(session, ceremony.id, session.journal)
+        pending.sends_sheet = not self.options.is_scripted
+        self._hand_out(pending)
+
+    def _executed(self, step: Step) -> None:
+        if step.kind in (ChangeStep.RESET, ChangeStep.DRILL):
+            self._note_done()  # the cluster does not show these
+        self.flow.look()
+
+    def _register(self, user: UserConfig) -> None:
+        keeper = self.flow.means.keeper
+        for person in (new.person for new in self.change.joining if new.user == user):
+            roster = keeper.load()
+            others = [member for member in roster.members if member.ident != user.ident]
+            own = next(
+                (member for member in roster.members if member.ident == user.ident), None
+            )
+            own = replace(own or RosterUser(user.username, user.role.value), person=person)
+            if person:
+                keeper.save(replace(roster, members=(*others, own)))
+        self._begin_registration(user)
+
+    def register_key(self) -> None:
+        """Register the returned key, unless it is the one that was lost."""
+        reply = self._token and self._token.reply
+        if reply and any(
+            lost.key == reply.key.fingerprint().hex() for lost in self.change.lost
+        ):
+            raise wrong_state_error(
+                say("The token was signed with the key that is being replaced."),
+                say("Create a new key, request a new token, and sign it with that key."),
+            )
+        super().register_key()
+
+    def _renew_policy(self, step: Step) -> None:
+        means, steps = self.flow.means, self.steps
+        changing = PolicyChanging(means.keeper, means.journal, means.clock)
+        leaving = [user.ident for user in self.change.leaving]
+        wish = WantedPolicy(
+            renewed_policy(means.keeper.load(), leaving),
+            steps.requester,
+            str(self.change.title()),
+        )
+        pending = PolicyRenewal(
+            changing, changing.draft(wish, steps.omitted(step)), means.journal
+        )
+        if pending.missing:
+            self._hand_out(pending)
+        else:
+            self.flow.said = (pending.finish(),)
+            self.flow.look_here()
+
+    def _host_commands(self, step: Step) -> ManualStop:
+        keeper = self.flow.means.keeper
+        digest = sha256(dump(keeper.load())).hexdigest()
+        file = self.folder / f"roster-{digest[:8]}.json"
+        if not file.exists():
+            if self.folder == self.plan.registrations:
+                with writing(self.folder):
+                    make_public_folder(self.folder)
+            keeper.export(file)
+        message = say(
+            "Copy {file} to the executor's host and run these commands there. Give every"
+            " coordinator the same roster."
+        )
+        commands = self.steps.host_commands(step, file.name)
+        return ManualStop(SetupStep.HOST, message.put(file=str(file)), commands, is_advice=True)
+
+    # --- Tokens ---
+
+    def _exchange(self, token: TokenExchange) -> Stop | None:
+        pending, step = token.pending, self._step
+        if token.check_expiry():
+            self._remove_stale_files()
+        stop = self._token_stop(token)
+        if (
+            isinstance(pending, Registration)
+            or token.is_expired
+            or pending.missing
+            or not isinstance(stop, ApprovalsStop)
+            or stop.findings
+        ):
+            return stop
+        try:
+            if token.is_superseded:
+                step = None
+            else:
+                self.flow.said = (pending.finish(), *token.save_receipt())
+        finally:
+            self.cancel_token()
+        if step:
+            self._executed(step)
+        else:
+            self.flow.look()
+        return None
+
+    def _token_stop(self, token: TokenExchange) -> Stop:
+        pending, step = token.pending, self._step
+        if isinstance(pending, Registration) or step is None:
+            return super()._token_stop(token)
+        if isinstance(pending, PolicyRenewal):
+            objections = self._objections(pending)
+            if not pending.missing and not self._shown.issuperset(map(str, objections)):
+                return ReviewStop(objections, self.facts.roster.policy.rejection_blocks)
+            votes, people = pending.approvals.votes, change_of(pending.token).before.people
+            keys = {user.key.fingerprint() for user in self.facts.roster.members if user.key}
+            users = tuple(
+                UserConfig(
+                    it.username, Role.ADMIN if it.role == Role.ADMIN else Role.CRYPTO_USER
+                )
+                for it in people
+                if it.fingerprint in keys
+            )
+            approved = tuple(person.username for person in votes.approvers)
+            tally = SimpleTally(votes.needed, votes.missing, pending.findings)
+            stop = ApprovalsStop(SetupStep.USERS, users, approved, tally, token.view())
+        elif isinstance(pending, PersonalDrill):
+            tally = SimpleTally(1, pending.missing, pending.ceremony.tally.findings)
+            approved = () if pending.missing else (step.user.username,)
+            stop = ApprovalsStop(SetupStep.USERS, (step.user,), approved, tally, token.view())
+        else:
+            stop = self._approvals_stop(token, pending, SetupStep.USERS)
+        return replace(stop, operation=step.title, kind=step.kind)
+
+    def approvers(self, step: SetupStep) -> tuple[UserConfig, ...]:
+        """Return the people who can approve the current step's operation."""
+        del step
+        return self.steps.approvers(self._step) if self._step else ()
+
+    def _objections(self, pending: PolicyRenewal) -> tuple[Sentence, ...]:
+        """Record new rejections of the policy change, and return those that still apply.
+
+        A rejection also applies to later tokens of this change, until its user approves one.
+        """
+        title = str(self.change.title())
+        for finding in pending.rejections:
+            rejection = finding.username or "", str(finding.words)
+            if rejection not in self._record.rejections():
+                self._record.note(rejected_by=rejection[0], words=rejection[1], change=title)
+        approved = {person.username for person in pending.approvals.votes.approvers}
+        approved -= {finding.username or "" for finding in pending.rejections}
+        standing = (words for name, words in self._record.rejections() if name not in approved)
+        return tuple(say("{what}").put(what=words) for words in standing)
+
+    def findings_for_script(self, files: Files) -> tuple[bool, tuple[Sentence, ...]]:
+        token = self._token
+        if token is None or type(token.pending) is OpenCeremony:
+            return super().findings_for_script(files)
+        has_quorum, pending = self.offer(files), token.pending
+        objections = self._objections(pending) if isinstance(pending, PolicyRenewal) else ()
+        reason = self.options.override_reason
+        if objections and self.facts.roster.policy.rejection_blocks and not reason:
+            if has_quorum or (isinstance(pending, PolicyRenewal) and pending.rejections):
+                raise RefusedError(
+                    say("The policy change was rejected"),
+                    say("{what}").put(what=objections),
+                    say("Resolve the objection, or give a reason with --override-reason."),
+                )
+        elif objections and has_quorum:
+            self._record.note(overridden=tuple(map(str, objections)), reason=reason)
+            self._shown.update(map(str, objections))
+        return has_quorum, objections
+
+    def token_parcel(self) -> bytes:
+        pending = self._token and self._token.pending
+        if isinstance(pending, PolicyRenewal):
+            return pack_with_payloads({"policy.json": pending.file}, ()).parcel
+        return super().token_parcel()

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The tokens of a change of people that execute nothing: a drill and a policy change."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from pathlib import Path
+
+from approver_gui.flows.ceremony.collecting import without_rejections
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.sheets import HandedOutToken, write_token_files
+from approver_gui.flows.people.policy import PolicyChanging
+from approver_gui.flows.setup.registration import OpenCeremony, token_of
+from approver_gui.journal import Journal
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.approval_count import FileFinding
+from approver_gui.tokens.codec import digests
+from approver_gui.tokens.policy import change_of, dump
+from approver_gui.tokens.policy_token import PolicyToken
+
+_VERIFIED_REJECTION = "M28"
+
+
+class PersonalDrill(OpenCeremony):
+    """A drill that waits for one user only."""
+
+    def __init__(self, flow: CoordinateFlow, ident: str, username: str) -> None:
+        super().__init__(flow, ident, flow.journal)
+        self._username = username
+
+    @property
+    def missing(self) -> int:
+        return int(all(vote.voter.name != self._username for vote in self.ceremony.tally.votes))
+
+    def finish(self) -> Sentence:
+        try:
+            self._flow.finish_drill(self._ceremony_id)
+        finally:
+            self._flow.close()
+        return say("The approval key of {user} works.").put(user=self._username)
+
+
+class PolicyRenewal:
+    """A policy change that is waiting for approvals. It needs no session."""
+
+    def __init__(self, changing: PolicyChanging, token: PolicyToken, journal: Journal) -> None:
+        self._changing, self.token, self._journal = changing, token, journal
+        self.digest, self.ends_at = digests(token)[0], change_of(token).valid_until
+        self.file = dump(token)
+        self._files = [("", self.file)]
+        self.approvals = changing.collect(self._files)
+
+    @property
+    def missing(self) -> int:
+        return self.approvals.votes.missing
+
+    @property
+    def findings(self) -> tuple[FileFinding, ...]:
+        """The findings about returned files, without the one about the unsigned original."""
+        return self.approvals.findings[1:]
+
+    @property
+    def rejections(self) -> tuple[FileFinding, ...]:
+        return tuple(item for item in self.findings if item.check_id == _VERIFIED_REJECTION)
+
+    def hand_out(self, folder: Path) -> HandedOutToken:
+        saved = write_token_files(self.file, folder, self._journal, "policy", about="policy")
+        self._changing.record_request(self.token, saved.path)
+        return saved
+
+    def take(self, files: Iterable[tuple[str, bytes]]) -> None:
+        """Count the files that answer this change, and ignore all others."""
+        others, rejections = without_rejections(fresh := tuple(files))
+        names = {name for name, file in rejections if file.rejection.token == self.digest}
+        names |= {name for name, data in others if token_of(data) == self.digest}
+        known = {data for _name, data in self._files}
+        if new := [(name, data) for name, data in fresh if name in names and data not in known]:
+            self._files += new
+            self.approvals = self._changing.collect(self._files)
+
+    def tick(self, now: datetime) -> bool:
+        return now < self.ends_at
+
+    def finish(self) -> Sentence:
+        number = self._changing.put_into_force(self.approvals.token).policy_number
+        return say("Approval policy number {number} is now in effect.").put(number=number)
+
+    def cancel(self) -> None:
+        """Do nothing, because there is no session to end."""
+
+    abort = cancel

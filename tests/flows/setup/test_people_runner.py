@@ -1,0 +1,300 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Adding, removing and replacing people, with a new runner at every stop where that works."""
+
+from dataclasses import replace
+from hashlib import sha256
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.operations import KeyKind, MakeKey, NewKeyConfig
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.people_change import (
+    LostKey,
+    Newcomer,
+    PeopleChange,
+    pending_change,
+)
+from approver_gui.flows.setup.people_runner import PeopleRunner
+from approver_gui.flows.setup.stops import ChangeStep, PartState
+from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import Roster, present_terms
+from approver_gui.settings import AppFolders
+from approver_gui.tokens import policy as policies
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.operation_file import encoding
+from approver_gui.tokens.sheet import SheetSignature
+from approver_gui.tokens.voters import Policy
+from tests.flows.setup.runs import Run, password_of
+from tests.hsm.approvers import approved, key_of, public_pem, signed
+from tests.ui.coordinator.test_objections import rejected
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+
+def user(name: str) -> UserConfig:
+    return UserConfig(name, Role.ADMIN if name.startswith("admin") else Role.CRYPTO_USER)
+
+
+class Team:
+    """A finished set-up, and the people who answer the stops of a change."""
+
+    def __init__(self, folder: Path, admins: tuple[str, ...] = ()) -> None:
+        self.setup = Run(folder, admins)
+        self.setup.restart(rehearse=False)
+        self.setup.until(stops.FinishedStop)
+        self.flow, self.drive = self.setup.runner.flow, self.setup.drive
+        self.key = self.flow.look().key.reference
+        self.keys: dict[str, str] = {}  # the names of replaced approval keys
+        self.seen: list[stops.Stop] = []
+
+    @property
+    def roster(self) -> Roster:
+        return self.flow.means.keeper.load()
+
+    def users(self) -> set[str]:
+        return {it.username for it in self.flow.look().survey.users} - {"app_user"}
+
+    def session(self, name: str):
+        session = self.flow.at_tool.ceremonies()
+        session.open_session()
+        session.log_in(name, user(name).role, password_of(name))
+        return session
+
+    def shares(self, name: str) -> dict[str, set[str]]:
+        session = self.session(name)
+        keys = session.state.survey.keys
+        session.close()
+        return {key.label: set(key.shared_with) for key in keys if key.use_quorum}
+
+    def second_key(self) -> str:
+        session = self.session("user2")
+        wish = NewKeyConfig("user2", "second", KeyKind("ec-secp256r1"), ("user1", "user3"))
+        reference = session.run(MakeKey(wish)).survey.keys[-1].reference
+        session.close()
+        return reference
+
+    def set_policy(self, policy: Policy) -> None:
+        means, roster = self.flow.means, self.roster
+        members = tuple(replace(it, person=it.username.title()) for it in roster.members)
+        means.keeper.save(replace(roster, members=members))
+        PolicyChanging(means.keeper, means.journal, means.clock).create(WantedPolicy(policy))
+
+    def open(self, change: PeopleChange) -> PeopleRunner:
+        ports, connection = self.setup.site.context().ports, self.setup.plan.target.connection
+        self.runner = PeopleRunner(change, connection, ports, self.drive)
+        return self.runner
+
+    def until(self, is_wanted, *, restarts: bool = False) -> stops.Progress:
+        """Answer stops. With ``restarts``, kill the runner once at each distinct stop."""
+        killed = set()
+        for _ in range(120):
+            progress = self.runner.run()
+            stop = progress.stop
+            if is_wanted(stop):
+                return progress
+            place = type(stop), tuple(row.state for row in progress.changes)
+            if restarts and place not in killed:
+                killed.add(place)
+                self.runner.cancel_token()
+                self.open(pending_change(self.flow.means.journal) or self.runner.change)
+                continue
+            self.seen.append(stop)
+            self.answer(stop)
+        raise AssertionError(progress.changes)
+
+    def finish(self, change: PeopleChange, *, restarts: bool = False) -> stops.Progress:
+        self.open(change)
+        return self.until(lambda stop: isinstance(stop, stops.FinishedStop), restarts=restarts)
+
+    def approve(self, stop: stops.ApprovalsStop, *people: UserConfig) -> None:
+        token = stop.token.saved.path.read_bytes()
+        for person in people:
+            if stop.kind is ChangeStep.POLICY:
+                change = policies.parse(token)
+                signature = key_of(person.username).sign_sheet(encoding(change.body))
+                reply = policies.dump(change.signed(SheetSignature("", signature)))
+            else:
+                name = self.keys.get(person.username, person.username)
+                reply = approved(token, name, role=person.role.value)
+                reply = reply.replace(f'"{name}"'.encode(), f'"{person.username}"'.encode())
+            (self.drive / f"{sha256(reply).hexdigest()[:8]}.json").write_bytes(reply)
+        self.runner.poll()
+
+    def answer(self, stop: stops.Stop) -> None:
+        runner = self.runner
+        match stop:
+            case stops.PasswordStop(who):
+                runner.give_password(password_of(who.username))
+            case stops.VisitStop(who):
+                runner.begin_visit(password_of(who.username))
+            case stops.ReviewStop():
+                runner.confirm()
+            case stops.RegistrationStop(who):
+                name = self.keys.get(who.username, who.username)
+                reply = signed(stop.token.saved.path.read_bytes(), name)
+                runner.offer((("signed.json", reply), ("key.pem", public_pem(name))))
+                runner.register_key()
+            case stops.ApprovalsStop():
+                self.approve(stop, *stop.approvers)
+            case stops.ManualStop():
+                runner.acknowledge_advice()
+            case _:
+                raise stop.error
+
+
+def replacing(team: Team, *more: str, **options) -> PeopleChange:
+    return PeopleChange(
+        (Newcomer(user("user4"), (team.key, *more)),), (user("user3"),), **options
+    )
+
+
+def test_a_replacement_needs_three_passwords_and_leaves_the_set_up_finished(tmp_path):
+    team = Team(tmp_path)
+    team.set_policy(Policy(required_persons=frozenset({"User3"}), one_vote_a_person=True))
+    team.finish(replacing(team))
+    assert (team.roster.policy_number, team.roster.policy.required_persons) == (2, set())
+    asked = [it.user.username for it in team.seen if hasattr(it, "user")]
+    assert asked == ["user1", "admin", "user4", "user4"]  # the last one is the registration
+    assert team.shares("user1") == {"release-key": {"user2", "user4"}}
+    assert team.users() == {"admin", "user1", "user2", "user4"}
+    assert {it.username for it in team.roster.members} == {"user1", "user2", "user4"}
+    assert team.runner.progress.passwords_held == ()
+    assert pending_change(team.flow.means.journal) is None
+    assert isinstance(team.setup.new_runner().run().stop, stops.FinishedStop)
+
+
+def test_a_replacement_under_all_rules_repeats_nothing_after_being_killed(tmp_path):
+    team = Team(tmp_path, ("admin", "admin2"))
+    second = team.second_key()
+    team.set_policy(Policy(required_persons=frozenset({"User3"}), one_vote_a_person=True))
+    before = team.setup.changes()["execution_begun"]
+    progress = team.finish(replacing(team, second, admin="admin2"), restarts=True)
+    kinds = [stop.kind.value for stop in team.seen if isinstance(stop, stops.ApprovalsStop)]
+    # user3 is required but cannot approve an admin operation, so that rule is ended first
+    assert " ".join(kinds) == "policy create share share drill policy unshare unshare delete"
+    assert team.setup.changes()["execution_begun"] - before == 6
+    assert {row.state for row in progress.changes} == {PartState.DONE}
+    assert team.shares("user4") == {
+        "release-key": {"user2", "user4"},
+        "second": {"user1", "user4"},
+    }
+    review = next(stop for stop in team.seen if isinstance(stop, stops.ReviewStop))
+    assert "no longer requires an approval from User3" in str(review.warnings[-1])
+    terms = present_terms(team.roster)
+    assert (team.roster.policy_number, terms.policy) == (3, Policy(one_vote_a_person=True))
+    assert {it.username for it in terms.people} == team.users()
+
+
+def test_the_first_admin_is_replaced_by_another_admin(tmp_path):
+    team = Team(tmp_path, ("admin", "admin2"))
+    change = PeopleChange((Newcomer(user("admin3"), person="Three"),), (user("admin"),))
+    assert "An admin who stays" in str(
+        team.open(replace(change, admin="admin")).run().stop.error
+    )
+    team.finish(change, restarts=True)
+    assert {name for name in team.users() if "admin" in name} == {"admin2", "admin3"}
+    assert [it.person for it in team.roster.members if it.username == "admin3"] == ["Three"]
+    assert isinstance(team.setup.new_runner().run().stop, stops.FinishedStop)
+
+
+@pytest.mark.parametrize("names", [("user2", "user3"), ("user3", "admin2")])
+def test_a_loss_in_a_later_step_stops_before_the_first_change(tmp_path, names):
+    team = Team(tmp_path, ("admin", "admin2"))
+    before = team.setup.changes()
+    team.open(PeopleChange(leaving=tuple(map(user, names))))
+    stop = team.until(lambda stop: isinstance(stop, stops.FailureStop)).stop
+    assert "The lockout would be permanent" in str(stop.error.detail)
+    assert (team.setup.changes(), pending_change(team.flow.means.journal)) == (before, None)
+
+
+def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
+    team = Team(tmp_path)
+    team.second_key()
+    progress = team.finish(PeopleChange(leaving=(user("user2"),)))
+    assert "user2 owns second and cannot be deleted" in str(progress.stop.warnings[0])
+    assert progress.changes[-1].state is PartState.SKIPPED
+    assert set(team.shares("user2")) == {"second"}
+
+
+@pytest.mark.parametrize("required", [(), ("User2",)])
+def test_a_lost_key_is_replaced_and_the_policy_is_renewed_if_it_can_be(tmp_path, required):
+    team = Team(tmp_path)
+    team.set_policy(Policy(one_vote_a_person=True, required_persons=frozenset(required)))
+    old, new = (key_of(name).public.fingerprint() for name in ("user2", "user4"))
+    team.open(PeopleChange(lost=(LostKey(user("user2"), old.hex()),)))
+    stop = team.until(lambda stop: isinstance(stop, stops.RegistrationStop)).stop
+    with pytest.raises(RefusedError, match="key that is being replaced"):
+        team.answer(stop)
+    team.runner.replace_token()
+    team.keys["user2"] = "user4"
+    stop = team.until(lambda stop: isinstance(stop, stops.FinishedStop), restarts=True).stop
+    named = {it.fingerprint for it in present_terms(team.roster).people}
+    assert (new in named, bool(stop.warnings)) == (not required, bool(required))
+    assert team.seen[-1].kind is ChangeStep.DRILL
+
+
+@pytest.mark.parametrize("kind", [ChangeStep.POLICY, ChangeStep.UNSHARE])
+def test_a_rejection_holds_a_step_also_after_a_restart(tmp_path, kind):
+    team = Team(tmp_path)
+    team.set_policy(Policy(rejection_blocks=True))
+    change = PeopleChange(leaving=(user("user3"),))
+    team.open(change)
+    stop = team.until(lambda stop: getattr(stop, "kind", None) is kind).stop
+    token = parse(stop.token.saved.path.read_bytes())
+    if kind is ChangeStep.POLICY:
+        token = SimpleNamespace(approval_data=token.body)
+    team.runner.offer((rejected(token, "user3"),))
+    team.runner.run()
+    team.runner.close()
+    team.open(change)
+    stop = team.until(lambda stop: getattr(stop, "kind", None) is kind).stop
+    team.approve(stop, user("user1"), user("user2"))
+    stop = team.runner.run().stop
+    if kind is ChangeStep.UNSHARE:
+        assert stop.findings
+        assert [file.rejection.username for file in stop.rejections] == ["user3"]
+        team.runner.close()
+        return
+    with pytest.raises(RefusedError):
+        team.runner.confirm()
+    assert team.roster.policy_number == 1
+    team.runner.confirm("user3 has left")
+    team.runner.run()
+    assert team.roster.policy_number == 2
+    team.runner.abandon()
+    assert pending_change(team.flow.means.journal) is None
+
+
+def test_another_computer_needs_the_roster_and_the_owners_login(tmp_path):
+    team = Team(tmp_path)
+    team.flow.means.keeper.export(tmp_path / "roster.json")
+    team.setup.site.places = AppFolders.under(tmp_path / "other")
+    change = replacing(team, owners=("user1",))
+    team.open(change)
+    stop = team.until(lambda stop: isinstance(stop, stops.FailureStop)).stop
+    assert "Import the roster" in str(stop.error.detail)
+    keeper = team.runner.flow.means.keeper
+    changes = keeper.review(tmp_path / "roster.json")
+    keeper.take(changes, changes.to_be_named, tmp_path / "roster.json")
+    team.finish(change)
+    assert team.shares("user1") == {"release-key": {"user2", "user4"}}
+    assert "setup_begun" not in team.setup.site.acts()
+
+
+def test_with_an_executor_the_keys_are_changed_by_commands_on_its_host(tmp_path):
+    team = Team(tmp_path)
+    team.finish(replacing(team, has_executor=True), restarts=True)
+    first, last = (stop for stop in team.seen if isinstance(stop, stops.ManualStop))
+    update, share, unshare = (item.lines[-1].split() for item in first.instructions)
+    assert update[5:7] == ["--lock", "user4"]
+    assert (share[8:10], unshare[8:10]) == (["--share", "user4"], ["--unshare", "user3"])
+    pinned = last.instructions[0].lines[0].split()[4]
+    assert "user3" in (team.drive / update[4]).read_text()
+    assert "user3" not in (team.drive / pinned).read_text()
+    assert {it.user.username for it in team.seen if hasattr(it, "use")} == {"admin"}
+    assert "user3" not in team.users()
