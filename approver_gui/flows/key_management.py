@@ -227,6 +227,16 @@ class KeyManager:
     def last_backups(self) -> Mapping[str, LastBackup]:
         return last_backups(self._journal)
 
+    def deletion_warning(self, name: str) -> Sentence | None:
+        """Return a warning if deleting a key would destroy its only known copy."""
+        if name not in self.keys_without_backup():
+            return None
+        return say(
+            "This computer has no record of a backup of {key}. If too few other approvers"
+            " remain, an HSM key or the policy is locked permanently. Back up the key, or"
+            " register another one first."
+        ).put(key=name)
+
     def keys_without_backup(self) -> tuple[str, ...]:
         """Return the names of the keys that have no confirmed backup, except smart card keys.
 

@@ -201,4 +201,5 @@ def test_delete_requires_typing_key_name(keyed):
     ended = keyed.run(*delete, typed=["mine"])
     assert (ended.code, "Key to be deleted permanently: mine" in ended.out) == (DONE, True)
     assert keyed.asked[-1] == "Type the name mine to delete the key: "
+    assert "no record of a backup of mine" in ended.err
     assert listed(keyed) == []

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from enum import Enum
+from itertools import groupby
 
 from approver_gui.errors import KeyLossError, RefusedError
 from approver_gui.flows.ceremony.operations import (
@@ -204,35 +205,44 @@ class _Team:
     known: KnownKeys
     roster: Roster
     terms: QuorumPolicy
+    is_assumed: bool  # whether the users were taken from the roster, not from the cluster
+    replaced: frozenset[bytes] = frozenset()  # fingerprints of keys with an unknown successor
 
     @staticmethod
     def of(cluster: ClusterState, known: KnownKeys, roster: Roster) -> "_Team":
         known = known.seen(cluster)
-        if not cluster.users:
+        is_assumed = not cluster.users
+        if is_assumed:
             names = {(Role.CRYPTO_USER.value, n): True for key in known.keys for n in key.users}
-            names |= {(it.role, it.username): it.can_sign for it in roster.members}
+            names |= {
+                (it.role or Role.CRYPTO_USER, it.username): it.can_sign for it in roster.members
+            }
             users = (_user(name, role, signs) for (role, name), signs in names.items())
             cluster = replace(cluster, users=tuple(users))
-        return _Team(cluster, known, roster, present_terms(roster))
+        return _Team(cluster, known, roster, present_terms(roster), is_assumed)
 
     def after(self, change: Change) -> "_Team":
         team = self
         match change:
             case RosterEdit(roster):
-                team = replace(self, roster=roster)
-                if (roster.policy, roster.steps) != (self.roster.policy, self.roster.steps):
-                    team = replace(team, terms=present_terms(roster))
+                team = self._with_roster(roster)
             case PolicyEdit(QuorumPolicy() as terms):
                 team = replace(self, terms=terms)
             case PolicyEdit(Policy() as policy):
                 terms = terms_of(policy, Roster(tuple(self.members())), self.terms.to_change)
-                team = replace(self, terms=terms)
+                team = replace(self, terms=terms, replaced=frozenset())
             case KeyRegistration(name, role, key):
-                member = RosterUser(name, role)
-                roster = self.roster
-                if all(it.ident != member.ident for it in roster.members):
-                    roster = replace(roster, members=(*roster.members, member))
-                team = replace(self, roster=roster.with_key(member.ident, key))
+                members, new = (
+                    {it.ident: it for it in self.roster.members},
+                    RosterUser(name, role),
+                )
+                old = members.get(new.ident, new)
+                members[new.ident] = replace(old, key=key or old.key)
+                team = replace(
+                    self, roster=replace(self.roster, members=tuple(members.values()))
+                )
+                if old.key and not key:
+                    team = replace(team, replaced=self.replaced | {old.key.fingerprint()})
                 team = team.with_user(name, role, _user(name, role, signs=True))
             case SetQuorum(target, value):
                 values = {**dict(self.cluster.quorum_values), target.value: value}
@@ -250,6 +260,16 @@ class _Team:
                 if user and has_one_key(user):
                     team = self.with_user(user.username, change.role, replace(user, quorum=()))
         return team
+
+    def _with_roster(self, roster: Roster) -> "_Team":
+        cluster = (
+            _Team.of(NO_CLUSTER_STATE, self.known, roster).cluster
+            if self.is_assumed
+            else self.cluster
+        )
+        is_same = (roster.policy, roster.steps) == (self.roster.policy, self.roster.steps)
+        terms = self.terms if is_same else present_terms(roster)
+        return replace(self, cluster=cluster, roster=roster, terms=terms)
 
     def with_user(self, name: str, role: str, user: User | None) -> "_Team":
         old = self.cluster.user(name, role)
@@ -404,7 +424,7 @@ def _policy_effects(change: Change, before: _Team, after: _Team) -> Iterator[Con
     earlier = dict(_policy_problems(before))
     for ident, problem in _policy_problems(after):
         old = earlier.get(ident)
-        is_new = old is None or (problem != old and problem.spare <= old.spare)
+        is_new = old is None or (problem.words != old.words and problem.spare <= old.spare)
         if is_new or (isinstance(change, PolicyEdit) and not after.terms.is_free):
             yield problem
 
@@ -430,8 +450,10 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
     if absent := _shortfall(members, policy)[1]:
         words = _POLICY_NEEDS.put(people=join_names(absent))
         yield Subject.POLICY, Consequence(Subject.POLICY, Verdict.DOUBT, words)
+    by_name = {name: list(same) for name, same in groupby(members, lambda it: it.username)}
     for ident, count in team.quorums().items():
-        names, missing = _shortfall([it for it in members if count.includes(it)], policy)
+        voters = (it for name in count.remaining for it in by_name.get(name, ()))
+        names, missing = _shortfall([it for it in voters if count.includes(it)], policy)
         requesters = count.key.users if count.key else team.names(Role.ADMIN)
         if count.key and count.subject is Subject.KEY_MANAGEMENT:
             requesters = count.key.owners
@@ -440,7 +462,7 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
         what = _what(count.name, count.key)
         if missing := [name for name in missing if name not in absent]:
             words = _POLICY_NEEDS_FOR.put(what=what, people=join_names(missing))
-        elif len(names) < needed and count.spare >= 0:
+        elif len(names) < needed and count.spare >= 0 and team.roster.members:
             words = _POLICY_SHORT.put(what=what, needed=needed, users=join_names(names) or "-")
         else:
             continue
@@ -448,9 +470,10 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
             problem = replace(count, subject=Subject.POLICY, verdict=Verdict.DOUBT, words=words)
             yield ident, replace(problem, remaining=names, needed=needed)
     if not terms.is_free:
-        present = {mark for mark, _member in by_key}
+        present = {mark for mark, _member in by_key} - team.replaced
         staying = [it for it in terms.people if it.fingerprint in present]
-        names, missing = _shortfall(staying, policy)
+        names = _shortfall([*{it.fingerprint: it for it in staying}.values()], policy)[0]
+        missing = _shortfall(staying, policy)[1]  # A shared key has one vote, for any owner.
         needed, subject = terms.to_change + policy.excludes_requester, Subject.POLICY_CHANGE
         gone = sorted({it.username for it in terms.people if it.fingerprint not in present})
         words = _CHANGE_AT_RISK.put(needed=needed, users=join_names(names) or "-")
@@ -476,7 +499,9 @@ _LOST_WHAT = {
 }
 _REMAINING = say("Remaining: {users}.")
 _UNREGISTERED = say("Without a registered key: {users}.")
-_STORED = say("This is the state of {date}. To refresh it, have {owner} log in here.")
+_STORED = say(
+    "This is based on the key listing of {date}. To refresh it, have {owner} log in here."
+)
 _FROZEN = say(
     "Key {label} could never sign again, because sign and modifiable would both be false."
 )

@@ -12,7 +12,12 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
-from approver_gui.flows.ceremony.consequences import consequences, warnings_of
+from approver_gui.flows.ceremony.consequences import (
+    NO_CLUSTER_STATE,
+    RosterEdit,
+    consequences,
+    warnings_of,
+)
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import LEAST_M, DeleteUserOperation, join_names
 from approver_gui.flows.cluster_state import ClusterState
@@ -93,7 +98,9 @@ class RosterChanges:
     def load(self) -> Roster:
         return self._keeper.load()
 
-    def review_key(self, member: RosterUser, path: Path) -> RosterReview:
+    def review_key(
+        self, member: RosterUser, path: Path, state: CoordinateState | None = None
+    ) -> RosterReview:
         """Return the changes that trusting a PEM public key file would cause."""
         key = parse_public_pem(read_file(path, MAX_PEM_BYTES))
         old, base = self._with(member)
@@ -104,7 +111,7 @@ class RosterChanges:
                 message.put(path=str(path), user=member.username),
                 say("No action is needed."),
             )
-        return RosterReview(old, changes(old, base.with_key(member.ident, key)))
+        return _reviewed(old, base.with_key(member.ident, key), state)
 
     def review_file(self, state: CoordinateState, path: Path) -> RosterReview:
         """Return the changes that importing a roster file would cause."""
@@ -112,7 +119,7 @@ class RosterChanges:
         new = self._keeper.review(path).new
         if isinstance(state, LoggedIn):
             new = _with_cluster_roles(new, state.roster)
-        return RosterReview(old, changes(old, new), path)
+        return _reviewed(old, new, state, path)
 
     def accept(
         self, review: RosterReview, named: Collection[str], flow: CoordinateFlow
@@ -176,6 +183,16 @@ class RosterChanges:
         if isinstance(flow.state, LoggedIn):
             flow.reload_roster()
         return self._keeper.load()
+
+
+def _reviewed(
+    old: Roster, new: Roster, state: CoordinateState | None, source: Path | None = None
+) -> RosterReview:
+    cluster_state, known_keys = NO_CLUSTER_STATE, KnownKeys()
+    if isinstance(state, LoggedIn):
+        cluster_state, known_keys = state.survey, state.known_keys
+    found = consequences([RosterEdit(new)], cluster_state, known_keys, old)
+    return RosterReview(old, changes(old, new), source, warnings_of(found))
 
 
 def _with_cluster_roles(new: Roster, cluster: Roster) -> Roster:

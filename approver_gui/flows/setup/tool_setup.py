@@ -289,7 +289,10 @@ class ToolSetup:
         require_new_password(password)
         values = {"user": username, "role": role.value}
         with self._sessions.opened() as hsm:
-            existing = registration.user_of(hsm.ask(ListUsers()), username, role.value)
+            users = hsm.ask(ListUsers())
+            if self._recognition:  # A user who is created again does not regain any shares.
+                self._recognition.known_keys.update(lambda known: known.with_users(users))
+            existing = registration.user_of(users, username, role.value)
             require_repaired_by_creation(existing)
             if existing and existing.is_consistent:
                 message = say("{user} ({role}) already exists. The password was not changed.")

@@ -20,6 +20,7 @@ from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError,
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, request_next_token, sentence_of
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.checks import cautions, needed, require_allowed
+from approver_gui.flows.ceremony.consequences import Consequence, consequences, worst_of
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.drafts import OperationDraft, draft_of
 from approver_gui.flows.ceremony.operations import LEAST_M, Operation, SignPayload, join_names
@@ -34,7 +35,7 @@ from approver_gui.flows.ceremony.via_executor import require_offered
 from approver_gui.flows.cluster_state import KeyName, number_of
 from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.signing.approval import is_reason
-from approver_gui.signing.checks import TOKEN_LIFE
+from approver_gui.signing.checks import TOKEN_LIFE, Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.ui.controls.blocks import (
@@ -69,6 +70,7 @@ from approver_gui.ui.coordinator.mtls_forms import (
     EnforcementForm,
     RegisterAnchorForm,
 )
+from approver_gui.ui.coordinator.operation_consent import ConsentFields
 from approver_gui.ui.coordinator.operation_forms import (
     AttributeForm,
     CreateForm,
@@ -99,20 +101,30 @@ class OperationPreview:
     button: Sentence  # the button label if no approvals are needed
     cautions: tuple[Sentence, ...] = ()
     refusal: ApproverError | None = None  # why the operation cannot be started
+    losses: tuple[Consequence, ...] = ()  # the keys that the user would have to abandon
+    is_unknown: bool = False  # whether this computer cannot check what it would cost
 
 
 def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
     """Return a preview of an operation, based on the last known cluster state."""
     sentence, button = operation.sentence(), operation.button()
+    found = worst_of(consequences([operation], state.survey, state.known_keys, state.roster))
+    losses = tuple(item for item in found if item.key and item.verdict is Verdict.STOP)
     try:
         require_offered(state.who, operation)
-        require_allowed(operation, state.survey, state.who)
+        labels = [loss.name for loss in losses]  # The page asks for each of them.
+        require_allowed(operation, state.survey, state.who, state.known_keys, labels)
         how_many = needed(operation, state.survey, state.who)
-        warnings = cautions(operation, state.survey)
+        warnings = cautions(operation, state.survey, state.known_keys, state.roster)
     except (RefusedError, HsmRefusedError) as error:
         return OperationPreview(sentence, 0, error.detail, button, refusal=error)
+    stops = {loss.words for loss in losses}
+    warnings = tuple(warning for warning in warnings if warning not in stops)
+    is_unknown = any(item.is_unknown for item in found)
     if not how_many:
-        return OperationPreview(sentence, 0, _AT_ONCE, button, warnings)
+        return OperationPreview(
+            sentence, 0, _AT_ONCE, button, warnings, None, losses, is_unknown
+        )
     reference = operation.key.reference if operation.key else None
     able = state.roster.can_approve(operation.service, reference)
     wanted = max(how_many, state.roster.policy.needed or 0)
@@ -122,7 +134,9 @@ def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
         warnings = (*warnings, _TOO_FEW)
     if keyless := [voter.username for voter in able if voter.verify is None]:
         warnings = (*warnings, _NO_KEY.put(users=join_names(keyless)))
-    return OperationPreview(sentence, wanted, approvers, button, warnings)
+    return OperationPreview(
+        sentence, wanted, approvers, button, warnings, None, losses, is_unknown
+    )
 
 
 def preview_of_files(
@@ -183,7 +197,7 @@ class PreviewPanel(Panel):
         super().__init__("read")
         self.sentence = Label(role="strong", wrap=True)
         self.approvers = Label(wrap=True)
-        self._cautions = vbox()
+        self._cautions, self.consent = vbox(), ConsentFields()
         example = tr("For example: March salaries")
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS, placeholderText=example)
         self._why = Label(tr("Reason shown to approvers (optional)"), role="small", wrap=True)
@@ -204,11 +218,18 @@ class PreviewPanel(Panel):
             vbox(None, Rule(), *fields, Label(hint, role="small", wrap=True), spacing=6)
         )
         labels = (Label(tr("Summary"), role="small"), self.sentence, self.approvers)
-        vbox(self, *labels, self._cautions, self._fields, None, margin=16)
+        vbox(self, *labels, self._cautions, self.consent, self._fields, None, margin=16)
 
     @property
     def review_period(self) -> timedelta:
         return timedelta(days=REVIEW_DAYS[self.period.currentIndex()])
+
+    def ask_consent(self, preview: OperationPreview | None) -> str:
+        """Show the confirmations that an operation needs, and return what is still missing."""
+        labels = [loss.name for loss in preview.losses] if preview else []
+        is_unknown = bool(preview and preview.is_unknown)
+        self.consent.ask(preview.sentence if preview else None, labels, is_unknown=is_unknown)
+        return self.consent.missing()
 
     def show_prospect(self, preview: OperationPreview | None) -> None:
         self.setVisible(preview is not None)
@@ -228,6 +249,8 @@ class PreviewPanel(Panel):
 def _warnings(preview: OperationPreview) -> Iterator[tuple[str, str]]:
     if preview.refusal:
         yield "stop", f"{translate(preview.refusal.title)}: {translate(preview.refusal.detail)}"
+    for loss in preview.losses:
+        yield "stop", translate(loss.words)
     for caution in preview.cautions:
         yield "doubt", translate(caution)
 
@@ -315,6 +338,7 @@ class OperationPage(FileDropPage):
         self.register_anchor.failed.connect(self._fail)
         self._build()
         self.panel.reason.textChanged.connect(lambda _text: self._render())
+        self.panel.consent.changed.connect(self._render)
         self._context.state_changed.connect(self._on_state)
         self._on_state(context.state)
 
@@ -449,11 +473,12 @@ class OperationPage(FileDropPage):
         if isinstance(wanted, RefusedError):
             self._fail(wanted)
             return
+        abandon = self.panel.consent.abandoned()
 
         def step(flow: CoordinateFlow) -> str:
             if at_once:
-                return flow.run(wanted).runs[-1].id
-            return flow.request(wanted, reason).ceremonies[-1].id
+                return flow.run(wanted, abandon=abandon).runs[-1].id
+            return flow.request(wanted, reason, abandon=abandon).ceremonies[-1].id
 
         self._begin(step, self.begun)
 
@@ -463,8 +488,10 @@ class OperationPage(FileDropPage):
     def _on_review(self) -> None:
         operations, reviews = self._operations(), self._context.reviews
         reason, period = self.panel.reason.text(), self.panel.review_period
+        abandon = self.panel.consent.abandoned()
         self._begin(
-            lambda flow: reviews.create(flow, operations, reason, period), self.review_created
+            lambda flow: reviews.create(flow, operations, reason, period, abandon=abandon),
+            self.review_created,
         )
 
     def _begin(self, step: Callable[[CoordinateFlow], object], begun: SignalInstance) -> None:
@@ -526,6 +553,8 @@ class OperationPage(FileDropPage):
     def _render(self) -> None:
         state = self._context.state
         missing, preview, drafts = self._look(state)
+        unconfirmed = self.panel.ask_consent(preview)
+        missing = missing or unconfirmed
         if preview and preview.needed and not missing:
             missing = no_reason(self.panel.reason.text())
         is_direct = bool(preview and not preview.needed and not preview.refusal)
@@ -546,6 +575,8 @@ class OperationPage(FileDropPage):
         stops = len(self.transaction.stops()) if self._form() is self.transaction else 0
         note = tr("Stops: {count}").format(count=stops) if stops and not missing else missing
         role, default_key = "muted" if note == missing else "stop", self._default_key()
+        if preview and preview.losses and missing:
+            role = "stop"
         if not note and default_key and default_key.warnings:
             note, role = tr("This key has another purpose."), "doubt"
         self.missing.show_text(tr("Waiting for a response...") if self._is_requesting else note)

@@ -204,7 +204,7 @@ FREE = a_key(use_quorum=0, manage_quorum=0)
         (SetQuorum(Service.QUORUM, 2), ADMIN, TWO),
         (SetQuorum(Service.QUORUM, 3), ADMIN, THREE),
         (delete("admin1"), ADMIN, THREE),
-        (delete("admin0"), ADMIN, a_cluster_state(1)),
+        (delete("admin0"), ADMIN, a_cluster_state(2)),
         (
             delete("idle"),
             ADMIN,
@@ -234,9 +234,9 @@ def test_harmless_operation_is_allowed(operation, who, cluster_state):
         (
             UnshareKeyFrom(KEY, "user3"),
             a_cluster_state(),
-            "2 can approve, and 3 approvals are required",
+            "3 approvals would be required, but only 2 users could approve",
         ),
-        (delete("user3", CRYPTO_USER), THREE, "lose an approver"),
+        (delete("user3", CRYPTO_USER), a_cluster_state(keys=()), "has not seen the keys"),
         (SetQuorum(Service.QUORUM, 4), a_cluster_state(6, user=2, quorum=2), ""),
         (delete("admin1"), a_cluster_state(6, user=2, quorum=2), ""),
         (delete("admin1"), a_cluster_state(1), ""),
@@ -257,10 +257,10 @@ def test_password_change_caution_counts_remaining_approvers():
     cluster_state = with_one_key(a_cluster_state(4, user=2, quorum=2), "admin1")
     text = " ".join(map(str, cautions(new_password("admin1", Role.ADMIN), cluster_state)))
     assert "can remove the quorum registration" in text
-    assert "3 other admins can approve; 2 approvals are required." in text
+    assert "3 can approve, and 2 approvals are required." in text
     cluster_state = with_one_key(a_cluster_state(keys=(a_key(),)), "user2")
     text = str(cautions(new_password("user2"), cluster_state)[1])
-    assert "2 other users can approve for release-key; 2 approvals are required." in text
+    assert "Key release-key: 2 can approve, and 2 approvals are required." in text
 
 
 @pytest.mark.parametrize(

@@ -147,7 +147,10 @@ def test_deleting_user_requires_typing_the_name(admin_ui):
     form.typed.setText("user2")
     assert not page.ask.isEnabled()
     form.typed.setText("user3")
-    assert "Keys shared with this user will lose an approver" in admin_ui.panel
+    assert "This computer has not seen the keys of user3." in admin_ui.panel
+    assert not page.ask.isEnabled()
+    assert not page.review.isEnabled()
+    page.panel.consent.unchecked.click()
     admin_ui.ask()
     assert admin_ui.asked_for == DeleteUserOperation("user3", Role.CRYPTO_USER)
     assert form.typed.text() == ""
@@ -219,3 +222,24 @@ def test_new_key_is_protected_from_deletion_by_default(operation_ui, coordinator
         "private-key": False,
         "public-key": True,
     }
+
+
+def test_admin_must_type_the_label_of_each_key_that_a_deletion_loses(known):
+    known.log_in("user2")
+    known.context.do(lambda flow: flow.close())
+    known.settle()
+    driver = OperationPageDriver(known, "admin")
+    page, form = driver.page, driver.page.delete_user
+    known.context.do(lambda flow: flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER)))
+    known.settle()
+    page.choose(form)
+    form.user.setCurrentText("user2 (crypto-user)")
+    form.typed.setText("user2")
+    assert "Use of key release-key: 2 approvals would be required" in driver.panel
+    assert [*page.panel.consent.labels] == ["release-key", "seal-key"]
+    for label, field in page.panel.consent.labels.items():
+        field.setText(label[:-1])
+        assert not page.ask.isEnabled()
+        field.setText(label)
+    driver.ask()
+    assert driver.asked_for == DeleteUserOperation("user2", Role.CRYPTO_USER)

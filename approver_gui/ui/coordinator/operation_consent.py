@@ -1,0 +1,64 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The confirmations for an operation that loses a key, or that cannot be checked."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QSignalBlocker, Signal
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from approver_gui.text import Sentence, safe_text
+from approver_gui.ui.controls.fields import CheckBox
+from approver_gui.ui.controls.layouts import clear, vbox
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import Label
+
+
+class ConsentFields(QWidget):
+    """A field for the label of each lost key, and a check box if the cost is unknown."""
+
+    changed = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.labels: dict[str, QLineEdit] = {}
+        self.unchecked = CheckBox(tr("Continue without a complete check"))
+        self.unchecked.toggled.connect(self.changed)
+        self._asked: object = None
+        self._is_unknown = False
+        self._fields = vbox(spacing=6)
+        vbox(self, self._fields, self.unchecked, spacing=6)
+
+    def ask(
+        self, operation: Sentence | None, labels: Sequence[str], *, is_unknown: bool
+    ) -> None:
+        """Show the fields for an operation. Answers never carry over to another one."""
+        asked = (operation, tuple(labels), is_unknown)
+        if asked == self._asked:
+            return
+        self._asked, self._is_unknown, self.labels = asked, is_unknown, {}
+        clear(self._fields)
+        for label in dict.fromkeys(labels):
+            text = tr("To abandon key {label} permanently, type its label")
+            caption = Label(text.format(label=safe_text(label)), role="small", wrap=True)
+            field = self.labels[label] = QLineEdit()
+            caption.setBuddy(field)
+            field.setAccessibleName(caption.text())
+            field.textChanged.connect(self.changed)
+            self._fields.addWidget(caption)
+            self._fields.addWidget(field)
+        with QSignalBlocker(self.unchecked):
+            self.unchecked.setChecked(False)
+        self.unchecked.setVisible(is_unknown)
+        self.setVisible(bool(labels) or is_unknown)
+
+    def abandoned(self) -> tuple[str, ...]:
+        return tuple(label for label, field in self.labels.items() if field.text() == label)
+
+    def missing(self) -> str:
+        """Return why the operation cannot start yet, or "" if it can."""
+        if lost := [label for label in self.labels if label not in self.abandoned()]:
+            text = tr("Key {label} would be lost. See the summary.")
+            return text.format(label=safe_text(lost[0]))
+        if self._is_unknown and not self.unchecked.isChecked():
+            return tr("Confirm the warning in the summary.")
+        return ""
