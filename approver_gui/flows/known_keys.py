@@ -143,7 +143,8 @@ class KnownKeys:
                     return replace(key, is_modifiable=value.lower() == "true")
                 case _, "label":
                     return replace(key, label=value)
-            return key
+                case _:
+                    return key
 
         keys = (changed(key) if key.reference == facts.get("key") else key for key in self.keys)
         return replace(self, keys=tuple(keys))

@@ -255,10 +255,12 @@ class _Team:
                 team = replace(team, known=self.known.after(change.facts()))
             case ShareKeyWith() | UnshareKeyFrom() | ChangeKeyAttribute():
                 team = replace(self, known=self.known.after(change.facts()))
-            case _ if isinstance(change, CredentialChange):
-                user = self.cluster.user(change.username, change.role)
-                if user and has_one_key(user):
-                    team = self.with_user(user.username, change.role, replace(user, quorum=()))
+            case _:
+                pass
+        if isinstance(change, CredentialChange):
+            user = self.cluster.user(change.username, change.role)
+            if user and has_one_key(user):
+                team = self.with_user(user.username, change.role, replace(user, quorum=()))
         return team
 
     def _with_roster(self, roster: Roster) -> "_Team":
