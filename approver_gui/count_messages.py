@@ -179,21 +179,14 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
         ),
     ),
     (
-        "Until the key is registered again, {able} other admins can approve; {value}"
-        " approvals are required."
+        "Key use or management is blocked: {needed} approvals are required, but only {able}"
+        " users can approve. Share the key with another approver while there are still enough"
+        " approvers to approve sharing it."
     ): (
         say(
-            "Until the key is registered again, 1 other admin can approve; {value}"
-            " approvals are required."
-        ),
-    ),
-    (
-        "Until the key is registered again, {able} other users can approve for"
-        " {label}; {value} approvals are required."
-    ): (
-        say(
-            "Until the key is registered again, 1 other user can approve for {label};"
-            " {value} approvals are required."
+            "Key use or management is blocked: {needed} approvals are required, but only 1"
+            " user can approve. Share the key with another approver while there are still"
+            " enough approvers to approve sharing it."
         ),
     ),
     "Wait another {seconds} seconds, then try again.": (
@@ -303,15 +296,6 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
         say(
             "{value} approvals would be required, but only 1 user could approve. The"
             " lockout would be permanent."
-        ),
-    ),
-    (
-        "{what}: only {able} users could still approve, but {needed} approvals are"
-        " required. The lockout would be permanent."
-    ): (
-        say(
-            "{what}: only 1 user could still approve, but {needed} approvals are"
-            " required. The lockout would be permanent."
         ),
     ),
     "{what}: {able} users could still approve, and {needed} approvals are required.": (

@@ -65,6 +65,7 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
     assert stage.window.who.accessibleName() == "owner \u00b7 executor, no isolation"
     assert "rehearsal" in stage.window.cluster.accessibleName()
     assert stage.context.settings.connection == executor.via
+    assert LABEL in [key.label for key in stage.context.meeting.known_keys.load().keys]
     review(coordinator)
     words = coordinator.view.phrase.words
     for person in coordinator.people:

@@ -73,7 +73,7 @@ CostlyOperation = (
 """The operations that can cause a loss."""
 
 
-class Subject(Enum):
+class QuorumSubject(Enum):
     """Something that needs approvals."""
 
     KEY_USE = "key use"
@@ -87,7 +87,7 @@ class Subject(Enum):
 class Consequence:
     """The approvers who remain for one subject, or a warning about it."""
 
-    subject: Subject
+    subject: QuorumSubject
     verdict: Verdict
     words: Sentence
     name: str = ""  # the key's label or the service
@@ -104,7 +104,7 @@ class Consequence:
 
     def includes(self, member: RosterUser) -> bool:
         """Return whether a user can approve this key's or admin service's operations."""
-        role = Role.ADMIN if self.subject is Subject.ADMIN_SERVICE else Role.CRYPTO_USER
+        role = Role.ADMIN if self.subject is QuorumSubject.ADMIN_SERVICE else Role.CRYPTO_USER
         return member.role in (role, "") and member.username in self.remaining
 
 
@@ -155,7 +155,10 @@ def worst_of(found: Iterable[Consequence]) -> tuple[Consequence, ...]:
     shown = (item for item in found if item.verdict in ranks)
     worst: dict[object, Consequence] = {}
     for item in sorted(shown, key=lambda it: (ranks.index(it.verdict), it.spare)):
-        is_count = item.needed and item.subject not in (Subject.POLICY, Subject.POLICY_CHANGE)
+        is_count = item.needed and item.subject not in (
+            QuorumSubject.POLICY,
+            QuorumSubject.POLICY_CHANGE,
+        )
         worst.setdefault((item.key and item.key.reference,) if is_count else item.words, item)
     return tuple(worst.values())
 
@@ -289,17 +292,17 @@ class _Team:
             if member.key and any(self.cluster.user(member.username, it) for it in roles):
                 yield member
 
-    def quorums(self) -> dict[tuple[Subject, str], Consequence]:
+    def quorums(self) -> dict[tuple[QuorumSubject, str], Consequence]:
         """Count the approvers, by subject and by service or key reference."""
         counts, registered = {}, registered_users(self.cluster.users)
         for service, value in self.cluster.quorum_values:
             admins = self.cluster.able_admins() if value > 1 else self.names(Role.ADMIN)
-            subject = Subject.ADMIN_SERVICE
+            subject = QuorumSubject.ADMIN_SERVICE
             counts[subject, str(service)] = _count(subject, str(service), admins, max(value, 1))
         for key in self.known.keys:
             for subject, value in (
-                (Subject.KEY_USE, key.use),
-                (Subject.KEY_MANAGEMENT, key.manage),
+                (QuorumSubject.KEY_USE, key.use),
+                (QuorumSubject.KEY_MANAGEMENT, key.manage),
             ):
                 if value > 1:
                     able = key.users & registered
@@ -321,7 +324,7 @@ def _what(name: str, key: KeyRecord | None) -> Sentence:
 
 
 def _count(
-    subject: Subject,
+    subject: QuorumSubject,
     name: str,
     able: Collection[str],
     needed: int,
@@ -384,7 +387,9 @@ def _key_effects(change: Change, before: _Team, after: _Team) -> Iterator[Conseq
 
     def about(key: KeyRecord, words: Sentence, verdict: Verdict = Verdict.DOUBT) -> Consequence:
         words, at = words.put(label=key.name), key.listed_at
-        return Consequence(Subject.KEY_USE, verdict, words, key.name, key=key, known_at=at)
+        return Consequence(
+            QuorumSubject.KEY_USE, verdict, words, key.name, key=key, known_at=at
+        )
 
     if isinstance(change, ChangeKeyAttribute | UnshareKeyFrom):
         is_closing = isinstance(change, ChangeKeyAttribute) and change.value.lower() == "false"
@@ -410,11 +415,11 @@ def _key_effects(change: Change, before: _Team, after: _Team) -> Iterator[Conseq
                 yield replace(about(key, _UNCERTAIN), is_unknown=True)
         if at := before.known.covered_at(user, before.cluster):
             words = _SEEN.put(user=user, date=f"{at:%Y-%m-%d}")
-            yield Consequence(Subject.KEY_USE, Verdict.DOUBT, words, known_at=at)
+            yield Consequence(QuorumSubject.KEY_USE, Verdict.DOUBT, words, known_at=at)
         else:
-            words = _PARTLY_SEEN if any(user in k.users for k in before.known.keys) else _UNSEEN
+            words = _PARTLY_SEEN if before.known.keys else _UNSEEN
             yield Consequence(
-                Subject.KEY_USE, Verdict.DOUBT, words.put(user=user), is_unknown=True
+                QuorumSubject.KEY_USE, Verdict.DOUBT, words.put(user=user), is_unknown=True
             )
 
 
@@ -451,13 +456,13 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
     members = [replace(it, person=persons.get(mark, it.person)) for mark, it in by_key]
     if absent := _shortfall(members, policy)[1]:
         words = _POLICY_NEEDS.put(people=join_names(absent))
-        yield Subject.POLICY, Consequence(Subject.POLICY, Verdict.DOUBT, words)
+        yield QuorumSubject.POLICY, Consequence(QuorumSubject.POLICY, Verdict.DOUBT, words)
     by_name = {name: list(same) for name, same in groupby(members, lambda it: it.username)}
     for ident, count in team.quorums().items():
         voters = (it for name in count.remaining for it in by_name.get(name, ()))
         names, missing = _shortfall([it for it in voters if count.includes(it)], policy)
         requesters = count.key.users if count.key else team.names(Role.ADMIN)
-        if count.key and count.subject is Subject.KEY_MANAGEMENT:
+        if count.key and count.subject is QuorumSubject.KEY_MANAGEMENT:
             requesters = count.key.owners
         needed = max(count.needed, policy.needed or 0)
         needed += policy.excludes_requester and requesters <= {*names}
@@ -469,14 +474,19 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
         else:
             continue
         if count.needed > 1:
-            problem = replace(count, subject=Subject.POLICY, verdict=Verdict.DOUBT, words=words)
+            problem = replace(
+                count, subject=QuorumSubject.POLICY, verdict=Verdict.DOUBT, words=words
+            )
             yield ident, replace(problem, remaining=names, needed=needed)
     if not terms.is_free:
         present = {mark for mark, _member in by_key} - team.replaced
         staying = [it for it in terms.people if it.fingerprint in present]
         names = _shortfall([*{it.fingerprint: it for it in staying}.values()], policy)[0]
         missing = _shortfall(staying, policy)[1]  # A shared key has one vote, for any owner.
-        needed, subject = terms.to_change + policy.excludes_requester, Subject.POLICY_CHANGE
+        needed, subject = (
+            terms.to_change + policy.excludes_requester,
+            QuorumSubject.POLICY_CHANGE,
+        )
         gone = sorted({it.username for it in terms.people if it.fingerprint not in present})
         words = _CHANGE_AT_RISK.put(needed=needed, users=join_names(names) or "-")
         if gone and (missing or len(names) < needed):
@@ -495,9 +505,9 @@ _LOST = say(
     " would be permanent."
 )
 _LOST_WHAT = {
-    Subject.KEY_USE: say("Use of key {name}: {loss}"),
-    Subject.KEY_MANAGEMENT: say("Management of key {name}: {loss}"),
-    Subject.ADMIN_SERVICE: say("Approvals for {name}: {loss}"),
+    QuorumSubject.KEY_USE: say("Use of key {name}: {loss}"),
+    QuorumSubject.KEY_MANAGEMENT: say("Management of key {name}: {loss}"),
+    QuorumSubject.ADMIN_SERVICE: say("Approvals for {name}: {loss}"),
 }
 _REMAINING = say("Remaining: {users}.")
 _UNREGISTERED = say("Without a registered key: {users}.")

@@ -9,8 +9,8 @@ from approver_gui.errors import KeyLossError, RefusedError
 from approver_gui.flows.ceremony.consequences import (
     KeyRegistration,
     PolicyEdit,
+    QuorumSubject,
     RosterEdit,
-    Subject,
     consequences,
     standing,
     warnings_of,
@@ -128,7 +128,7 @@ def test_standing_counts_spare_approvers_with_and_without_a_session():
     for state in (ADMIN_VIEW, None):
         counts = [it for it in standing(state, listed(manage_quorum=3), a_roster()) if it.key]
         spare = {count.subject: count.spare for count in counts}
-        assert spare == {Subject.KEY_USE: 1, Subject.KEY_MANAGEMENT: 0}
+        assert spare == {QuorumSubject.KEY_USE: 1, QuorumSubject.KEY_MANAGEMENT: 0}
 
 
 def test_listing_removes_only_what_its_user_would_see():
