@@ -100,7 +100,8 @@ class PeopleRunner(SetupRunner):
     """A change of people on one cluster. Creating it changes nothing.
 
     Tokens are first saved to ``folder``. ``shown`` has the warnings that a person has already
-    confirmed. ``plan`` is only a placeholder and is never stored.
+    confirmed. ``cluster_id`` is the AWS ID, if it is known. ``plan`` is only a placeholder
+    and is never stored.
     """
 
     def __init__(  # noqa: PLR0917 -- the last two are optional
@@ -111,13 +112,15 @@ class PeopleRunner(SetupRunner):
         folder: Path,
         options: RunOptions | None = None,
         shown: Collection[Sentence] = (),
+        *,
+        cluster_id: str = "",
     ) -> None:
         if isinstance(connection, ViaExecutor):
             raise wrong_state_error(
                 say("An executor only signs, so it cannot change users."),
                 say("Connect to the cluster directly."),
             )
-        plane = EmbeddedChoice() if isinstance(connection, Embedded) else ByHandChoice("")
+        plane = EmbeddedChoice() if isinstance(connection, Embedded) else ByHandChoice(cluster_id)
         target = SetupTarget(plane, connection)
         plan = SetupPlan(target, ClusterConfig(), AuthorityConfig("", ""), folder)
         flow = _PeopleFlow(target, open_setup(target, ports).means)

@@ -106,7 +106,7 @@ def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
     people: _Settings = {
         "leaving": plan.leaving or None,
         "acting_admin": plan.acting_admin or None,
-        "executor": plan.has_executor or None,
+        "executor": plan.has_executor,
     }
     yield "", {"version": VERSION, "rehearse": plan.rehearse or None, **people}
     yield "[cluster]", _cluster(plan, folder)

@@ -1,0 +1,107 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The change of people that a plan asks for once its key exists.
+
+Only additions, ``leaving`` and ``lost_key`` count. A name that the plan omits changes nothing.
+"""
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from approver_gui.flows import cluster_connection
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.facts import Facts, KnownKey
+from approver_gui.flows.setup.flow import SetupFlow
+from approver_gui.flows.setup.people_change import LostKey, Newcomer, PeopleChange, pending_change
+from approver_gui.flows.setup.plan import SetupPlan, fault
+from approver_gui.flows.setup.run_state import ADMIN
+from approver_gui.hsm.types import Role, Service
+from approver_gui.journal import Act
+from approver_gui.text import first_words, say
+
+
+def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChange | None:
+    """Return the plan's change of people, or None if there is none or it cannot start yet.
+
+    Raises RefusedError if the plan does not identify a leaver or a lost key.
+    """
+    key, wanted = facts.key, plan.wishes.key
+    if not (key and wanted and facts.is_activated and key.label == wanted.label):
+        return None
+    pending = pending_change(flow.means.journal) or PeopleChange()
+    joining = tuple(_joining(plan, flow, facts, key, pending))
+    leaving = tuple(_leaving(plan, facts, pending))
+    lost = tuple(_lost(plan, flow, facts, pending))
+    if not (joining or leaving or lost):
+        return None
+    has_executor = _knows_executor(flow) if plan.has_executor is None else plan.has_executor
+    return PeopleChange(joining, leaving, lost, plan.acting_admin, (), has_executor)
+
+
+def _joining(
+    plan: SetupPlan, flow: SetupFlow, facts: Facts, key: KnownKey, pending: PeopleChange
+) -> Iterator[Newcomer]:
+    saved, noted = facts.wishes, facts.noted
+    # Earlier versions saved a plan's new name, but did not share the key.
+    ever_shared = {name for entry in flow.entries() for name in entry.texts("share_with")}
+    needs_approvals = (facts.survey and facts.survey.quorum_value(Service.USER)) != 1
+    for user in plan.wishes.users:
+        name = user.username if user.role is Role.CRYPTO_USER else ""
+        keys = (key.reference,) if plan.wishes.key and name in plan.wishes.key.share_with else ()
+        was_planned = saved.key is not None and name in saved.key.share_with
+        is_settled = name in ever_shared or user.ident in noted.joined | noted.left
+        gains_key = keys and name not in key.share_with and not (was_planned and is_settled)
+        # Otherwise, the set-up's own step creates the user.
+        is_new = (needs_approvals or not facts.user(ADMIN) or user.ident in noted.left) and not (
+            facts.user(user) or (user in saved.users and user.ident in noted.left)
+        )
+        if gains_key or is_new or any(it.user == user for it in pending.joining):
+            yield Newcomer(user, keys, registers=user in plan.wishes.to_register)
+
+
+def _leaving(plan: SetupPlan, facts: Facts, pending: PeopleChange) -> Iterator[UserConfig]:
+    members = {member.ident for member in facts.roster.members}
+    for item in plan.leaving:
+        name = item.rpartition("/")[2]
+        named = [it for it in (UserConfig(name, r) for r in Role) if item in (name, it.ident)]
+        users = [
+            it for it in named if facts.user(it) or it.ident in members or it in pending.leaving
+        ]
+        if len(users) > 1:
+            message = say("{user} exists in both roles; write admin/{user} or crypto-user/{user}")
+            raise fault("leaving", "", message.put(user=name))
+        if not users and not any(it.ident in facts.noted.left for it in named):
+            raise fault("leaving", "", say("the cluster has no user {user}").put(user=item))
+        yield from users
+
+
+def _lost(
+    plan: SetupPlan, flow: SetupFlow, facts: Facts, pending: PeopleChange
+) -> Iterator[LostKey]:
+    present = {it.ident: it.key.fingerprint() for it in facts.roster.members if it.key}
+    for user in (user for user in plan.wishes.users if user.username in plan.lost_keys):
+        stated, own = plan.lost_keys[user.username], present.get(user.ident, b"")
+        entries = flow.means.journal.about(user=user.ident)
+        earlier = [it.text("old_fingerprint") for it in entries if it.act == Act.KEY_CHANGED]
+        named = next((it for it in (own.hex(), *earlier) if _is_named(it, stated)), None)
+        if named is None:
+            message = say("the roster's key of {user} has these comparison words: {words}")
+            words = first_words(own) if own else say("none")
+            raise fault("lost_key", "", message.put(user=user.username, words=words))
+        if named == own.hex() or LostKey(user, named) in pending.lost:
+            yield LostKey(user, named)
+
+
+def _is_named(fingerprint: str, stated: str) -> bool:
+    """Return whether a text is a key's hex fingerprint or its comparison words."""
+    names = (fingerprint, first_words(bytes.fromhex(fingerprint))) if fingerprint else ()
+    return "".join(stated.lower().split()) in {"".join(it.lower().split()) for it in names}
+
+
+def _knows_executor(flow: SetupFlow) -> bool:
+    """Return whether this computer has reached the cluster through an executor."""
+    face = flow.means.meeting.face if flow.means.meeting else None
+    for way in face.ways if face else ():
+        with suppress(ValueError):
+            if isinstance(cluster_connection.parse(way), cluster_connection.ViaExecutor):
+                return True
+    return False

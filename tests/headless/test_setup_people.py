@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests of ``cluster setup`` with a finished plan whose people change."""
+
+import json
+
+import pytest
+
+from approver_gui.flows.setup.plan_writer import open_plan, write_plan
+from approver_gui.headless.exit_codes import ExitCode
+from tests.headless.setup_site import DECLINED, USERS, NearSite
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+
+def finished(folder, admins=(), more=""):
+    site = NearSite(folder, admins, "admins = 2\n" if admins else DECLINED)
+    site.give_keys(*admins, *USERS)
+    site.write_plan(more=more)
+    site.edit_plan(("rehearse = true\n", ""), ("use = 2\n", 'use = 2\nkind = "ec-secp256r1"\n'))
+    assert site.run().code == ExitCode.DONE
+    return site
+
+
+def add(site, name="user4"):
+    site.everybody[name] = "crypto-user"
+    site.give_keys(name)
+    table = f'[[users]]\nname = "{name}"\nrole = "crypto-user"\nkey = "{name}"\n'
+    site.plan.write_text(site.plan.read_text() + table)
+    site.edit_plan(('share_with = ["user2"', f'share_with = ["{name}", "user2"'))
+
+
+def state(site, line):
+    site.edit_plan(("version = 1\n", f"version = 1\n{line}\n"))
+
+
+def changes(site):
+    return [act for act in site.acts() if act.endswith("_begun") or act == "rules_changed"]
+
+
+def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
+    site = finished(tmp_path, ("admin", "admin2"), "[rules]\nrequires_sheet = true\n")
+    add(site)
+    state(site, 'leaving = ["user3"]\nacting_admin = "admin2"')
+    plan = open_plan(site.plan)
+    assert b'leaving = ["user3"]' in write_plan(plan, site.plan)
+    before = site.acts()
+    assert "later  Delete the user user3" in site.run("--dry-run").out
+    assert site.acts() == before
+    ended = site.run("--json")
+    assert ended.code == ExitCode.DONE, ended.err
+    steps = [row["step"] for row in json.loads(ended.out)["people"] if row["state"] == "done"]
+    assert " ".join(steps) == "create register share drill policy unshare delete roster"
+    assert "WARNING: Key release-key" in ended.err
+    assert "Nothing to do" in site.run().out
+
+
+def test_a_change_waits_for_a_signature_and_continues(tmp_path):
+    site = finished(tmp_path)
+    add(site)
+    site.edit_plan(('key = "user4"\n', ""))
+    ended = site.run("--wait", "0")
+    assert ended.code == ExitCode.TOO_FEW
+    assert "Signed files from user4 are missing" in ended.out
+    site.plan.write_text(site.plan.read_text() + 'key = "user4"\n')
+    count = len(changes(site))
+    assert site.run().code == ExitCode.DONE
+    assert changes(site)[count:] == ["registration_begun", "execution_begun"]
+
+
+def test_an_omitted_name_an_owner_and_a_mistyped_leaver_change_nothing(tmp_path):
+    site = finished(tmp_path)
+    text, before = site.plan.read_text(), changes(site)
+    for edit, words in (
+        (('["user2", "user3"]', '["user2"]'), "The key differs"),
+        (("version = 1\n", 'version = 1\nleaving = ["user1"]\n'), "cannot be deleted"),
+        (("version = 1\n", 'version = 1\nleaving = ["usr3"]\n'), "has no user usr3"),
+    ):
+        site.plan.write_text(text.replace(*edit))
+        ended = site.run()
+        assert (ended.code, words in ended.out + ended.err) == (ExitCode.REFUSED, True)
+    assert changes(site) == before
+
+
+def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
+    site = finished(tmp_path, more="[rules]\nrejection_blocks = true\n")
+    site.give_keys("fresh")
+    site.edit_plan(('key = "user2"\n', 'key = "fresh"\nlost_key = "unknown"\n'))
+    words = site.run().err.split("comparison words: ")[1].split(".")[0]
+    site.edit_plan(("unknown", " ".join(words.split())))
+    count = len(changes(site))
+    ended = site.run()
+    assert ended.code == ExitCode.DONE, ended.err
+    assert changes(site)[count:] == ["registration_begun", "rules_changed"]
+    assert "Nothing to do" in site.run().out
+
+
+def test_with_an_executor_the_command_prints_the_hosts_commands(tmp_path):
+    site = finished(tmp_path)
+    add(site)
+    state(site, 'executor = true\nleaving = ["user3"]')
+    ended = site.run()
+    assert ended.code == ExitCode.TOO_FEW
+    assert 0 < ended.err.index("--lock user4") < ended.err.index("--share user4")
+    ended = site.run()
+    assert (ended.code, "executor update --roster" in ended.err) == (ExitCode.DONE, True)
