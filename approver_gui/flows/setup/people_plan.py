@@ -11,7 +11,12 @@ from approver_gui.flows import cluster_connection
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.facts import Facts, KnownKey
 from approver_gui.flows.setup.flow import SetupFlow
-from approver_gui.flows.setup.people_change import LostKey, Newcomer, PeopleChange, pending_change
+from approver_gui.flows.setup.people_change import (
+    LostKey,
+    Newcomer,
+    PeopleChange,
+    pending_change,
+)
 from approver_gui.flows.setup.plan import SetupPlan, fault
 from approver_gui.flows.setup.run_state import ADMIN
 from approver_gui.hsm.types import Role, Service
@@ -46,14 +51,16 @@ def _joining(
     needs_approvals = (facts.survey and facts.survey.quorum_value(Service.USER)) != 1
     for user in plan.wishes.users:
         name = user.username if user.role is Role.CRYPTO_USER else ""
-        keys = (key.reference,) if plan.wishes.key and name in plan.wishes.key.share_with else ()
+        keys = (
+            (key.reference,) if plan.wishes.key and name in plan.wishes.key.share_with else ()
+        )
         was_planned = saved.key is not None and name in saved.key.share_with
         is_settled = name in ever_shared or user.ident in noted.joined | noted.left
         gains_key = keys and name not in key.share_with and not (was_planned and is_settled)
         # Otherwise, the set-up's own step creates the user.
-        is_new = (needs_approvals or not facts.user(ADMIN) or user.ident in noted.left) and not (
-            facts.user(user) or (user in saved.users and user.ident in noted.left)
-        )
+        is_new = (
+            needs_approvals or not facts.user(ADMIN) or user.ident in noted.left
+        ) and not (facts.user(user) or (user in saved.users and user.ident in noted.left))
         if gains_key or is_new or any(it.user == user for it in pending.joining):
             yield Newcomer(user, keys, registers=user in plan.wishes.to_register)
 
@@ -67,7 +74,9 @@ def _leaving(plan: SetupPlan, facts: Facts, pending: PeopleChange) -> Iterator[U
             it for it in named if facts.user(it) or it.ident in members or it in pending.leaving
         ]
         if len(users) > 1:
-            message = say("{user} exists in both roles; write admin/{user} or crypto-user/{user}")
+            message = say(
+                "{user} exists in both roles; write admin/{user} or crypto-user/{user}"
+            )
             raise fault("leaving", "", message.put(user=name))
         if not users and not any(it.ident in facts.noted.left for it in named):
             raise fault("leaving", "", say("the cluster has no user {user}").put(user=item))

@@ -120,7 +120,9 @@ class PeopleRunner(SetupRunner):
                 say("An executor only signs, so it cannot change users."),
                 say("Connect to the cluster directly."),
             )
-        plane = EmbeddedChoice() if isinstance(connection, Embedded) else ByHandChoice(cluster_id)
+        plane = (
+            EmbeddedChoice() if isinstance(connection, Embedded) else ByHandChoice(cluster_id)
+        )
         target = SetupTarget(plane, connection)
         plan = SetupPlan(target, ClusterConfig(), AuthorityConfig("", ""), folder)
         flow = _PeopleFlow(target, open_setup(target, ports).means)
@@ -360,7 +362,11 @@ class PeopleRunner(SetupRunner):
                 password = Secret(
                     stack.enter_context(self._secrets.borrowed(step.user)).reveal()
                 )
-            self._request(session, step.operation(password))
+            try:
+                self._request(session, step.operation(password))
+            finally:
+                if self._token is None:  # otherwise its ceremony wipes the password
+                    password.wipe()
         if self._token is None:
             self._executed(step)
 
