@@ -14,23 +14,24 @@ checks them to ``team``, and a rule or an argument here.
 from collections import Counter
 from contextlib import closing
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import pytest
-from hypothesis import HealthCheck, Phase, note, seed, settings
+from hypothesis import note
 from hypothesis import strategies as st
 from hypothesis.stateful import (
     RuleBasedStateMachine,
     initialize,
     precondition,
     rule,
-    run_state_machine_as_test,
 )
 
 from tests.team.executor_ledger import Forgery, Rules
 from tests.team.executor_team import ExecutorInvariant, ExecutorTeam
 from tests.team.ledger import APPROVERS, REQUESTERS, Handout, Job, Subject, SubjectKind
+from tests.team.random_runs import choices, pick, run_machine, seldom, usually, weighted
 from tests.team.team import Fate, FrontEnd, Invariant, Route, Team
 
 pytestmark = [
@@ -48,13 +49,6 @@ VARIANTS = [Subject(it.kind, it.payloads, is_variant=True) for it in (RENT, PAYO
 SHARED, RED, BLUE = range(3)
 
 
-def weighted(*pairs):
-    """Return a strategy for values with integer weights. The first run uses the first value."""
-    return st.sampled_from([value for value, weight in pairs for _ in range(weight)])
-
-
-choices = st.integers(0, 5)
-seldom, usually = weighted((False, 3), (True, 1)), weighted((True, 3), (False, 1))
 approvers = st.sampled_from(APPROVERS[::-1])
 coordinators = weighted(("north", 5), ("south", 1))
 subjects = weighted(
@@ -116,12 +110,6 @@ rounds = st.builds(
     seldom,
     st.tuples(st.sampled_from(Route), usually) | st.none(),
 )
-
-
-def pick(items, choice: int):
-    """Return one of the items. The choice 0 is the latest."""
-    items = list(items)
-    return items[-1 - choice % len(items)]
 
 
 class TeamMachine(RuleBasedStateMachine):
@@ -429,24 +417,9 @@ class ExecutorMachine(TeamMachine):
         self.sign_again(None, other, 0, then, group)
 
 
-def run_machine(machine_type, subject: Subject, runs: int, dice) -> Counter[str]:
-    counts = Counter()
-    how = settings(
-        max_examples=runs,
-        stateful_step_count=STEPS,
-        suppress_health_check=list(HealthCheck),
-        phases=[Phase.generate],  # Shrinking would take hours.
-        report_multiple_bugs=False,
-    )
-    machine = seed(dice.getrandbits(32))(lambda: machine_type(subject, counts))
-    run_state_machine_as_test(machine, settings=how)
-    print(counts)  # noqa: T201
-    return counts
-
-
 @pytest.mark.parametrize("subject", [RENT, BATCH, PAYOUT, SET_UP], ids=lambda it: it.kind.value)
 def test_team_keeps_the_invariants(subject, cases, dice):
-    counts = run_machine(TeamMachine, subject, cases(RUNS, USUAL_RUNS), dice)
+    counts = run_machine(partial(TeamMachine, subject), cases(RUNS, USUAL_RUNS), STEPS, dice)
     # The first run always signs despite a rejection, and delivers a false receipt.
     assert counts[f"signed {subject.kind.value}"], counts
     assert counts[Invariant.REJECTION_IS_REPORTED.name], counts
@@ -455,7 +428,7 @@ def test_team_keeps_the_invariants(subject, cases, dice):
 
 @pytest.mark.parametrize("subject", [RENT, PAYOUT], ids=lambda it: it.kind.value)
 def test_team_with_an_executor_keeps_the_invariants(subject, cases, dice):
-    counts = run_machine(ExecutorMachine, subject, cases(RUNS, 2), dice)
+    counts = run_machine(partial(ExecutorMachine, subject), cases(RUNS, 2), STEPS, dice)
     # The first run always shows south a rejection, and signs after it has ended.
     assert counts[ExecutorInvariant.REJECTION_IS_SHOWN.name], counts
     assert counts["signed after a rejection"], counts

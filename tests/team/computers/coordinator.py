@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 from functools import cache
+from io import StringIO
 from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -376,7 +377,14 @@ class CoordinatorComputer:
 
     # --- Commands ---
 
-    def _in_session(self, run: Callable[..., int], *argv: object) -> RunningCommand:
+    def _in_session(
+        self,
+        run: Callable[..., int],
+        *argv: object,
+        user: str = "",
+        role: str = "crypto-user",
+        output: StringIO | None = None,
+    ) -> RunningCommand:
         def start(terminal, arguments, pause):
             recognition = self._recognition()
             recognition.approach(self._connection)
@@ -396,8 +404,8 @@ class CoordinatorComputer:
             )
             return run(terminal, arguments, context)
 
-        login = "--connect", to_text(self._connection), "--as", self._user
-        return RunningCommand(start, *argv, *login, "--role", "crypto-user")
+        login = "--connect", to_text(self._connection), "--as", user or self._user
+        return RunningCommand(start, *argv, *login, "--role", role, output=output)
 
     def run_public_key(self, *options: str) -> RunningCommand:
         """Run a short command that logs in, as an unattended script would."""

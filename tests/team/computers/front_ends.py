@@ -83,8 +83,11 @@ class RunningCommand:
     arguments and the function to call instead of sleeping.
     """
 
-    def __init__(self, run: Callable[..., int], *argv: object) -> None:
-        self._output, self._orders, self._pauses = io.StringIO(), SimpleQueue(), SimpleQueue()
+    def __init__(
+        self, run: Callable[..., int], *argv: object, output: io.StringIO | None = None
+    ) -> None:
+        self._output = output or io.StringIO()
+        self._orders, self._pauses = SimpleQueue(), SimpleQueue()
         self.code: int | None = None
         terminal = Terminal(self._output, self._output, _passphrase, _passphrase)
         run = partial(run, terminal, parse_arguments([*map(str, argv)]), self._pause)

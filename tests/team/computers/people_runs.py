@@ -1,0 +1,210 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The flows behind the windows that change people. Each writes what it shows to a screen."""
+
+from collections.abc import Callable, Collection, Iterable
+from io import StringIO
+from pathlib import Path
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony import operations
+from approver_gui.flows.ceremony.checks import needed
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.sheets import attached_files
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.people_change import Newcomer, PeopleChange
+from approver_gui.flows.setup.people_runner import PeopleRunner
+from approver_gui.flows.setup.stops import (
+    ApprovalsStop,
+    ChangeStep,
+    FailureStop,
+    FinishedStop,
+    PasswordStop,
+    RegistrationStop,
+    ReviewStop,
+    VisitStop,
+)
+from approver_gui.headless.exit_codes import ExitCode, exit_code
+from approver_gui.hsm.types import Role, Service
+from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.signing.messages import Secret
+from approver_gui.tokens import policy as policy_file
+from approver_gui.tokens.operation_file import parse_operation
+from approver_gui.ui.coordinator.operation_page import preview_of
+from tests.hsm.approvers import approved, approved_sheet, key_of, public_pem, signed
+from tests.keys.stand_ins import PASSPHRASE
+from tests.team.people_ledger import Change, Move, Verb, role_of
+
+# --- The approvers ---
+
+
+def approve(token: Path, approvers: Iterable[str]) -> list[Path]:
+    """Save each approver's signed token and sheet next to a token, and return their paths."""
+    sheet, files = token.with_suffix(".sheet.json"), {}
+    for name in approvers:
+        files[f".{name}.signed.json"] = approved(token.read_bytes(), name, role=role_of(name))
+        if sheet.exists():
+            operation = parse_operation(sheet.read_bytes())
+            files[f".{name}.signed.sheet.json"] = approved_sheet(operation, name)
+    return _save_next_to(token, files)
+
+
+def approve_policy(path: Path, signers: Iterable[str]) -> list[Path]:
+    token = policy_file.parse(path.read_bytes())
+    token = token.signed(*(signature_of(key_of(name), token) for name in signers))
+    return _save_next_to(path, {".signed.json": policy_file.dump(token)})
+
+
+def _save_next_to(token: Path, files: dict[str, bytes]) -> list[Path]:
+    for ending, data in files.items():
+        token.with_suffix(ending).write_bytes(data)
+    return [token.with_suffix(ending) for ending in files]
+
+
+# --- A single operation ---
+
+
+def operation_of(change: Change, references: dict[str, str]) -> operations.Operation:
+    user, role = change.target, Role(role_of(change.target))
+    name, _, value = change.target.partition("=")
+    key = change.key and operations.KeyName(references[change.key], change.key)
+    return {
+        Verb.DELETE: lambda: operations.DeleteUserOperation(user, role),
+        Verb.CREATE: lambda: operations.CreateUserOperation(user, role, Secret(PASSPHRASE)),
+        Verb.PASSWORD: lambda: operations.ChangePasswordOperation(
+            user, role, Secret(PASSPHRASE)
+        ),
+        Verb.SHARE: lambda: operations.ShareKeyWith(key, user),
+        Verb.UNSHARE: lambda: operations.UnshareKeyFrom(key, user),
+        Verb.ATTRIBUTE: lambda: operations.ChangeKeyAttribute(key, name, value),
+        Verb.QUORUM: lambda: operations.SetQuorum(Service(name), int(value)),
+    }[change.verb]()
+
+
+class RunningOperation:
+    """An operation in a window's session, with the interface of a ``RunningCommand``.
+
+    The session may be much older than the operation. It is refreshed only after a refusal.
+    """
+
+    def __init__(
+        self,
+        flow: CoordinateFlow,
+        operation: operations.Operation,
+        token: Path,
+        abandoned: Collection[str],
+        screen: StringIO,
+    ) -> None:
+        self._flow, self._token, self._screen = flow, token, screen
+        self.code, self._ident = None, ""
+        self._try(lambda: self._begin(operation, abandoned))
+
+    def _try(self, step: Callable[[], object]) -> None:
+        try:
+            step()
+        except ApproverError as error:
+            print(error.title, error.detail, file=self._screen)
+            self.code = exit_code(error)
+
+    def _begin(self, operation: operations.Operation, abandoned: Collection[str]) -> None:
+        flow = self._flow
+        if (preview := preview_of(operation, flow.state)).refusal:
+            preview = preview_of(operation, flow.survey())
+        if preview.refusal and not abandoned:
+            raise preview.refusal
+        print(*preview.cautions, sep="\n", file=self._screen)
+        state = flow.prepared(operation, abandoned)
+        if not needed(operation, state.survey, state.who):
+            flow.run(operation, abandon=abandoned)
+            self.code = ExitCode.DONE
+            return
+        ceremony = flow.request(operation, "Maintenance", abandon=abandoned).ceremonies[-1]
+        self._ident = ceremony.id
+        self._token.write_bytes(ceremony.original)
+        _save_next_to(self._token, {".sheet.json": attached_files(ceremony).sheet})
+
+    def _execute(self) -> None:
+        paths = sorted(self._token.parent.glob("*.signed.*"))
+        self._flow.add(self._ident, [(path.name, path.read_bytes()) for path in paths])
+        self._flow.execute(self._ident)
+        self.code = ExitCode.DONE
+
+    def poll(self) -> None:
+        self._try(self._execute)
+
+    def interrupt(self) -> None:
+        if self.code != ExitCode.DONE:
+            self._flow.close()  # which also ends the token
+
+
+# --- Add, Remove and Replace ---
+
+
+def people_change(move: Move, references: dict[str, str]) -> PeopleChange:
+    def user(name: str) -> UserConfig:
+        return UserConfig(name, Role(role_of(name)))
+
+    keys = tuple(references[label] for label in move.keys)
+    joining = (Newcomer(user(move.joining), keys, move.joining),) if move.joining else ()
+    return PeopleChange(joining, (user(move.leaving),) if move.leaving else ())
+
+
+class RunningMove:
+    """The runner of a change of people, at one of its stops."""
+
+    def __init__(self, runner: PeopleRunner, screen: StringIO) -> None:
+        self._runner, self._screen, self._stop = runner, screen, None
+
+    def __repr__(self) -> str:
+        stop = self._stop
+        detail = getattr(stop, "operation", None) or getattr(stop, "error", "")
+        return f"{type(stop).__name__} {detail}"
+
+    @property
+    def is_finished(self) -> bool:
+        return isinstance(self._stop, FinishedStop)
+
+    @property
+    def has_failed(self) -> bool:
+        return isinstance(self._stop, FailureStop)
+
+    def pause(self) -> None:
+        self._runner.pause()
+        self._stop = None
+
+    def close(self) -> None:
+        self._runner.close()
+
+    def abandon(self) -> None:
+        self._runner.abandon()
+        self._runner.close()
+
+    def answer(self, present: frozenset[str]) -> bool:
+        """Answer the stop with the people who are present. Returns whether it has ended."""
+        runner, stop = self._runner, self._stop
+        match stop:
+            case PasswordStop():
+                runner.give_password(Secret(PASSPHRASE))
+            case VisitStop():
+                runner.begin_visit(Secret(PASSPHRASE))
+            case ReviewStop():
+                runner.confirm()
+            case RegistrationStop(user=user, key_fingerprint=None):
+                path, name = stop.token.saved.path, user.username
+                files = {
+                    ".signed.json": signed(path.read_bytes(), name),
+                    ".pem": public_pem(name),
+                }
+                runner.add_files(_save_next_to(path, files))
+            case RegistrationStop():
+                runner.register_key()
+            case ApprovalsStop():
+                sign = approve_policy if stop.kind is ChangeStep.POLICY else approve
+                if names := sorted(present & {user.username for user in stop.approvers}):
+                    runner.add_files(sign(stop.token.saved.path, names))
+        progress = runner.run()
+        self._stop = new = progress.stop
+        failure = (new.error.title, new.error.detail) if self.has_failed else ()
+        for words in (*progress.notes, *getattr(new, "warnings", ()), *failure):
+            print(words, file=self._screen)
+        both_wait = isinstance(stop, ApprovalsStop) and isinstance(new, ApprovalsStop)
+        return not (both_wait and stop.token.digest == new.token.digest)
