@@ -108,8 +108,9 @@ class SetupJourney:
         """Add the people and choose the key's purpose."""
         self.admins += admins
         for label, names in (("Add an admin", admins), ("Add a crypto user", self.users)):
-            for name in names:
+            if names:
                 self.user.click(label)
+            for name in names:
                 self.user.type(label, name, enter=True)
         self.user.select("Purpose", "Payment files")
 

@@ -33,7 +33,7 @@ def test_default_plan_reaches_a_test_signature_with_one_admin_and_three_users(jo
     journey.start()
     journey.finish()
 
-    assert journey.effort.counts == (39, 15), journey.effort
+    assert journey.effort.counts == (37, 15), journey.effort
     status = journey.check_result()
     assert len(status.units) == 2
     assert {value for _service, value in status.quorum_values} == {1}
@@ -68,7 +68,7 @@ def test_two_admins_get_a_quorum_of_two(journey):
     journey.finish()
     journey.wait_for_matched_receipts()
 
-    assert journey.effort.counts == (64, 21), journey.effort
+    assert journey.effort.counts == (62, 21), journey.effort
     values = dict(journey.check_result().quorum_values)
     assert (values["user"], values["quorum"]) == (2, 2)
 
@@ -81,7 +81,7 @@ def test_new_aws_cluster_is_created_with_one_request_for_each_change(journey, si
     journey.start()
     journey.finish()
 
-    assert journey.effort.counts == (50, 15), journey.effort
+    assert journey.effort.counts == (48, 15), journey.effort
     assert simulated_aws.changes == [
         *("CreateCluster", "CreateHsm", "InitializeCluster", "CreateHsm")
     ]
@@ -118,7 +118,7 @@ def test_csr_is_signed_on_another_computer(journey, other_computer):
     user.click_and_accept("Sign and save the certificate")
     journey.finish()
 
-    assert journey.effort.counts == (45, 14), journey.effort
+    assert journey.effort.counts == (43, 14), journey.effort
     assert authority_manager(journey.coordinator.context.office).inventory().cards == ()
     journey.check_result()
 
@@ -172,7 +172,7 @@ def test_setup_works_by_keyboard_only(qtbot, tmp_path):
         journey.plan()
         journey.start()
         journey.finish()
-        assert journey.effort.counts == (39, 15), journey.effort
+        assert journey.effort.counts == (37, 15), journey.effort
         journey.check_result()
     finally:
         journey.close()

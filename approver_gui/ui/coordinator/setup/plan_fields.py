@@ -109,6 +109,7 @@ class ChoiceField(ComboBox):
 class NameChips(QWidget):
     """A list of user names. "Add..." opens a field, in which Enter adds the typed name.
 
+    The field stays open for the next name, until Enter or Escape is pressed in the empty field.
     ``check`` returns the reason why a name cannot be added, or an empty string.
     """
 
@@ -193,9 +194,10 @@ class NameChips(QWidget):
         self.field.setAccessibleDescription(error)
         if not error:
             self.field.clear()
-            if self.field.hasFocus():
-                self.add.setFocus()
-            self.field.hide()
+            if not (name and self.field.hasFocus()):
+                if self.field.hasFocus():
+                    self.add.setFocus()
+                self.field.hide()
             if name:
                 self._is_expanded = True  # the new name is the last one
                 self.added.emit(name)
@@ -205,5 +207,5 @@ class NameChips(QWidget):
         if event.key() == Qt.Key.Key_Escape and self.field.hasFocus():
             self.field.clear()
             self.commit()
-        else:
+        elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):  # They only add a name.
             super().keyPressEvent(event)

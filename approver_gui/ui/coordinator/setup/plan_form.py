@@ -318,10 +318,16 @@ class PlanForm(QWidget):
 
     def _key(self) -> QWidget:
         fixed = partial(self._lock, Topic.KEY)
+        owner = self._choice(choices.OWNER)
+        advice = tr(
+            "The owner requests signatures. A key's owner can never change, and cannot be"
+            " deleted while the key exists. Use an account that belongs to the team."
+        )
+        owner.setAccessibleDescription(advice)
         first = field_row(
             FieldCell(tr("Purpose"), self._choice(choices.PURPOSE)),
             FieldCell(tr("Label"), self._text("label")),
-            FieldCell(tr("Owner (requests signatures)"), self._choice(choices.OWNER)),
+            FieldCell(tr("Owner (permanent)"), owner),
         )
         manage = FieldCell(
             tr("Approvals to manage the key"), self._choice(choices.MANAGE_QUORUM)
@@ -341,7 +347,8 @@ class PlanForm(QWidget):
         wallet = Label(cosigner_advice(), role="small", wrap=True)
         self._only(lambda draft: draft.kind is KeyKind.K256, wallet)
         more = fields.disclosure_row(self._summary(choices.key_summary), settings)
-        return fields.section(tr("Signing key"), (), fixed(first), wallet, more)
+        note = Label(advice, role="small", wrap=True)
+        return fields.section(tr("Signing key"), (), fixed(first), note, wallet, more)
 
     def _share_list(self) -> QWidget:
         self.shares = shares = CheckList(tr("Shared with"))

@@ -186,6 +186,17 @@ def test_invalid_name_stays_in_its_field_with_the_reason_and_blocks_start(ui, na
     assert (chips.field.isVisible(), chips.error.isVisible()) == (False, False)
 
 
+def test_three_names_each_followed_by_enter_are_three_people(ui):
+    ui.press("Add a crypto user")
+    for name in (*USERS, ""):
+        QTest.keyClicks(QApplication.focusWidget(), name)
+        QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return)
+    assert ui.page.draft.crypto_users == USERS
+    assert not ui.page.form.chips[Role.CRYPTO_USER].field.isVisible()
+    assert not ui.dialogs(StartDialog)
+    assert "can never change" in ui.find(QComboBox, "Owner (permanent)").accessibleDescription()
+
+
 def test_name_typed_without_enter_is_in_the_started_plan(ui):
     ui.add("casey", "alex")
     ui.press("Add a crypto user")
@@ -209,7 +220,7 @@ def test_removing_people_never_lowers_the_quorum_silently(ui):
     ui.select("Approvals to sign", "3 of 3")
     ui.press("Remove user1")
     assert ui.find(QComboBox, "Approvals to sign").currentText() == "3 (only 2 available)"
-    assert ui.find(QComboBox, "Owner (requests signatures)").currentText() == "user2"
+    assert ui.find(QComboBox, "Owner (permanent)").currentText() == "user2"
     assert ui.titles("stop") == ["Too few crypto users"]
 
 
@@ -217,7 +228,7 @@ def test_key_settings_reach_the_plan(ui):
     ui.add(*USERS, "user4")
     ui.enter("Label", "my key")
     ui.select("Purpose", "Software releases")
-    ui.select("Owner (requests signatures)", "user2")
+    ui.select("Owner (permanent)", "user2")
     ui.press("Key settings")
     ui.select("Type", "EC secp384r1")
     ui.select("Approvals to manage the key", "3 of 4")
