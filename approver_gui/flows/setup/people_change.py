@@ -77,6 +77,11 @@ class PeopleChange:
     owners: tuple[str, ...] = ()  # further crypto users who list their keys first
     has_executor: bool = False  # keys are then shared by commands on the executor's host
 
+    @property
+    def visitors(self) -> tuple[UserConfig, ...]:
+        """The people who must visit, in order."""
+        return *(it.user for it in self.lost), *(it.user for it in self.joining)
+
     def title(self) -> Sentence:
         new, old, lost = (
             join_names([user.username for user in users])
@@ -397,7 +402,7 @@ class PeopleSteps:
 
     def _faults(self) -> Iterator[Sentence]:
         change = self._change
-        users = [*(it.user for it in (*change.joining, *change.lost)), *change.leaving]
+        users = [*change.visitors, *change.leaving]
         yield from filter(None, (name_fault(user.username) for user in users))
         if len(set(users)) < len(users):
             yield say("A user is listed twice.")

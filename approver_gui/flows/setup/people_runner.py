@@ -161,7 +161,9 @@ class PeopleRunner(SetupRunner):
             return self._finished()
         for owner in () if is_started else steps.listers:
             if owner.username not in self._listed and self.facts.user(owner):
-                return self._ask(owner) or self._list_keys(owner)
+                if (stop := self._ask(owner)) is None:
+                    self._list_keys(owner)
+                return stop
         review = steps.preview()
         if review.stops:
             self._listed.clear()
@@ -190,7 +192,9 @@ class PeopleRunner(SetupRunner):
     def _take(self, step: Step) -> Stop | None:
         match step.kind:
             case ChangeStep.REGISTER:
-                return self._ask_visit(step) or self._register(step.user)
+                if visit := self._ask_visit(step):
+                    return visit
+                self._register(step.user)
             case ChangeStep.POLICY:
                 self._renew_policy(step)
             case ChangeStep.HOST | ChangeStep.PIN:
@@ -204,7 +208,9 @@ class PeopleRunner(SetupRunner):
             case _:
                 is_new = step.kind in (ChangeStep.CREATE, ChangeStep.RESET)
                 stop = self._ask(step.actor) or (self._ask_visit(step) if is_new else None)
-                return stop or self._operate(step)
+                if stop:
+                    return stop
+                self._operate(step)
         return None
 
     def confirm(self, reason: str = "") -> None:
@@ -268,7 +274,7 @@ class PeopleRunner(SetupRunner):
         )
 
     def _position(self) -> tuple[int, int]:
-        users = [person.user for person in (*self.change.lost, *self.change.joining)]
+        users = self.change.visitors
         user = self._step.user if self._step else None
         return users.index(user) + 1 if user in users else 1, len(users)
 
