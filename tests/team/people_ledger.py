@@ -180,7 +180,7 @@ class Truth:
         after = self.after(change)
         concerns_admins = change.verb is Verb.QUORUM or self.admins != after.admins
         able, needed = len(after.admins & after.registered), max(after.quorums.values())
-        return concerns_admins and able < needed > 1
+        return not after.admins or (concerns_admins and able < needed > 1)
 
 
 @dataclass

@@ -308,3 +308,16 @@ def test_replacement_is_finished_despite_restarts(team, move):
     team.advance("north")
 
     assert team.counts[PeopleInvariant.POLICY_OMITS_LEAVER.name] == 1
+
+
+def test_only_admin_can_be_replaced_but_not_removed(tmp_path):
+    with closing(PeopleTeam(tmp_path, admin_quorum=1, is_lenient=False)) as team:
+        for move in Move("", "admin2"), Move("", "admin3"), Move("", "admin"):
+            team.begin_move("north", move)
+            team.advance("north")
+        assert team.truth.admins == {"admin"}
+
+        team.begin_move("north", Move("admin4", "admin"))
+        team.advance("north")
+
+        assert team.truth.admins == {"admin4"}

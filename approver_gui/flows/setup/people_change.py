@@ -412,7 +412,12 @@ class PeopleSteps:
         if any(
             step.actor.role is Role.ADMIN for step in self.remaining if step.kind in _BY_ADMIN
         ):
-            if self._admin == _NOBODY or self._admin in change.leaving:
+            # If every admin leaves, one of them creates the successor, who does the rest.
+            has_successor = not change.admin and any(
+                it.user.role is Role.ADMIN and not self._exists(it.user)
+                for it in change.joining
+            )
+            if self._admin == _NOBODY or (self._admin in change.leaving and not has_successor):
                 yield say("An admin who stays must make this change.")
             elif not self._exists(self._admin):
                 yield say("The cluster has no user {user}.").put(user=self._admin.username)
@@ -593,14 +598,13 @@ class PeopleSteps:
 
     def _acting_admin(self) -> UserConfig:
         new = {it.user for it in self._change.joining}
+        leaving = self._change.leaving
         admins = [
-            user
+            UserConfig(it.username, Role.ADMIN)
             for it in self._state.users
-            if it.role == Role.ADMIN
-            and not it.is_locked
-            and (user := UserConfig(it.username, Role.ADMIN)) not in self._change.leaving
+            if it.role == Role.ADMIN and not it.is_locked
         ]
-        admins.sort(key=lambda user: (user in new, user.username != FIRST_ADMIN))
+        admins.sort(key=lambda it: (it in leaving, it in new, it.username != FIRST_ADMIN))
         if self._change.admin:
             return UserConfig(self._change.admin, Role.ADMIN)
         return admins[0] if admins else _NOBODY
