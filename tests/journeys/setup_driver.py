@@ -38,6 +38,8 @@ MOST_STOPS = 200
 class SetupJourney:
     """A set-up that starts with an empty home folder. The approval keys already exist."""
 
+    expected_warnings = "You already approved this request"  # on an approver's computer
+
     def __init__(
         self, bot: QtBot, folder: Path, *, by_keyboard: bool = False, clock: Clock | None = None
     ) -> None:
@@ -243,9 +245,9 @@ class SetupJourney:
         approver.click("Review")
         approver.find(QAbstractButton, r"Approve")
         assert words_in(approver) == words_in(self.user)
-        is_repeated = "You already approved this request" in approver.text
-        approver.click("Approve with warning" if is_repeated else r"Approve\.\.\.")
-        if is_repeated:
+        has_warning = re.search(self.expected_warnings, approver.text)
+        approver.click("Approve with warning" if has_warning else r"Approve\.\.\.")
+        if approver.controls(QLineEdit, "Reason for approving"):
             approver.type("Reason for approving", "The set-up replaced the first token")
         approver.type("Passphrase for key", PASSPHRASE)
         if approver.controls(QLineEdit, "HSM user name"):  # only for a key's first signature

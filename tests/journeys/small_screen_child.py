@@ -29,6 +29,7 @@ from tests.ui.scenes import Scene, every_payment_scene, every_practice_scene, ev
 if not IS_WINDOWS:
     from tests.ui.coordinator import scenes as coordinator
     from tests.ui.coordinator.setup import scenes as setup
+    from tests.ui.coordinator.setup.people_stage import PeopleStage
     from tests.ui.coordinator.setup.stage import SetupStage
     from tests.ui.coordinator.stage import CoordinatorStage
 
@@ -109,6 +110,12 @@ def test_coordinator(qtbot, tmp_path, size, name):
 def test_setup(qtbot, tmp_path, size):
     with closing(SetupStage(qtbot, tmp_path)) as stage:
         check(setup.every_setup(stage, size), size)
+
+
+@needs_coordinator
+def test_change_of_people(qtbot, tmp_path, size):
+    with closing(PeopleStage(qtbot, tmp_path)) as stage:
+        check(setup.every_change_of_people(stage, size), size)
 
 
 @needs_coordinator

@@ -95,7 +95,7 @@ class PeopleChange:
             return say("Replace {old} with {new}").put(old=old, new=new)
         if new or old:
             return (say("Add {users}") if new else say("Remove {users}")).put(users=new or old)
-        return say("Replace the approval key of {users}").put(users=lost)
+        return say("Register a new approval key for {users}").put(users=lost)
 
     def facts(self) -> dict[str, Fact]:
         return {

@@ -334,10 +334,10 @@ class CheckList(QWidget):
         self.setFocusProxy(self.list)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
 
-    def offer(self, names: Sequence[str]) -> None:
+    def offer(self, names: Sequence[str], chosen: Iterable[str] = ()) -> None:
         if tuple(names) == self._names:
             return
-        ticked = set(self.ticked())
+        ticked = {*self.ticked(), *chosen}
         self._names = tuple(names)
         with QSignalBlocker(self.list):
             self.list.clear()

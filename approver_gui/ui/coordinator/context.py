@@ -4,7 +4,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
-from functools import cached_property, partial
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
@@ -37,7 +37,6 @@ if TYPE_CHECKING:
     from approver_gui.flows.roster_keeper import FileRosterKeeper
     from approver_gui.flows.setup.flow import SetupPorts
     from approver_gui.flows.setup.runner import SetupRunner
-    from approver_gui.flows.setup.tool_setup import ToolSetup
     from approver_gui.hsm.port import HsmSession, Request
 
 A = TypeVar("A")
@@ -88,6 +87,7 @@ class CoordinatorContext(WindowContext):
         self.asked: tuple[str, datetime] | None = None  # the last command and when it was sent
         self._open_hsm, self._transcript = self._watched(open_hsm), transcript
         self.setup: SetupRunner | None = None
+        self.change_of_people: SetupRunner | None = None
         self._setup_ports = office
         self.state: CoordinateState = SignedOut()
 
@@ -155,21 +155,6 @@ class CoordinatorContext(WindowContext):
 
         self.worker.run(job, finished, on_error)
 
-    def at_tool(self) -> "ToolSetup | None":
-        """Return a ToolSetup that logs in separately from the open session.
-
-        Returns None if no cluster is connected directly.
-        """
-        connection, recognition = self.connection, self.meeting
-        if connection is None or recognition is None or isinstance(self.state, SignedOut):
-            return None
-        if self.uses_executor:
-            return None
-        begin = partial(self._open_hsm, connection)
-        from approver_gui.flows.setup.tool_setup import ToolSetup
-
-        return ToolSetup(begin, recognition.journal, self.clock, self.keeper, recognition)
-
     def ca_keys(self) -> list[str]:
         """Read the key references from the remembered CA folders. Safe in any thread."""
         if not (folders := self.settings.ca_folders):
@@ -206,8 +191,8 @@ class CoordinatorContext(WindowContext):
     def give_up(self) -> None:
         """Abort every session that is waiting for a response. Safe in any thread."""
         self.flow.abort()
-        if self.setup:
-            self.setup.abort()
+        for runner in filter(None, (self.setup, self.change_of_people)):
+            runner.abort()
 
     def _wait(self, command: str | None) -> None:
         if command is not None:

@@ -1,27 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Dialogs for managing people and keys, reviewing a roster and editing the policy."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
-from typing import TypeVar
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
-from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.operations import LEAST_M, MOST_M
 from approver_gui.flows.people.policy import PolicyApprovals
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS, RosterReview
-from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.registration import (
-    RegisteredKey,
-    Registration,
-    VerifiedReply,
-    pick_registration_files,
-)
-from approver_gui.flows.setup.tool_setup import ToolSetup
-from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.text import Sentence, safe_text
@@ -29,7 +17,7 @@ from approver_gui.tokens.policy import change_of, change_statements, loosened, q
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.approver.token_facts import TokenFactsPanel, facts_of
-from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
+from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.panels import MessagePanel, Panel
@@ -41,16 +29,29 @@ from approver_gui.ui.controls.widgets import (
     button_words,
     with_accessible_name,
 )
-from approver_gui.ui.controls.worker import Failed, ignore
-from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.fields import ChecksTable
 from approver_gui.ui.coordinator.operation_page import no_reason
-from approver_gui.ui.coordinator.pending_tokens import PendingRegistration
-
-T = TypeVar("T")
+from approver_gui.ui.coordinator.setup.change_page import first_lines
 
 
-class PersonDialog(TaskDialog):
+class RosterEditDialog(TaskDialog):
+    """The base class of a dialog that shows what the entered roster change would cost."""
+
+    edited = Signal()
+
+    def __init__(
+        self, question: str, act_words: str, parent: QWidget | None, *, role: str = "primary"
+    ) -> None:
+        super().__init__(question, act_words, parent, role=role)
+        self.cost = MessagePanel("doubt")
+        self.put_below(self.cost)
+
+    def refresh(self) -> None:
+        super().refresh()
+        self.edited.emit()
+
+
+class PersonDialog(RosterEditDialog):
     """A dialog for entering the name of the person behind a user."""
 
     def __init__(self, member: RosterUser, parent: QWidget | None) -> None:
@@ -74,7 +75,7 @@ class PersonDialog(TaskDialog):
         return self.typed.text()
 
 
-class RemoveKeyDialog(TaskDialog):
+class RemoveKeyDialog(RosterEditDialog):
     """A dialog that confirms removing a user's key from the roster.
 
     The user name must be typed to confirm.
@@ -94,131 +95,6 @@ class RemoveKeyDialog(TaskDialog):
     def lacks(self) -> str:
         message = tr("Type the user name: {user}").format(user=self._name)
         return "" if self.typed.text() == self._name else message
-
-
-# --- Registering a key ---
-
-
-class RegisterDialog(TaskDialog):
-    """A dialog for registering a user's quorum key.
-
-    The user logs in to request a token, then provides the signed token and the public key.
-    Finally, the dialog shows the new key for comparison.
-    """
-
-    registered = Signal(object)  # the result, once the cluster has registered the key
-
-    def __init__(
-        self,
-        member: RosterUser,
-        at_tool: ToolSetup,
-        context: CoordinatorContext,
-        parent: QWidget | None,
-    ) -> None:
-        question = tr("Register a key for {user}").format(user=member.username)
-        super().__init__(question, tr("Request token"), parent)
-        self._member, self._at_tool, self._context = member, at_tool, context
-        text = tr(
-            "{user} generates a key on their own computer and logs in here. They then sign a"
-            " token from the cluster with that key, and return the signed file and the public"
-            " key."
-        )
-        self._explained = self.note(text.format(user=member.username))
-        if member.key:
-            text = tr(
-                "The new key replaces the registered key. Any unused approvals made with the"
-                " old key become invalid."
-            )
-            self.note(text)
-        self.password = self.field(tr("Password (typed by the user)"), SecretField())
-        self.token = PendingRegistration(context, self._run)
-        self.token.changed.connect(self.refresh)
-        self.token.checked.connect(self._on_reply)
-        self.token.failed.connect(self.fail)
-        self.keys: TrustedKeyPanel | None = None  # set once a public key has been received
-        self.doubt = MessagePanel("doubt")
-        self.put_below(self.token, self.doubt)
-
-    def is_complete(self) -> bool:
-        asked, keys = self.token.asked, self.keys
-        if asked is None:
-            return bool(self.password.text())
-        is_compared = keys is not None and keys.is_trusted()
-        return not asked.is_over and self.token.is_verified and is_compared
-
-    def lacks(self) -> str:
-        if self.token.asked is None or self.token.asked.is_over:
-            return ""
-        if not self.token.is_verified:
-            return tr("Add the signed file and the public key.")
-        template = tr(
-            "Check the new key's comparison words with {user}, then type their user name."
-        )
-        return template.format(user=self._member.username)
-
-    def act(self) -> None:
-        if self.token.asked is None:
-            self._ask()
-        else:
-            self._finish(self.token.asked)
-
-    def _run(self, job: Callable[[], T], done: Callable[[T], None], failed: Failed) -> None:
-        def on_error(error: ApproverError) -> None:
-            self.fail(error)
-            failed(error)
-
-        self._context.worker.run(job, done, on_error)
-
-    def _ask(self) -> None:
-        secret = self.password.take()
-        login = Login(self._member.username, Role(self._member.role), secret)
-
-        def failed(error: ApproverError) -> None:
-            self.fail(error)
-            self.password.setFocus()
-
-        job = partial(self._at_tool.begin_registration, login)
-        self._context.worker.run(job, self._on_asked, failed, (secret,))
-
-    def _on_asked(self, asked: Registration) -> None:
-        self.form.setRowVisible(self.password, False)
-        self._explained.hide()
-        self.token.show_registration(asked)
-        self.primary.setText(tr("Register the key"))
-        self.go_on()
-        self.token.hand_out.setFocus()
-
-    def _on_reply(self, reply: VerifiedReply, doubt: Sentence | None) -> None:
-        self.trouble.show_trouble(None)
-        self.doubt.tell(translate(doubt))
-        if self.keys:  # the earlier confirmation applied to the previous key
-            self.keys.hide()
-            self.keys.deleteLater()
-        known = None if self._member.key == reply.key else self._member.key
-        self.keys = TrustedKeyPanel(self._member.username, known, reply.key)
-        self.keys.changed.connect(self.refresh)
-        self.body.insertWidget(self.body.indexOf(self.doubt) + 1, self.keys)
-        self.keys.show()
-        self.keys.typed.setFocus()
-        self.refresh()
-
-    def _finish(self, asked: Registration) -> None:
-        files = tuple(self.token.files.items())
-
-        def done(registered: RegisteredKey) -> None:
-            self.succeed()
-            self.registered.emit(registered)
-
-        self._run(lambda: asked.finish(*pick_registration_files(files)), done, ignore)
-
-    def done(self, result: int) -> None:
-        """Close the dialog, and cancel any unfinished registration to end its session."""
-        asked = self.token.asked
-        self.token.show_registration(None)
-        if asked is not None and not asked.is_over:
-            failed = self._context.trouble.emit
-            self._context.worker.run(asked.cancel, ignore, failed)
-        super().done(result)
 
 
 # --- Reviewing roster changes ---
@@ -246,6 +122,7 @@ class ReviewDialog(TaskDialog):
                 " screen or notes."
             )
             self.note(text)
+        self.put_above(MessagePanel("doubt", words=first_lines(review.warnings)))
         self.keys: dict[str, TrustedKeyPanel] = {}  # keyed by ``role/username``
         for change in proposed.items:
             member = review.member(change.ident, new=True)
@@ -324,7 +201,7 @@ class TrustedKeyPanel(Panel):
 # --- Approval policy ---
 
 
-class PolicyDialog(TaskDialog):
+class PolicyDialog(RosterEditDialog):
     """A dialog for editing the approval policy.
 
     The policy can add to the cluster's requirements but never reduce them. ``to_change`` is the
@@ -433,44 +310,6 @@ class PolicyDialog(TaskDialog):
 def policy_words(policy: Policy) -> str:
     text = " ".join(translate(rule) for rule in rules(policy))
     return text or tr("No additional policy. Only the cluster's quorum applies.")
-
-
-# --- Removing a person ---
-
-
-class RemovePersonDialog(TaskDialog):
-    """A dialog that lists the effects of removing a user, most serious first.
-
-    It then continues to the form that deletes the user.
-    """
-
-    def __init__(
-        self,
-        member: RosterUser,
-        losses: Sequence[Sentence],
-        *,
-        is_admin: bool,
-        parent: QWidget | None,
-    ) -> None:
-        question = tr("Is {user} leaving?").format(user=member.username)
-        super().__init__(question, tr("Continue to delete user..."), parent)
-        self._is_admin = is_admin
-        text = tr(
-            "First ask another user to register a key, and share the HSM keys with them, so"
-            " that enough approvers remain. Then delete the user. Their approvals will no"
-            " longer count."
-        )
-        self.note(text)
-        lost = "\n".join(map(translate, losses))
-        self.losses = MessagePanel("doubt", tr("What would be lost"), lost)
-        self.put_above(self.losses)
-
-    def lacks(self) -> str:
-        return "" if self._is_admin else tr("Log in as an admin to delete a user.")
-
-    def act(self) -> None:
-        self.succeed()
-        super().act()
 
 
 # --- Approvals for a policy change ---

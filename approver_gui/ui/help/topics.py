@@ -30,6 +30,7 @@ TOPICS: dict[str, str] = {
     "SealDialog": "journal#detect-tampering",
     "PendingApprovalsDialog": "journal#list-approvals-without-a-receipt",
     "JournalPage": "journal#search-the-journal",
+    "ChangeProgressPage": "coordinator-reference#managing-approvers",
     # --- Set-up ---
     "SignElsewhereView": "setup#signing-the-csr-on-another-computer",
     "SignCsrDialog": "setup#signing-the-csr-on-another-computer",

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 from PySide6.QtCore import Qt
 
+from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import RosterReview
 from approver_gui.keys.roster import Roster, RosterUser, changes, dump, parse
 from approver_gui.text import to_pgp_words
@@ -14,7 +15,6 @@ from approver_gui.ui.coordinator.people_dialogs import (
     PersonDialog,
     PolicyDialog,
     RemoveKeyDialog,
-    RemovePersonDialog,
     ReviewDialog,
     policy_words,
 )
@@ -64,7 +64,14 @@ def add(
 
 def test_all_users_are_listed_and_selected_user_shows_comparison_words(coordinator_ui, page):
     *others, last = rows(page.rows)
-    assert last == ["can approve", "user3", "crypto-user", "Person user3", "never"]
+    assert last == [
+        "can approve",
+        "user3",
+        "crypto-user",
+        "Person user3",
+        "never",
+        "release-key, seal-key",
+    ]
     assert len(others) == 5
     assert page.table.isVisible()
     assert not page.warnings.isVisible()
@@ -91,8 +98,10 @@ def test_all_users_are_listed_and_selected_user_shows_comparison_words(coordinat
 def test_user_without_key_is_advised_whether_to_add_or_register(
     show, is_registered, advice, next_step
 ):
-    panel = show(PersonPanel(can_register=True))
-    panel.show_member(Roster().with_users([("ann", "admin", is_registered)]).members[0])
+    panel = show(PersonPanel(can_change=True))
+    panel.show_member(
+        Roster().with_users([("ann", "admin", is_registered)]).members[0], PeopleOverview()
+    )
     assert advice in told(panel)
     assert [act.text() for act in panel.acts if act.property("role") == "primary"] == [
         next_step
@@ -102,7 +111,7 @@ def test_user_without_key_is_advised_whether_to_add_or_register(
 def test_people_page_shows_when_each_key_was_last_used(coordinator_ui):
     keep(coordinator_ui, a_roster().proved([USER3], coordinator_ui.clock()))
     page = coordinator_ui.show(PeoplePage(coordinator_ui.context))
-    assert [rows(page.rows)[-1][at] for at in (0, 4)] == ["key in roster", "2026-03-14"]
+    assert [rows(page.rows)[-1][at] for at in (0, 4)] == ["keys unknown", "2026-03-14"]
     choose(page, USER3)
     assert "last used successfully on 2026-03-14 12:00:00 UTC" in told(page.panel)
     keep(
@@ -122,7 +131,7 @@ def test_empty_page_explains_next_step(qtbot, tmp_path):
     stage.log_in()
     assert len(rows(page.rows)) == 6
     last = rows(page.rows)[-1]
-    assert last == ["key not in roster", "user3", "crypto-user", "not assigned", ""]
+    assert last == ["key not in roster", "user3", "crypto-user", "not assigned", "", "unknown"]
     stage.close()
 
 
@@ -172,6 +181,7 @@ def test_new_key_is_trusted_after_comparison_and_counts_immediately(coordinator_
     asked.keys[USER3].ticked.setChecked(True)
     with coordinator_ui.bot.waitSignal(page.said):
         asked.primary.click()
+    coordinator_ui.settle()
     assert kept(coordinator_ui).members[-1].key == key_of("user3").public
     assert rows(page.rows)[-1][0] == "can approve"
     assert "roster_changed" in coordinator_ui.acts()
@@ -301,22 +311,12 @@ def test_roster_export_never_overwrites_a_file(coordinator_ui, page):
     assert "will not be overwritten" in told(page.trouble)
 
 
-@pytest.mark.parametrize("who", ["user1", "admin"])
-def test_removing_person_shows_consequences_and_requires_admin(coordinator_ui, who):
-    coordinator_ui.open_window().log_in(who)
-    coordinator_ui.turn_to(2)
-    page = coordinator_ui.controller.people
-    member = next(
-        candidate for candidate in page.roster.members if candidate.username == "user2"
-    )
-    page.retire(member)
-    dialog = coordinator_ui.dialog(RemovePersonDialog)
-    assert dialog.primary.isEnabled() is (who == "admin")
-    if who == "admin":
-        dialog.primary.click()
-        form = coordinator_ui.controller.operation.delete_user
-        assert form.isVisible()
-        assert form.user.currentText() == "user2 (crypto-user)"
-        return
-    assert "Key release-key: 2 can approve, and 2 approvals are required" in told(dialog.losses)
-    dialog.cancel.click()
+def test_removing_a_key_warns_if_the_policy_requires_its_person(coordinator_ui, page):
+    policy = Policy(required_persons=frozenset({"Person user3"}))
+    keep(coordinator_ui, replace(a_roster(), policy=policy))
+    coordinator_ui.do(lambda flow: flow.reload_roster())
+    choose(page, USER3)
+    coordinator_ui.press(page.panel.remove)
+    dialog = coordinator_ui.dialog(RemoveKeyDialog)
+    assert "requires an approval from Person user3" in told(dialog.cost)
+    dialog.reject()

@@ -30,7 +30,7 @@ from tests.flows.executor.harness import LABEL
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.coordinator.test_objections import REASON, rejected
-from tests.ui.findings import told
+from tests.ui.findings import rows, told
 
 __all__ = ["make_executor"]
 
@@ -127,9 +127,9 @@ def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
     assert "does not delete tokens" in told(pages.cluster)
     assert not pages.cluster.delete.isVisible()
     window.turn_to(PEOPLE)
-    panel = pages.people.panel
-    assert [a for a in panel.acts if not a.isEnabled()] == [panel.register, panel.retire]
-    assert "does not register keys" in told(panel)
+    assert "can approve" in [row[0] for row in rows(pages.people.rows)]
+    pages.people.panel.retire.click()
+    assert "Cannot change people through an executor" in told(pages.people.trouble)
     assert "executor update" in told(pages.people)
     window.turn_to(EVIDENCE)
     pages.evidence.turn_to(2)
@@ -141,7 +141,8 @@ def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
 
     window.do(lambda flow: flow.close())
     assert pages.setup.stack.isVisible()
-    assert panel.register.isEnabled()
+    pages.people.read()
+    window.settle()
     assert "executor" not in told(pages.setup) + told(pages.people)
 
 

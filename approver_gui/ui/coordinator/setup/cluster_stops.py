@@ -229,11 +229,7 @@ class ManualView(StopView[stops.ManualStop]):
     """Commands that the user runs elsewhere, and the check of their result."""
 
     def __init__(self, controller: SetupController, stop: stops.ManualStop) -> None:
-        title = {
-            SetupStep.INITIALISE: tr("Initialise the cluster"),
-            SetupStep.HOST: tr("Connect cloudhsm-cli"),
-        }.get(stop.step, tr("Add an HSM"))
-        super().__init__(controller, stop, title, translate(stop.message))
+        super().__init__(controller, stop, self._title(stop), translate(stop.message))
         for instruction in stop.instructions:
             commands = CommandLines()
             self.fill(commands)
@@ -241,6 +237,12 @@ class ManualView(StopView[stops.ManualStop]):
         if stop.step is SetupStep.INITIALISE:
             self.fill(_files_drop(self, FILE_NAMES[CertificateRole.CLUSTER]))
             self.first = None  # the commands come first
+
+    def _title(self, stop: stops.ManualStop) -> str:
+        return {
+            SetupStep.INITIALISE: tr("Initialise the cluster"),
+            SetupStep.HOST: tr("Connect cloudhsm-cli"),
+        }.get(stop.step, tr("Add an HSM"))
 
     def act_words(self) -> str:
         return tr("Continue") if self.stop.is_advice else tr("Check again")

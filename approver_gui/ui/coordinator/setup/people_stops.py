@@ -136,7 +136,7 @@ class FailureView(StopView[stops.FailureStop]):
     """An error, or a change whose outcome is unknown."""
 
     def __init__(self, controller: SetupController, stop: stops.FailureStop) -> None:
-        title, about = tr("The set-up has stopped"), ""
+        title, about = self._title(), ""
         if stop.is_outcome_unknown:
             title = tr("The outcome of the last change is unknown")
             about = tr(
@@ -149,6 +149,9 @@ class FailureView(StopView[stops.FailureStop]):
         self.fill(message, checks)
         message.show_trouble(stop.error)
         checks.show_findings(controller.facts.stops if stop.step is SetupStep.VERIFY else ())
+
+    def _title(self) -> str:
+        return tr("The set-up has stopped")
 
     def act_words(self) -> str:
         is_unknown = self.stop.is_outcome_unknown
@@ -224,10 +227,13 @@ class PasswordView(StopView[stops.PasswordStop]):
                 " users as you. If it is lost and there is no other admin, users can no longer"
                 " be managed."
             ),
-            use.USERS: tr("An admin's password is needed to create the remaining users."),
+            use.USERS: tr("An admin's password is needed to create or delete users."),
             use.QUORUM: tr("An admin's password is needed to set the admin quorum."),
             use.KEY: tr("The key's owner must log in to generate or check the key."),
             use.TEST_SIGNATURE: tr("The key's owner must log in for the test signature."),
+            use.SHARING: tr(
+                "The key's owner must log in to list the keys and change their users."
+            ),
         }[stop.use]
         super().__init__(
             controller, stop, _password_title(stop.user, is_new=stop.is_new), about
@@ -453,8 +459,25 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
             self.answer(lambda runner: runner.register_key())
 
 
+def _instruction(stop: stops.ApprovalsStop) -> str:
+    """Explain what the approvers of a step in a change of people must do."""
+    if stop.kind is stops.ChangeStep.DRILL:
+        return tr(
+            "{user} opens the token on their own computer, checks these words and approves it."
+            " This tests the new key, and nothing is executed."
+        ).format(user=names_of(stop.approvers))
+    text = tr(
+        "Approvers open the file on their own computers and check these words. The change"
+        " continues as soon as there are enough approvals."
+    )
+    if stop.kind is stops.ChangeStep.POLICY:
+        remark = tr("A new approver is shown to them as a loosening of the policy.")
+        return f"{text} {remark}"
+    return text
+
+
 class ApprovalsView(TokenView[stops.ApprovalsStop]):
-    """The collection of approvals for the admin quorum or the test signature."""
+    """The collection of approvals for a step."""
 
     def __init__(self, controller: SetupController, stop: stops.ApprovalsStop) -> None:
         title = tr("Approve the test signature")
@@ -468,6 +491,8 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
                 "Admins open the token on their own computers and check these words. The"
                 " quorum is raised as soon as there are enough approvals."
             )
+        if stop.operation:
+            title, about = translate(stop.operation), _instruction(stop)
         super().__init__(controller, stop, title, ComparisonPhrase())
         self.phrase.show_digest(stop.token.digest)
         self.about.tell(about)

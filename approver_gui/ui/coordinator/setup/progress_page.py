@@ -5,7 +5,7 @@ from typing import Any
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QHideEvent, QResizeEvent
-from PySide6.QtWidgets import QDialog, QLineEdit, QWidget
+from PySide6.QtWidgets import QDialog, QLineEdit, QPushButton, QWidget
 
 from approver_gui.flows.setup.cluster import TearDownPlan
 from approver_gui.flows.setup.plan import SetupPlan
@@ -72,13 +72,16 @@ class PausedView(StopView[None]):
     def show_stop(self, stop: None) -> None:
         title, about = tr("Working..."), ""
         if not self.controller.is_working:
-            title = tr("The set-up is paused")
+            title = self._title()
             about = tr(
                 "Nothing changes until you continue. No password is in memory, and any open"
                 " token will be replaced."
             )
         self.heading.show_text(title)
         self.about.tell(about)
+
+    def _title(self) -> str:
+        return tr("The set-up is paused")
 
     def act_words(self) -> str:
         return tr("Continue the set-up")
@@ -160,39 +163,30 @@ def _remove(view: StopView[Any]) -> None:
         dialog.reject()
 
 
-class ProgressPage(QWidget):
-    """The page that runs a plan and shows each stop inline."""
+class RunnerPage(QWidget):
+    """The base class of a page that shows a runner's current stop inline.
 
-    plan_asked = Signal()
-    new_plan_asked = Signal()
+    Subclasses create ``side`` and ``link``, and then call ``_lay_out``.
+    """
 
-    def __init__(self, controller: SetupController) -> None:
+    side: QWidget  # the card next to the stop
+    link: QPushButton  # the button next to the title
+
+    def __init__(self, controller: SetupController, views: StopViews) -> None:
         super().__init__()
-        self._controller = controller
-        self._views: StopViews = {
-            type(None): PausedView,
-            **PEOPLE_VIEWS,
-            **CLUSTER_VIEWS,
-        }
-        self._rows: tuple[MilestoneProgress, ...] = ()
-        self._is_named = False  # whether the current milestone has a row above the view
+        self._controller, self._views = controller, views
         self._error = controller.error
-        self.view: StopView[Any] = PausedView(controller, None)
+        self.view: StopView[Any] = views[type(None)](controller, None)
         self.title, self.summary = Heading(), Label(role="muted", wrap=True)
-        self.view_plan = button(tr("View plan"), self.plan_asked.emit)
-        self.stages, self.side = StepBar(len(Stage)), SideCard(controller)
         self.trouble, self.notes = MessageBar(), Label(role="small", wrap=True)
         self.pause = button(tr("Pause"), controller.pause)
-        self.delete = button(tr("Delete cluster..."), self._ask_to_delete)
-        self.new_plan = button(tr("New plan"), self.new_plan_asked.emit)
         self.note = OneLineLabel()
         self.primary = button("", lambda: self.view.submit(), role="primary")  # noqa: PLW0108
-        self._lay_out()
         controller.changed.connect(self._render)
         controller.drives.looked.connect(self._render_view)
         controller.idle.connect(self._forget)
 
-    def _lay_out(self) -> None:
+    def _lay_out(self, stages: QWidget | None, *buttons: QPushButton) -> None:
         self._frame, self._main = Surface(""), Surface()
         self._mark, self._needs_you = (
             Icon("clock", size=18),
@@ -207,10 +201,10 @@ class ProgressPage(QWidget):
         self._list = vbox(self._main, *parts, margin=12)
         self._cards = hbox(self._main, self.side, spacing=GAP, grows=0)
         self._both = widget_of(self._cards)
-        top = hbox(vbox(None, self.title, self.summary, spacing=0), self.view_plan, grows=0)
-        self._inside = vbox(None, top, self.stages, self._both, None)
+        top = hbox(vbox(None, self.title, self.summary, spacing=0), self.link, grows=0)
+        self._inside = vbox(None, top, *([stages] if stages else []), self._both, None)
         self._area, self._footer = ScrollArea(self._inside), Footer()
-        controls = (self.pause, self.delete, self.new_plan, self.note, self.primary)
+        controls = (self.pause, *buttons, self.note, self.primary)
         self._buttons = FlowLayout(*controls, apart=2, spacing=10)
         self._footer.lines.addLayout(self._buttons)
         vbox(self, self._area, self._footer, spacing=0, grows=0)
@@ -221,8 +215,8 @@ class ProgressPage(QWidget):
         is_beside, is_tall = self.width() >= scaled(BESIDE_PX), self.height() > scaled(TALL_PX)
         self._inside.setContentsMargins(side, 3 * GAP if is_tall else gap, side, gap)
         self._inside.setSpacing(gap * 3 // 4 + 2)
-        self._inside.setStretch(2, int(not is_tall))
-        self._inside.setStretch(3, int(is_tall))
+        self._inside.setStretchFactor(self._both, int(not is_tall))
+        self._inside.setStretch(self._inside.count() - 1, int(is_tall))
         self._both.setMinimumHeight(scaled(CARD_PX) if is_tall else 0)
         for layout in (self._before, self._after, self._list):
             layout.setSpacing(gap - 2)
@@ -252,47 +246,25 @@ class ProgressPage(QWidget):
         for widget in (self._frame, self.focusWidget() or self._frame):
             self._area.ensureWidgetVisible(widget, 0, GAP)
 
-    def _ask_to_delete(self) -> None:
-        controller = self._controller
-        flow = controller.flow
-
-        def ask(plan: TearDownPlan) -> None:
-            dialog = TearDownDialog(controller.context.worker, flow, plan, self)
-            dialog.finished.connect(lambda _result: controller.look())
-            dialog.open()
-
-        controller.pause()  # otherwise the set-up would replace the deleted HSMs
-        controller.work(flow.tear_down_plan, ask)
-
     def _render(self) -> None:
-        controller, plan = self._controller, self._controller.plan
-        if plan is None:
-            return
+        controller = self._controller
         progress, is_working = controller.progress, controller.is_working
-        cluster = (progress.facts.cluster_id if progress else "") or plan.target.cluster_id
-        title = tr("Setting up {cluster}") if cluster else tr("Setting up a new cluster")
-        is_finished = isinstance(controller.stop, FinishedStop)
-        self.title.show_text(
-            cluster if is_finished and cluster else title.format(cluster=cluster)
-        )
-        self.summary.show_text(_summary(plan))
         is_new = not self.view.accepts(controller.stop)
         if is_new:
             self._replace_view()
-        self._render_stages(progress, plan)
-        self._render_view()
-        self.side.show_progress(progress)
-        self.notes.tell(" ".join(map(translate, progress.notes)) if progress else "")
-        is_stopped = not controller.is_running or isinstance(controller.stop, FailureStop)
-        can_delete = progress is not None and progress.facts.described is not None
-        self.delete.setVisible(can_delete and (is_stopped or bool(self._rows)))
         self.pause.setVisible(controller.is_running or is_working)
-        self.new_plan.setVisible(self.pause.isHidden())
+        self._render_progress(progress)
+        self._render_view()
+        self.notes.tell(" ".join(map(translate, progress.notes)) if progress else "")
         self._footer.waiting.setVisible(is_working)
-        for control in (self.delete, self.view_plan, *self.view.footer_buttons):
+        for control in self.view.footer_buttons:
             control.setEnabled(not is_working)
         set_tab_order((*reading_order(self._inside), *reading_order(self._buttons)))
         self._render_focus(is_new=is_new)
+
+    def _render_progress(self, progress: Progress | None) -> None:
+        """Set the title, the side card and the subclass's own buttons."""
+        raise NotImplementedError
 
     def _render_focus(self, *, is_new: bool) -> None:
         """Disable the view during a job, and give it the focus or show the error afterwards."""
@@ -329,6 +301,82 @@ class ProgressPage(QWidget):
         if self.view.needs_person:
             alert_user(self, self.view.heading.accessibleName())
 
+    def _frame_stop(self, *, has_rows: bool) -> None:
+        """Highlight the stop if it is shown between rows of other steps."""
+        set_property(self._frame, "panel", "tint" if has_rows else "")
+        self._frame.setContentsMargins(*((13, 10, 13, 12) if has_rows else (8, 4, 8, 4)))
+        set_property(self.view.heading, "role", "question" if has_rows else "finding")
+        self._mark.setVisible(has_rows)
+        self._needs_you.setVisible(has_rows and self.view.needs_person)
+        self._list.setStretch(1, int(not has_rows))
+        self._list.setStretch(3, int(has_rows))
+
+    def _render_view(self) -> None:
+        if self.view.accepts(self._controller.stop):
+            self.view.show_stop(self._controller.stop)
+            self._render_footer()
+
+    def _render_footer(self) -> None:
+        view, is_working = self.view, self._controller.is_working
+        label, lacking = view.act_words(), view.lacks()
+        self.primary.setText(label)
+        self.primary.setVisible(bool(label))
+        self.primary.setEnabled(not (lacking or is_working))
+        self.primary.setAccessibleDescription(lacking)
+        set_property(self.primary, "role", view.act_role)
+        show_button_icon(self.primary, view.act_icon if self.primary.isEnabled() else "")
+        self.note.tell(tr("Working...") if is_working else lacking or view.note())
+
+
+class ProgressPage(RunnerPage):
+    """The page that runs a plan."""
+
+    plan_asked = Signal()
+    new_plan_asked = Signal()
+    side: SideCard
+
+    def __init__(self, controller: SetupController) -> None:
+        super().__init__(controller, {type(None): PausedView, **PEOPLE_VIEWS, **CLUSTER_VIEWS})
+        self._rows: tuple[MilestoneProgress, ...] = ()
+        self._is_named = False  # whether the current milestone has a row above the view
+        self.view_plan = self.link = button(tr("View plan"), self.plan_asked.emit)
+        self.stages, self.side = StepBar(len(Stage)), SideCard(controller)
+        self.delete = button(tr("Delete cluster..."), self._ask_to_delete)
+        self.new_plan = button(tr("New plan"), self.new_plan_asked.emit)
+        self._lay_out(self.stages, self.delete, self.new_plan)
+
+    def _ask_to_delete(self) -> None:
+        controller = self._controller
+        flow = controller.flow
+
+        def ask(plan: TearDownPlan) -> None:
+            dialog = TearDownDialog(controller.context.worker, flow, plan, self)
+            dialog.finished.connect(lambda _result: controller.look())
+            dialog.open()
+
+        controller.pause()  # otherwise the set-up would replace the deleted HSMs
+        controller.work(flow.tear_down_plan, ask)
+
+    def _render_progress(self, progress: Progress | None) -> None:
+        controller, plan = self._controller, self._controller.plan
+        if plan is None:
+            return
+        cluster = (progress.facts.cluster_id if progress else "") or plan.target.cluster_id
+        title = tr("Setting up {cluster}") if cluster else tr("Setting up a new cluster")
+        is_finished = isinstance(controller.stop, FinishedStop)
+        self.title.show_text(
+            cluster if is_finished and cluster else title.format(cluster=cluster)
+        )
+        self.summary.show_text(_summary(plan))
+        self._render_stages(progress, plan)
+        self.side.show_progress(progress)
+        is_stopped = not controller.is_running or isinstance(controller.stop, FailureStop)
+        can_delete = progress is not None and progress.facts.described is not None
+        self.delete.setVisible(can_delete and (is_stopped or bool(self._rows)))
+        self.new_plan.setVisible(self.pause.isHidden())
+        for control in (self.delete, self.view_plan):
+            control.setEnabled(not controller.is_working)
+
     def _render_stages(self, progress: Progress | None, plan: SetupPlan) -> None:
         names = (tr("Cluster"), tr("People"), tr("Key"), tr("Test signature"))
         stages = progress.stages if progress else dict.fromkeys(Stage, PartState.LATER)
@@ -346,26 +394,4 @@ class ProgressPage(QWidget):
                     layout.addWidget(_milestone_row(row, plan))
                 if row.state is PartState.CURRENT:
                     layout = self._after
-        set_property(self._frame, "panel", "tint" if rows else "")
-        self._frame.setContentsMargins(*((13, 10, 13, 12) if rows else (8, 4, 8, 4)))
-        set_property(self.view.heading, "role", "question" if rows else "finding")
-        self._mark.setVisible(bool(rows))
-        self._needs_you.setVisible(bool(rows) and self.view.needs_person)
-        self._list.setStretch(1, int(not rows))
-        self._list.setStretch(3, int(bool(rows)))
-
-    def _render_view(self) -> None:
-        if self._controller.plan and self.view.accepts(self._controller.stop):
-            self.view.show_stop(self._controller.stop)
-            self._render_footer()
-
-    def _render_footer(self) -> None:
-        view, is_working = self.view, self._controller.is_working
-        label, lacking = view.act_words(), view.lacks()
-        self.primary.setText(label)
-        self.primary.setVisible(bool(label))
-        self.primary.setEnabled(not (lacking or is_working))
-        self.primary.setAccessibleDescription(lacking)
-        set_property(self.primary, "role", view.act_role)
-        show_button_icon(self.primary, view.act_icon if self.primary.isEnabled() else "")
-        self.note.tell(tr("Working...") if is_working else lacking or view.note())
+        self._frame_stop(has_rows=bool(rows))

@@ -108,6 +108,27 @@ class CostSummary(QWidget):
         self.reminded.emit("")
 
 
+class HeldSecrets(QWidget):
+    """The secrets that the runner has in memory, and a link that wipes them."""
+
+    def __init__(self, controller: SetupController) -> None:
+        super().__init__()
+        self.words = Label(role="small", wrap=True)
+        forget = partial(controller.call, lambda runner: runner.forget_secrets())
+        self.forget = button(tr("Forget it now"), forget, role="link")
+        vbox(self, self.words, hbox(self.forget, None), spacing=0)
+
+    def show_progress(self, progress: Progress | None) -> None:
+        held = [
+            tr("the password of {user}").format(user=name)
+            for name in (progress.passwords_held if progress else ())
+        ]
+        held += [tr("the CA's passphrase")] * bool(progress and progress.is_passphrase_held)
+        text = tr("In memory until its last use, or 15 minutes without input: {secrets}.")
+        self.words.tell(text.format(secrets=joined(held)) if held else "")
+        self.forget.setVisible(bool(held))
+
+
 class SideCard(Surface):
     """The cost, the people, the secrets in memory, and links to the evidence."""
 
@@ -123,17 +144,16 @@ class SideCard(Surface):
             tr("For the test signature"),
         )
         self._needed = [CaptionedValue(caption) for caption in captions]
-        self.secrets = Label(role="small", wrap=True)
-        forget = partial(controller.call, lambda runner: runner.forget_secrets())
-        self.forget = button(tr("Forget it now"), forget, role="link")
+        self._held = HeldSecrets(controller)
+        self.secrets, self.forget = self._held.words, self._held.forget
         self.steps = icon_button(
             "more", tr("All 13 steps and their evidence"), self._show_steps, role="link"
         )
         self.command = icon_button(
             "more", tr("Continue on the command line"), self._show_command, role="link"
         )
-        links = (hbox(link, None) for link in (self.forget, self.steps, self.command))
-        bottom = vbox(None, self.secrets, *links, spacing=0)
+        links = (hbox(link, None) for link in (self.steps, self.command))
+        bottom = vbox(None, self._held, *links, spacing=0)
         parts = (self.cost, self.heading, *self._needed, self.people, None, Rule(), bottom)
         vbox(self, *parts, margin=(16, 14, 16, 10))
         controller.report_asked.connect(lambda: SetupReportDialog(controller, self).open())
@@ -170,14 +190,7 @@ class SideCard(Surface):
         for card in self.people.cards:  # align the status icons
             widest = max(other.status.sizeHint().width() for other in self.people.cards)
             card.status.setMinimumWidth(widest)
-        held = [
-            tr("the password of {user}").format(user=name)
-            for name in (progress.passwords_held if progress else ())
-        ]
-        held += [tr("the CA's passphrase")] * bool(progress and progress.is_passphrase_held)
-        text = tr("In memory until its last use, or 15 minutes without input: {secrets}.")
-        self.secrets.tell(text.format(secrets=joined(held)) if held else "")
-        self.forget.setVisible(bool(held))
+        self._held.show_progress(progress)
 
     def _who_is_needed(self, progress: Progress) -> tuple[str, str, str]:
         config = self._controller.runner.plan.wishes

@@ -281,13 +281,16 @@ class SetupController(QObject):
         if self._runner is None:  # another plan is being opened
             return
         self.progress, self.plan = progress, self._runner.plan
-        target = target_text(self.plan.target)  # for the HSM log, and for earlier versions
-        self.context.change_settings(replace(self.context.settings, setup_target=target))
+        self._remember_target(self.plan)
         if isinstance(progress.stop, RecoveryCodeStop):
             self._backup_folder = progress.stop.path.parent
         if isinstance(progress.stop, RegistrationStop | ApprovalsStop):
             self._remember_folder(progress.stop.token, self.plan)
         self._timer.turn(on=self.is_running)
+
+    def _remember_target(self, plan: SetupPlan) -> None:
+        target = target_text(plan.target)  # for the HSM log, and for earlier versions
+        self.context.change_settings(replace(self.context.settings, setup_target=target))
 
     def _remember_folder(self, token: OpenToken, plan: SetupPlan) -> None:
         """Use a token's drive or folder for later requests, unless it is the default folder."""

@@ -3,6 +3,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 
 from approver_gui.cluster.authority import Subject
 from approver_gui.cluster.certificates import Root
@@ -16,12 +17,14 @@ from approver_gui.keys.store import Protection
 from approver_gui.signing.checks import doubt
 from approver_gui.text import say
 from approver_gui.ui.coordinator.authority_dialogs import AuthoritiesDialog
+from approver_gui.ui.coordinator.people_form import PeopleAction
 from approver_gui.ui.coordinator.setup import dialogs
 from approver_gui.ui.coordinator.setup.plan_page import StartDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
 from tests.flows.setup.harness import USERS, WISHES
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.scenes import SUBJECT
+from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.coordinator.setup.two_machines import opened
 from tests.ui.scenes import Scene, dialogs_opened_by
@@ -118,6 +121,36 @@ def _dialogs(stage: SetupStage) -> Iterator[Scene]:
         window.controller.sign_cluster_csr,
         stage.page.progress.side.command.click,
     )
+
+
+def every_change_of_people(stage: PeopleStage, size: tuple[int, int]) -> Iterator[Scene]:
+    """Yield the People tab, its forms, and each stop of the replacement of a person."""
+    page = stage.open_people(size)
+    window, member = page.window(), stage.member(USERS[-1])
+    yield "people: without a login", window
+    forms = (partial(page.start, kind, member) for kind in PeopleAction)
+    yield from dialogs_opened_by(stage, *forms)
+    form = stage.people_form(PeopleAction.REPLACE, member.username, NEWCOMER)
+    yield "people: replacement form", form
+    stage.confirm(form)
+    controller = page.changing
+    while not isinstance(stop := stage.stop, stops.FinishedStop):
+        yield f"people: {type(stop).__name__} {getattr(stop, 'kind', '')}", window
+        stage.answer_stop()
+    finished, text = controller.progress, say("The policy requires an approval. " * 4)
+    commands = by_hand.configure_tool("approver-gui executor update --roster roster.json")
+    for stop in (
+        stops.FailureStop(SetupStep.USERS, RefusedError(say("Cannot continue"), text, text)),
+        stops.ReviewStop((text, text), needs_reason=True),
+        stops.ManualStop(SetupStep.HOST, text, (commands,), is_advice=True),
+        finished.stop,
+        None,
+    ):
+        controller.progress = replace(finished, stop=stop)
+        controller.changed.emit()
+        yield f"people: {type(stop).__name__}", window
+    stage.click(page.progress.link)
+    yield "people: unfinished change", window
 
 
 def with_three_cas(stage: SetupStage, size: tuple[int, int] = (1024, 700)) -> AuthoritiesDialog:

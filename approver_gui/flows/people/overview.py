@@ -1,0 +1,158 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Who can approve what: the present approvers of each key and admin service, by person."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+
+from approver_gui.flows.ceremony.ceremony import CoordinateState, SignedOut
+from approver_gui.flows.ceremony.consequences import Consequence, standing
+from approver_gui.flows.ceremony.operations import join_names
+from approver_gui.flows.cluster_state import ClusterState, roster_with_cluster
+from approver_gui.flows.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.people.roster import shown, user_status, warnings
+from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence, say
+
+_UNKNOWN = say("unknown")
+
+
+@dataclass(frozen=True, slots=True)
+class QuorumStatus:
+    """The approvers of one key, or of the admin services that have the same quorum value."""
+
+    subject: Sentence | str
+    spare: Sentence | str = _UNKNOWN
+    verdict: Verdict | None = None  # None if it is unknown, or if there is no quorum
+    needed: int | None = None  # the larger of a key's two values; None if it is unknown
+    approvers: tuple[str, ...] = ()
+    listed_at: datetime | None = None  # None if the session reported it
+
+
+@dataclass(frozen=True, slots=True)
+class PeopleOverview:
+    """The roster with the cluster's users, and what each of them can approve."""
+
+    roster: Roster = field(default_factory=Roster)
+    known_keys: KnownKeys = field(default_factory=KnownKeys)
+    quorums: tuple[QuorumStatus, ...] = ()  # the fewest spare approvers first
+    warnings: tuple[Sentence, ...] = ()
+    # the keys and services that each user can approve, by ``role/username``
+    approvable: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    unseen: frozenset[str] = frozenset()  # the users whose keys have not all been listed
+
+    def status(self, member: RosterUser) -> tuple[Verdict | None, Sentence]:
+        """Return a user's status. It is GOOD for a crypto user only if a key is shared."""
+        verdict, words = user_status(member)
+        is_idle = member.role != Role.ADMIN and member.ident not in self.approvable
+        if verdict is not Verdict.GOOD or not is_idle:
+            return verdict, words
+        if member.ident in self.unseen:
+            return None, say("keys unknown")
+        return Verdict.DOUBT, say("no key to approve")
+
+    def subjects(self, member: RosterUser) -> Sentence | str:
+        names = self.approvable.get(member.ident, ())
+        return join_names(names) or (_UNKNOWN if member.ident in self.unseen else "")
+
+    def explanation(self, member: RosterUser) -> Sentence | None:
+        """Describe what a user can approve, or how to find out."""
+        if member.ident in self.approvable:
+            message = say("Can approve: {subjects}.")
+            if member.role == Role.ADMIN:
+                message = say("Can approve the admin services: {subjects}.")
+            return message.put(subjects=self.subjects(member))
+        if member.role == Role.ADMIN or not member.can_sign:
+            return None
+        if member.ident in self.unseen:
+            return say(
+                "This computer has not seen a key with a quorum that is shared with this user."
+                " To list the keys, log in as the user or as a key's owner."
+            )
+        return say(
+            "No key with a quorum is shared with this user. To share one, click Add person and"
+            " enter this user name."
+        )
+
+
+def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> PeopleOverview:
+    """Combine the stored roster and keys with what the session reports, if there is one."""
+    cluster_state = None if isinstance(state, SignedOut) else state.survey
+    roster = shown(state, kept)
+    if cluster_state and cluster_state.users:
+        roster, known = roster_with_cluster(roster, cluster_state), known.seen(cluster_state)
+    counts = sorted(standing(cluster_state, known, roster), key=lambda count: count.spare)
+    services, keys = [it for it in counts if not it.key], dict[str, Consequence]()
+    for count in counts:
+        if count.key:
+            keys.setdefault(count.key.reference, count)
+    approvable = _by_user(roster, [*keys.values(), *(it for it in services if it.needed > 1)])
+    unseen = frozenset(
+        member.ident
+        for member in roster.members
+        if member.role != Role.ADMIN and not known.covers(member.username, cluster_state)
+    )
+    by_value = defaultdict[int, list[Consequence]](list)
+    for count in services:
+        by_value[count.needed].append(count)
+    quorums = (
+        *(_key_status(it.key, it, cluster_state) for it in keys.values() if it.key),
+        *(_service_status(same) for same in by_value.values()),
+        *_unknown(has_services=bool(services), has_keys=bool(known.keys), unseen=unseen),
+        *(
+            _key_status(it, None, cluster_state)
+            for it in known.keys
+            if it.reference not in keys
+        ),
+    )
+    return PeopleOverview(roster, known, quorums, warnings(state, roster), approvable, unseen)
+
+
+def _by_user(roster: Roster, counts: Sequence[Consequence]) -> dict[str, list[str]]:
+    members, approvable = defaultdict[str, list[RosterUser]](list), dict[str, list[str]]()
+    for member in roster.members:
+        members[member.username].append(member)
+    for count in counts:
+        for member in (member for name in count.remaining for member in members[name]):
+            if member.key and (member.role == Role.ADMIN) == (count.key is None):
+                approvable.setdefault(member.ident, []).append(count.name)
+    return approvable
+
+
+def _status(subject: Sentence | str, count: Consequence) -> QuorumStatus:
+    spare: Sentence | str = str(count.spare) if count.spare else say("none")
+    verdict = count.verdict
+    if count.spare < 0:
+        spare, verdict = say("too few"), Verdict.STOP
+    return QuorumStatus(subject, spare, verdict, count.needed, count.remaining)
+
+
+def _key_status(
+    key: KeyRecord, count: Consequence | None, cluster_state: ClusterState | None
+) -> QuorumStatus:
+    status = (
+        _status(key.name, count) if count else QuorumStatus(key.name, say("no quorum"), None, 0)
+    )
+    if not key.is_consistent:
+        status = QuorumStatus(key.name)
+    is_current = (
+        cluster_state and cluster_state.keys and key.listed_at == cluster_state.taken_at
+    )
+    return status if is_current else replace(status, listed_at=key.listed_at)
+
+
+def _service_status(counts: Sequence[Consequence]) -> QuorumStatus:
+    names = ", ".join(count.name for count in counts)
+    return _status(say("Admins: {services}").put(services=names), counts[0])
+
+
+def _unknown(
+    *, has_services: bool, has_keys: bool, unseen: frozenset[str]
+) -> Iterator[QuorumStatus]:
+    if not has_services:
+        yield QuorumStatus(say("Admin services"))
+    if unseen:
+        yield QuorumStatus(say("Any other keys") if has_keys else say("Keys"))

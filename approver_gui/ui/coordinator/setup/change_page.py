@@ -1,0 +1,258 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The page that runs a change of people, with the set-up's controller and stop views."""
+
+from collections.abc import Collection
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QLineEdit
+
+from approver_gui.flows.cluster_connection import Connection
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.people_change import PeopleChange
+from approver_gui.flows.setup.people_runner import PeopleRunner
+from approver_gui.flows.setup.plan import SetupPlan
+from approver_gui.flows.setup.plan_draft import plans_folder
+from approver_gui.flows.setup.stops import ChangeRow, PartState, Progress
+from approver_gui.text import Sentence
+from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+from approver_gui.ui.controls.blocks import StatusLine, Surface
+from approver_gui.ui.controls.dialogs import ask_to_discard
+from approver_gui.ui.controls.layouts import clear, vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button
+from approver_gui.ui.controls.worker import ignore
+from approver_gui.ui.coordinator.setup.cluster_stops import ManualView
+from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS, FailureView
+from approver_gui.ui.coordinator.setup.progress_page import PausedView, RunnerPage
+from approver_gui.ui.coordinator.setup.side_card import MARKS, HeldSecrets
+from approver_gui.ui.coordinator.setup.stop_view import (
+    SetupController,
+    StopView,
+    StopViews,
+    captioned,
+)
+
+_MOST_ROWS, _ROWS_BEFORE = 10, 3
+MOST_LINES = 6
+
+
+def first_lines(messages: Collection[Sentence], most: int = MOST_LINES) -> str:
+    """Return the first messages, one on each line, followed by the number of the others."""
+    bullet = "\u2022 " if len(messages) > 1 else ""
+    lines = [bullet + translate(message) for message in list(messages)[:most]]
+    if len(messages) > most:
+        lines.append(tr("And {count} more.").format(count=len(messages) - most))
+    return "\n".join(lines)
+
+
+class ChangeController(SetupController):
+    """Drives the runner of a change of people. No plan is stored."""
+
+    change: PeopleChange | None = None
+    connection: Connection | None = None
+
+    def begin(
+        self, change: PeopleChange, connection: Connection, shown: Collection[Sentence] = ()
+    ) -> None:
+        """Run a change. ``shown`` has the warnings that the user has already confirmed."""
+        earlier, ports = self._runner, self.context.office
+        last_folder = self.context.settings.hand_over_folder
+        if ports is None:
+            raise AssertionError("the window offers no change of people without its ports")
+
+        def create() -> PeopleRunner:
+            if earlier:
+                earlier.close()
+            folder = plans_folder(ports.places) / "people"
+            if last_folder and Path(last_folder).is_dir():
+                folder = Path(last_folder)
+            return PeopleRunner(change, connection, ports, folder, shown=shown)
+
+        def opened(runner: PeopleRunner) -> None:
+            self._runner = self.context.change_of_people = runner
+            if self._runs_when_open:
+                self.answer(ignore)
+
+        self.change, self.connection = change, connection
+        self.progress, self._runner, self._runs_when_open = None, None, True
+        self.drives.look()
+        self.work(create, opened)
+
+    @property
+    def people_runner(self) -> PeopleRunner:
+        if not isinstance(self._runner, PeopleRunner):
+            raise TypeError("a change must be begun first")
+        return self._runner
+
+    def resume(self) -> None:
+        if self._runner:
+            self.drives.look()
+            self.answer(ignore)
+        elif self.change and self.connection:
+            self.begin(self.change, self.connection)
+
+    def abandon(self) -> None:
+        """Forget the change. Its completed steps are not undone."""
+        runner = self._runner
+
+        def job() -> None:
+            if isinstance(runner, PeopleRunner):
+                runner.abandon()
+
+        self.work(job, lambda _none: self.finish_asked.emit())
+
+    def end(self) -> None:
+        """Release the runner of a change that is finished or abandoned."""
+        self.close()
+        self.change = self.progress = self._runner = self.context.change_of_people = None
+        self.changed.emit()
+
+    def _remember_target(self, plan: SetupPlan) -> None:
+        """Leave the Set-up tab's cluster as it is."""
+
+
+# --- Stops ---
+
+
+class _ChangePausedView(PausedView):
+    def _title(self) -> str:
+        return tr("The change is paused")
+
+    def act_words(self) -> str:
+        return tr("Continue the change")
+
+
+class _ChangeFailureView(FailureView):
+    def _title(self) -> str:
+        return tr("The change has stopped")
+
+
+class _ChangeReviewView(StopView[stops.ReviewStop]):
+    """The warnings that the form could not show, because they were not known yet."""
+
+    act_role = "stop"
+
+    def __init__(self, controller: ChangeController, stop: stops.ReviewStop) -> None:
+        super().__init__(controller, stop, tr("Read the warnings before you continue"))
+        self._confirm = controller.people_runner.confirm
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.reason.textChanged.connect(self.changed)
+        self.fill(MessagePanel("doubt", words=first_lines(stop.warnings, len(stop.warnings))))
+        if stop.needs_reason:
+            self.first = self.reason
+            self.fill(captioned(tr("Reason for continuing"), self.reason))
+
+    def act_words(self) -> str:
+        return tr("Continue anyway")
+
+    def lacks(self) -> str:
+        is_missing = self.stop.needs_reason and not self.reason.text().strip()
+        return tr("Enter a reason.") if is_missing else ""
+
+    def act(self) -> None:
+        confirm = partial(self._confirm, self.reason.text())
+        self.answer(lambda _runner: confirm())
+
+
+class _ExecutorCommandsView(ManualView):
+    def _title(self, stop: stops.ManualStop) -> str:
+        return tr("Run these commands on the executor's host")
+
+    def act_words(self) -> str:
+        return tr("I have run the commands")
+
+
+class _ChangeFinishedView(StopView[stops.FinishedStop]):
+    needs_person = False
+
+    def __init__(self, controller: SetupController, stop: stops.FinishedStop) -> None:
+        about = tr(
+            "Click Finish to see who can approve now. If other computers use the roster, export"
+            " it for them."
+        )
+        super().__init__(controller, stop, tr("The change is complete"), about)
+        self.fill(MessagePanel("doubt", words=first_lines(stop.warnings)))
+
+    def act_words(self) -> str:
+        return tr("Finish")
+
+    def note(self) -> str:
+        return ""
+
+    def act(self) -> None:
+        self.controller.finish_asked.emit()
+
+
+# --- Page ---
+
+
+class _StepsCard(Surface):
+    """The steps of the change. A long list is reduced to the steps around the current one."""
+
+    def __init__(self, controller: SetupController) -> None:
+        super().__init__()
+        self._shown: tuple[ChangeRow, ...] = ()
+        self._heading, self._rows = Label(role="strong", wrap=True), vbox(spacing=6)
+        self._held = HeldSecrets(controller)
+        vbox(self, self._heading, self._rows, None, self._held, margin=(16, 14, 16, 10))
+
+    def show_progress(self, progress: Progress | None) -> None:
+        self._held.show_progress(progress)
+        rows = progress.changes if progress else ()
+        if rows == self._shown:
+            return
+        self._shown = rows
+        done = sum(row.state in (PartState.DONE, PartState.SKIPPED) for row in rows)
+        heading = tr("Steps done: {done} of {all}").format(done=done, all=len(rows))
+        self._heading.tell(heading if rows else "")
+        first = max(0, min(done - _ROWS_BEFORE, len(rows) - _MOST_ROWS))
+        clear(self._rows)
+        for row in rows[first : first + _MOST_ROWS]:
+            self._rows.addWidget(StatusLine(MARKS[row.state], translate(row.title), wrap=True))
+            if row.note:
+                self._rows.addWidget(Label(translate(row.note), role="small", wrap=True))
+
+
+class ChangeProgressPage(RunnerPage):
+    """The page that runs a change of people, with a row for each step."""
+
+    left = Signal()  # the user wants to see the list of people
+    side: _StepsCard
+
+    def __init__(self, controller: ChangeController) -> None:
+        views: StopViews = {
+            **PEOPLE_VIEWS,
+            type(None): _ChangePausedView,
+            stops.FailureStop: _ChangeFailureView,
+            stops.ReviewStop: lambda _same, stop: _ChangeReviewView(controller, stop),
+            stops.ManualStop: _ExecutorCommandsView,
+            stops.FinishedStop: _ChangeFinishedView,
+        }
+        super().__init__(controller, views)
+        self._changing, self.side = controller, _StepsCard(controller)
+        self.link = button(tr("Show people"), self.left.emit)
+        self.abandon = button(tr("Abandon change..."), self._ask_to_abandon)
+        self.summary.hide()
+        self._lay_out(None, self.abandon)
+        self._frame_stop(has_rows=False)
+
+    def _ask_to_abandon(self) -> None:
+        question = tr(
+            "Abandon this change? Its remaining steps will not run, and its completed steps"
+            " are not undone."
+        )
+        if ask_to_discard(self, self.title.text(), question, tr("Abandon")):
+            self._changing.abandon()
+
+    def _render_progress(self, progress: Progress | None) -> None:
+        controller = self._changing
+        self.title.show_text(translate(controller.change.title()) if controller.change else "")
+        self.side.show_progress(progress)
+        self._needs_you.hide()
+        stopping = stops.FailureStop | stops.ReviewStop | None
+        self.abandon.setVisible(
+            isinstance(controller.stop, stopping) and not controller.is_working
+        )

@@ -1,0 +1,124 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the People tab's overview, its form, and the page that runs a change."""
+
+from contextlib import closing
+
+import pytest
+from PySide6.QtWidgets import QApplication, QMessageBox
+
+from approver_gui.flows.setup import stops
+from approver_gui.hsm.types import Role
+from approver_gui.ui.coordinator.fields import CommandLines
+from approver_gui.ui.coordinator.people_form import PeopleAction, PeopleChangeDialog
+from tests.flows.cluster_harness import word
+from tests.flows.setup.harness import USERS, WISHES
+from tests.hsm.approvers import key_of
+from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
+from tests.ui.findings import rows, told
+
+KEY = WISHES.key.label
+
+
+@pytest.fixture
+def stage(qtbot, tmp_path):
+    with closing(PeopleStage(qtbot, tmp_path)) as people_stage:
+        people_stage.open_people()
+        yield people_stage
+
+
+def statuses(stage: PeopleStage) -> dict[str, str]:
+    return {row[1]: row[0] for row in rows(stage.page.rows)}
+
+
+def run_until(stage: PeopleStage, kind: type) -> None:
+    while not isinstance(stage.stop, kind):
+        stage.answer_stop()
+
+
+def test_admin_sees_the_stored_keys_with_their_date(stage):
+    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, word("admin")))
+    stage.settle()
+
+    shown = {row[1]: row for row in rows(stage.page.quorums.rows)}
+    assert shown[KEY] == ["1", KEY, "2026-03-14", f"2 of 3: {', '.join(USERS)}"]
+    assert shown["Any other keys"][0] == "unknown"
+    assert statuses(stage)[USERS[1]] == "can approve"
+
+
+def test_newcomer_cannot_approve_until_a_key_is_shared(stage):
+    form = stage.people_form(PeopleAction.ADD, "", NEWCOMER)
+    assert len(form.keys.ticked()) == 1
+    stage.confirm(form)
+    run_until(stage, stops.ApprovalsStop)
+    assert statuses(stage)[NEWCOMER] == "keys unknown"
+
+    run_until(stage, stops.FinishedStop)
+    stage.press("Finish")
+
+    assert statuses(stage)[NEWCOMER] == "can approve"
+    assert stage.page.table.isVisible()
+    assert not stage.page.unfinished.isVisible()
+    assert stage.context.state.survey.user(NEWCOMER, Role.CRYPTO_USER)
+    assert not stage.context.settings.setup_target
+
+
+def test_form_refuses_a_removal_that_would_lock_the_key(stage):
+    for name in USERS[2:]:
+        stage.confirm(stage.people_form(PeopleAction.REMOVE, name))
+        run_until(stage, stops.FinishedStop)
+        stage.press("Finish")
+
+    form = stage.people_form(PeopleAction.REMOVE, USERS[1])
+
+    assert "The lockout would be permanent" in told(form.stops)
+    assert not form.primary.isEnabled()
+    form.reject()
+
+
+def test_lost_key_is_replaced_by_a_new_one(stage):
+    stage.confirm(stage.people_form(PeopleAction.LOST_KEY, USERS[1]))
+    run_until(stage, stops.RegistrationStop)
+    stage.answer_stop(key=NEWCOMER)
+    stage.press("Register key")
+
+    assert stage.member(USERS[1]).key == key_of(NEWCOMER).public
+
+
+def test_admin_registers_a_first_key(stage):
+    stage.click(stage.page.panel.register)
+    stage.confirm(stage.dialog(PeopleChangeDialog))
+    run_until(stage, stops.FinishedStop)
+
+    assert stage.member("admin").key == key_of("admin").public
+
+
+def test_commands_for_an_executor_can_be_copied(stage):
+    form = stage.people_form(PeopleAction.ADD, "", NEWCOMER)
+    form.executor.setChecked(True)
+    stage.settle()
+    stage.confirm(form)
+    run_until(stage, stops.ManualStop)
+
+    stage.view.findChild(CommandLines).copy.click()
+
+    assert "approver-gui executor update" in QApplication.clipboard().text()
+    assert f"--share {NEWCOMER}" in told(stage.view)
+
+
+def test_unfinished_change_blocks_others_until_it_is_abandoned(stage):
+    page = stage.page
+    stage.confirm(stage.people_form(PeopleAction.ADD, "", NEWCOMER))
+    run_until(stage, stops.RegistrationStop)
+    stage.click(page.progress.pause)
+    stage.click(page.progress.link)
+    assert NEWCOMER in told(page.unfinished)
+    assert not page.add.isEnabled()
+    stage.click(page.go_on)
+    stage.click(page.progress.pause)
+
+    discard = QMessageBox.StandardButton.Discard
+    stage.when_modal(QMessageBox, lambda box: box.button(discard).click())
+    stage.click(page.progress.abandon)
+
+    assert not page.unfinished.isVisible()
+    assert page.add.isEnabled()
