@@ -16,6 +16,7 @@ from pathlib import Path
 
 from approver_gui.cluster.authority import CaInfo
 from approver_gui.cluster.certificates import ISSUER_FILE_NAME, Root
+from approver_gui.errors import RefusedError
 from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.operations import (
     LEAST_M,
@@ -600,7 +601,16 @@ def new_draft(
 
 
 def draft_of(plan: SetupPlan, blank: PlanDraft) -> PlanDraft:
-    """Return a draft with every setting of a plan. ``blank`` is from :func:`new_draft`."""
+    """Return a draft with every setting of a plan. ``blank`` is from :func:`new_draft`.
+
+    Raises RefusedError if the plan removes people or keys, which a draft cannot express.
+    """
+    if plan.leaving or plan.lost_keys:
+        raise RefusedError(
+            say("This plan changes people"),
+            say("It has the setting leaving or lost_key, which the Plan page cannot run."),
+            say("Make the change on the People tab, or run the plan with cluster setup."),
+        )
     draft = replace(
         blank.with_target(plan.target).with_config(plan.wishes),
         people=plan.wishes.users,

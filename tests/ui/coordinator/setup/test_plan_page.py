@@ -435,6 +435,18 @@ def test_opening_the_ca_list_keeps_the_choice(ui):
 # --- Plan files ---
 
 
+def test_plan_with_a_leaver_is_not_opened_without_that_setting(ui):
+    ui.plan_aws()
+    before, file = ui.page.draft, ui.folder / "plan.toml"
+    save_plan(replace(before.plan(), leaving=("user9",)), file)
+    ui.choose(file)
+    ui.press("Open plan...")
+    assert (
+        "People tab" in ui.page.error.accessibleName() + ui.page.error.accessibleDescription()
+    )
+    assert ui.page.draft == before
+
+
 def test_saved_plan_opens_with_the_same_values(ui):
     ui.plan_aws()
     plan, file = ui.page.draft.plan(), ui.folder / "plan.toml"
