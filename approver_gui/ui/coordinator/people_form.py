@@ -109,6 +109,10 @@ class PeopleChangeDialog(TaskDialog):
     def _has_newcomer(self) -> bool:
         return self._kind in (PeopleAction.ADD, PeopleAction.REPLACE)
 
+    @property
+    def _lacks_name(self) -> bool:
+        return self._has_newcomer and not self.name.text().strip()
+
     def _add_newcomer_fields(self) -> None:
         member = self._member
         self.role.offer([(role, role_name(role)) for role in (Role.CRYPTO_USER, Role.ADMIN)])
@@ -162,7 +166,7 @@ class PeopleChangeDialog(TaskDialog):
             is_shared = self.role.thing() is Role.CRYPTO_USER
             self.form.setRowVisible(self.keys, is_shared and bool(self._keys))
             self._no_keys.setVisible(is_shared and not self._keys)
-        if not (self._empty() or self._is_checking or self._preview()):
+        if not (self._lacks_name or self._is_checking or self._preview()):
             self._is_checking = True
             change, overview = self._change(), self._overview
             job = partial(
@@ -187,7 +191,7 @@ class PeopleChangeDialog(TaskDialog):
             self.fail(error)
 
     def lacks(self) -> str:
-        if self._empty():
+        if self._lacks_name:
             return tr("Enter the newcomer's HSM user name.")
         if (result := self._preview()) is None:
             return tr("Checking the change...")

@@ -277,7 +277,7 @@ def _key_advice(member: RosterUser) -> str:
 
 T = TypeVar("T")
 
-WIDTHS, HEIGHTS, BOTH_PX = (520, 400), (200, 280), 660
+WIDTHS, HEIGHTS, BOTH_PX = (520, 400), (300, 280), 660
 """The sizes of the user table and the details panel, in pixels.
 
 BOTH_PX is the minimum width at which they fit side by side.

@@ -2,12 +2,14 @@
 """Tests for the People tab's overview, its form, and the page that runs a change."""
 
 from contextlib import closing
+from dataclasses import replace
 
 import pytest
 from PySide6.QtWidgets import QApplication, QMessageBox
 
 from approver_gui.flows.setup import stops
 from approver_gui.hsm.types import Role
+from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.people_form import PeopleAction, PeopleChangeDialog
 from tests.flows.cluster_harness import word
@@ -60,6 +62,23 @@ def test_newcomer_cannot_approve_until_a_key_is_shared(stage):
     assert not stage.page.unfinished.isVisible()
     assert stage.context.state.survey.user(NEWCOMER, Role.CRYPTO_USER)
     assert not stage.context.settings.setup_target
+
+
+def test_form_can_be_started_if_its_list_of_keys_has_a_filter(stage):
+    (key,) = stage.page.overview.known_keys.keys
+    more = [
+        replace(key, reference=hex(at), label=f"key{at}") for at in range(1, AT_A_GLANCE + 1)
+    ]
+    stage.context.meeting.known_keys.update(lambda known: replace(known, keys=(key, *more)))
+    stage.page.read()
+    stage.settle()
+
+    form = stage.people_form(PeopleAction.ADD, "", NEWCOMER)
+
+    assert form.keys.filter.isVisible()
+    assert len(form.keys.ticked()) == AT_A_GLANCE + 1
+    assert form.primary.isEnabled()
+    form.reject()
 
 
 def test_form_refuses_a_removal_that_would_lock_the_key(stage):
