@@ -120,12 +120,14 @@ def consequences(
     ):
         return ()
     before, found = _Team.of(cluster_state, known_keys, roster), list[Consequence]()
+    listed = {key.reference for key in KnownKeys().seen(cluster_state).keys}
     for step, change in enumerate(changes):
-        after = before.after(change)
+        after, affected = before.after(change), _affected_keys(change, before.known)
+        old, new = before.with_only(affected), after.with_only(affected)
         items = (
-            *_quorum_effects(change, before, after),
+            *_quorum_effects(change, old, new, listed),
             *_key_effects(change, before, after),
-            *_policy_effects(change, before, after),
+            *_policy_effects(change, old, new),
         )
         found += (replace(item, step=step) for item in items)
         before = after
@@ -276,6 +278,10 @@ class _Team:
         terms = self.terms if is_same else present_terms(roster)
         return replace(self, cluster=cluster, roster=roster, terms=terms)
 
+    def with_only(self, references: Collection[str]) -> "_Team":
+        keys = tuple(key for key in self.known.keys if key.reference in references)
+        return replace(self, known=replace(self.known, keys=keys))
+
     def with_user(self, name: str, role: str, user: User | None) -> "_Team":
         old = self.cluster.user(name, role)
         users = (*(it for it in self.cluster.users if it is not old), *filter(None, [user]))
@@ -308,6 +314,15 @@ class _Team:
                     able = key.users & registered
                     counts[subject, key.reference] = _count(subject, key.name, able, value, key)
         return counts
+
+
+def _affected_keys(change: Change, known: KnownKeys) -> set[str]:
+    """Return the references of the keys whose approvers a change can affect."""
+    if isinstance(change, ShareKeyWith | UnshareKeyFrom | ChangeKeyAttribute):
+        return {change.key.short}
+    if isinstance(change, CreateUserOperation | DeleteUserOperation | CredentialChange):
+        return {key.reference for key in known.keys if change.username.lower() in key.users}
+    return {key.reference for key in known.keys}
 
 
 def _user(name: str, role: str, signs: bool) -> User:
@@ -346,10 +361,11 @@ def _joined(first: Sentence, *others: Sentence) -> Sentence:
     return first
 
 
-def _quorum_effects(change: Change, before: _Team, after: _Team) -> Iterator[Consequence]:
-    """Yield the count of each quorum that a change affects."""
+def _quorum_effects(
+    change: Change, before: _Team, after: _Team, listed: Collection[str]
+) -> Iterator[Consequence]:
+    """Yield the count of each affected quorum. ``listed`` has the session's own keys."""
     earlier, users = before.quorums(), before.names(Role.CRYPTO_USER)
-    listed = {key.reference for key in KnownKeys().seen(before.cluster).keys}
     for ident, new in after.quorums().items():
         old, key = earlier.get(ident, new), new.key
         old_users = old.key.users & users if old.key else frozenset()
