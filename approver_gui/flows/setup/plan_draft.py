@@ -608,7 +608,7 @@ def draft_of(plan: SetupPlan, blank: PlanDraft) -> PlanDraft:
     if plan.leaving or plan.lost_keys:
         raise RefusedError(
             say("This plan changes people"),
-            say("It has the setting leaving or lost_key, which the Plan page cannot run."),
+            say("It has the setting leaving or lost_key, which cannot be edited here."),
             say("Make the change on the People tab, or run the plan with cluster setup."),
         )
     draft = replace(
