@@ -119,8 +119,8 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
     "Not signed: {done} of {count} signatures were created": (
         say("Not signed: {done} of 1 signature was created"),
     ),
-    "Policy number {number}. {count} people must approve any change.": (
-        say("Policy number {number}. 1 person must approve any change."),
+    "Policy number {number}. Any change needs approval from {count} people.": (
+        say("Policy number {number}. Any change needs approval from 1 person."),
     ),
     "Require {value} approvals for {target} from now on?": (
         say("Require 1 approval for {target} from now on?"),

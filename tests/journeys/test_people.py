@@ -102,6 +102,7 @@ def test_team_replaces_a_person_and_signs_with_the_newcomer(team):
 def test_paused_replacement_continues_after_a_restart(team):
     team.start_replacement()
     team.run_until(r"Approvals: 1 of 2")
+    team.user.read("They will see warning T4")
     team.user.click("Pause")
     team.user.read("The change is paused")
     before = team.events()
@@ -109,14 +110,22 @@ def test_paused_replacement_continues_after_a_restart(team):
     team.coordinator.kill(team.tokens)
     team.clock.move(seconds=30)
     team.coordinator.open_window()
-    team.user.choose_from_menu("People")
     team.user.read("Unfinished change: Replace robin with dana")
+    team.user.click("Show people")
+    team.user.read("Unfinished change: Replace robin with dana")
+    assert team.user.text.count("Unfinished change") == 1
+    team.user.read("Policy number 1")
+    assert {"robin", "dana"} <= {row[1] for row in rows(team.page.rows)}
     team.user.click("Continue the change")
+    team.run_until("7 days")
     team.run_until(FINISHED)
     team.user.click("Finish$")
 
     assert "registration_done" not in team.events() - before
     assert "Unfinished change" not in team.user.text
+    team.user.read("Policy number 2")
+    statuses = {row[1]: row[0] for row in rows(team.page.rows)}
+    assert (statuses["dana"], "robin" in statuses) == ("key in roster", False)
     with Cluster.open(team.stored_plan().target.connection.state_file) as cluster:
         status = cluster.status()
     (key,) = (key for key in status.keys if key.key_class == "private-key")

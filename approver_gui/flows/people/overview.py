@@ -43,6 +43,7 @@ class PeopleOverview:
     # the keys and services that each user can approve, by ``role/username``
     approvable: Mapping[str, Sequence[str]] = field(default_factory=dict)
     unseen: frozenset[str] = frozenset()  # the users whose keys have not all been listed
+    lacks_admin_quorum: bool = False  # whether it is known that no admin service has a quorum
 
     def status(self, member: RosterUser) -> tuple[Verdict | None, Sentence]:
         """Return a user's status. It is GOOD for a crypto user only if a key is shared."""
@@ -55,6 +56,8 @@ class PeopleOverview:
         return Verdict.DOUBT, say("no key to approve")
 
     def subjects(self, member: RosterUser) -> Sentence | str:
+        if member.role == Role.ADMIN and self.lacks_admin_quorum:
+            return say("no admin quorum")
         names = self.approvable.get(member.ident, ())
         return join_names(names) or (_UNKNOWN if member.ident in self.unseen else "")
 
@@ -108,7 +111,10 @@ def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> P
             if it.reference not in keys
         ),
     )
-    return PeopleOverview(roster, known, quorums, warnings(state, roster), approvable, unseen)
+    is_free = bool(services) and all(count.needed <= 1 for count in services)
+    return PeopleOverview(
+        roster, known, quorums, warnings(state, roster), approvable, unseen, is_free
+    )
 
 
 def _by_user(roster: Roster, counts: Sequence[Consequence]) -> dict[str, list[str]]:

@@ -150,7 +150,9 @@ class TimeLeft(QWidget):
             self._icon.draw("clock", lambda: colours().muted)
         set_property(self.face, "urgent", self.is_urgent)
         set_property(self.state, "role", "stop" if self.is_urgent else "muted")
-        self.face.show_text(format_countdown(left))
+        days = round(left / timedelta(days=1))
+        in_days = tr("{count} days").format(count=days)
+        self.face.show_text(in_days if left.days > 1 else format_countdown(left))
         self.state.show_text(words)
         self.setAccessibleName(f"{self.face.text()} {words}")
 

@@ -295,11 +295,6 @@ class DeleteForm(OperationForm):
         own = (state.who.username.lower(), state.who.role)
         self.user.offer_users(state, lambda user: user != own)
 
-    def choose_user(self, username: str, role: str) -> None:
-        """Select a user in the list. Does nothing if the user is not listed."""
-        if role in ROLES:
-            self.user.choose((username, Role(role)))
-
     def missing(self) -> str:
         if lacking := self.user.lacks(tr("There is no other user.")):
             return lacking

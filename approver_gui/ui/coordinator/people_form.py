@@ -20,6 +20,7 @@ from approver_gui.flows.setup.people_change import (
     Preview,
     preview,
 )
+from approver_gui.flows.setup.stops import PartState
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import RosterUser
 from approver_gui.text import Sentence
@@ -53,12 +54,11 @@ def _wording(kind: PeopleAction) -> tuple[str, str]:
         case PeopleAction.REPLACE:
             return tr("Replace {user}"), tr(
                 "You will need an admin, each key's owner, enough approvers, and the newcomer"
-                " with an approval key on their own computer. {user} is deleted last."
+                " with an approval key on their own computer."
             )
         case PeopleAction.REMOVE:
             return tr("Remove {user}"), tr(
-                "You will need an admin, each key's owner and enough approvers. {user} loses"
-                " access to every key and is then deleted."
+                "You will need an admin, each key's owner and enough approvers."
             )
         case PeopleAction.LOST_KEY:
             return tr("Register a new key for {user}"), tr(
@@ -181,8 +181,10 @@ class PeopleChangeDialog(TaskDialog):
         self._previewed, self._is_checking = (change, result), False
         self.stops.tell(first_lines(result.stops))
         self.warnings.tell(first_lines(result.warnings))
-        steps = translate(join_names([translate(row.title) for row in result.rows]))
-        self.steps.tell("" if result.stops else tr("Steps: {steps}").format(steps=steps))
+        rows = (row for row in result.rows if row.state is not PartState.SKIPPED)
+        steps = translate(join_names([translate(row.title) for row in rows]))
+        has_steps = steps and not result.stops
+        self.steps.tell(tr("Steps: {steps}").format(steps=steps) if has_steps else "")
         self.primary.setText(tr("Start anyway") if result.warnings else tr("Start"))
         self.refresh()
 

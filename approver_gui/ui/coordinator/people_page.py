@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.ceremony.ceremony import Connected, LoggedIn, SignedOut
 from approver_gui.flows.ceremony.consequences import (
     Change,
@@ -101,7 +101,9 @@ class PolicyPanel(Panel):
     def show_roster(self, roster: Roster) -> None:
         terms, text = present_terms(roster), policy_words(roster.policy)
         if roster.steps and not terms.is_free:
-            template = tr("Policy number {number}. {count} people must approve any change.")
+            template = tr(
+                "Policy number {number}. Any change needs approval from {count} people."
+            )
             more = template.format(number=roster.policy_number, count=terms.to_change)
             text = f"{text} {more}"
         self._words.show_text(text)
@@ -461,17 +463,28 @@ class PeoplePage(Page):
     # --- Actions ---
 
     def read(self) -> None:
-        context = self.context
+        """Load the roster. If no cluster is selected, that of an unfinished change is used."""
+        context, recognition = self.context, self.context.meeting
         last = context.connection or context.settings.connection
+
+        def find() -> UnfinishedChange | None:
+            unfinished = unfinished_change(context.places, context.clock, last)
+            if unfinished and recognition and recognition.face is None:
+                recognition.approach(unfinished.connection)
+            return unfinished
 
         def show(unfinished: UnfinishedChange | None) -> None:
             self._unfinished = unfinished
             self._render_unfinished()
 
-        self._do(lambda _flow: self.people.load(), self._keep)
-        if context.meeting:
-            job = partial(unfinished_change, context.places, context.clock, last)
-            context.worker.run(job, show, self.trouble.show_trouble)
+        def keep(roster: Roster) -> None:
+            self._keep(roster)
+            self.trouble.show_trouble(next(iter(errors), None))
+
+        errors: list[ApproverError] = []
+        if recognition:
+            context.worker.run(find, show, errors.append)
+        self._do(lambda _flow: self.people.load(), keep)
 
     def import_roster(self) -> None:
         """Ask for a roster file and review it before it replaces the current roster."""
@@ -593,12 +606,15 @@ class PeoplePage(Page):
     def _render(self) -> None:
         members, quorums = self.roster.members, self.overview.quorums
         self.warnings.tell(first_lines(self.overview.warnings, MAX_WARNINGS))
+        is_blank = self.context.keeper.cluster is None and self.roster == Roster()
+        has_roster = self._kept is not None and not is_blank
         self.policy_panel.show_roster(self.roster)
+        self.policy_panel.setVisible(has_roster)
         self.executor_note.setVisible(self.context.uses_executor)
         self._both.setVisible(bool(members))
         self._empty.setVisible(not members)
         self.add.setVisible(self.context.meeting is not None and bool(members))
-        self.export.setEnabled(self._kept is not None)
+        self.export.setEnabled(has_roster)
         self.bar.show_rows(members)
         self.table.fit_to(members)
         self.quorum_bar.show_rows(quorums)

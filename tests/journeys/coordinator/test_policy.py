@@ -109,7 +109,7 @@ def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
     policy_ui.require_sheets()
     assert policy_ui.kept.policy == Policy(requires_sheet=True)
     assert policy_ui.kept.policy_number == 1
-    assert "Policy number 1. 2 people must approve any change." in told(
+    assert "Policy number 1. Any change needs approval from 2 people." in told(
         policy_ui.page.policy_panel
     )
     assert {"rules_seen", "rules_changed"} <= {

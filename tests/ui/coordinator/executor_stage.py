@@ -2,16 +2,21 @@
 """Test driver for the coordinator's window with a real executor in a subprocess."""
 
 from pathlib import Path
+from typing import NoReturn
 
 from pytestqt.qtbot import QtBot
 
 from approver_gui import dependencies
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.cluster_connection import Connection, parse
+from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.hsm.port import HsmSession
 from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.sealed import AUTHORITY
+from approver_gui.keys.store import KeyStore, no_keyring
 from tests.flows.executor.harness import USERS, ExecutorHost, now
 from tests.hsm.approvers import key_of
+from tests.keys.stand_ins import QUICK
 from tests.ui.coordinator.stage import CoordinatorStage
 
 
@@ -23,8 +28,20 @@ class ExecutorStage(CoordinatorStage):
         self.host, self.clock.now = host, now()
 
     def _open_hsm(self, connection: Connection) -> HsmSession:
+        self.connections.append(connection)
         self.sessions.append(dependencies.open_hsm(connection))
         return self.sessions[-1]
+
+    def setup_ports(self) -> SetupPorts:
+        def store(folder: Path) -> KeyStore:
+            return KeyStore(folder, no_keyring, now, QUICK, AUTHORITY)
+
+        def aws(_choice: object) -> NoReturn:
+            raise AssertionError("the cluster is embedded")
+
+        return SetupPorts(
+            places=self.places, clock=now, open_hsm=self._open_hsm, store=store, aws=aws
+        )
 
     def log_in(self, name: str = "") -> LoggedIn:
         """Connect as ``--connect`` does, unless a session is open, and save the roster."""

@@ -128,7 +128,10 @@ def test_empty_page_explains_next_step(qtbot, tmp_path):
     page = stage.show(PeoplePage(stage.context))
     assert "Log in to the cluster to list its users" in told(page)
     assert not page.table.isVisible()
+    assert "policy" not in told(page)
+    assert (page.export.isEnabled(), page.policy_panel.change.isVisible()) == (False, False)
     stage.log_in()
+    assert (page.export.isEnabled(), page.policy_panel.change.isVisible()) == (True, True)
     assert len(rows(page.rows)) == 6
     last = rows(page.rows)[-1]
     assert last == ["key not in roster", "user3", "crypto-user", "not assigned", "", "unknown"]
@@ -157,6 +160,7 @@ def test_unreadable_roster_is_reported(coordinator_ui):
     page = coordinator_ui.show(PeoplePage(coordinator_ui.context))
     assert "Cannot use this roster" in told(page.trouble)
     assert not page.export.isEnabled()
+    assert "No additional policy" not in told(page)
 
 
 def test_external_roster_change_is_loaded_when_page_is_shown(coordinator_ui, page):

@@ -473,6 +473,12 @@ def _instruction(stop: stops.ApprovalsStop) -> str:
     if stop.kind is stops.ChangeStep.POLICY:
         remark = tr("A new approver is shown to them as a loosening of the policy.")
         return f"{text} {remark}"
+    if stop.kind in (stops.ChangeStep.SHARE, stops.ChangeStep.UNSHARE):
+        remark = tr(
+            "They will see warning T4, because AWS does not document the service code for"
+            " managing keys."
+        )
+        return f"{text} {remark}"
     return text
 
 

@@ -45,6 +45,14 @@ def test_admin_sees_the_stored_keys_with_their_date(stage):
     assert shown[KEY] == ["1", KEY, "2026-03-14", f"2 of 3: {', '.join(USERS)}"]
     assert shown["Any other keys"][0] == "unknown"
     assert statuses(stage)[USERS[1]] == "can approve"
+    assert {row[1]: row[5] for row in rows(stage.page.rows)}["admin"] == "no admin quorum"
+
+
+def test_form_does_not_promise_to_delete_a_keys_owner(stage):
+    for name, is_deleted in ((USERS[1], True), (WISHES.key.owner, False)):
+        form = stage.people_form(PeopleAction.REMOVE, name)
+        assert (f"Delete the user {name}" in told(form)) == is_deleted
+        form.reject()
 
 
 def test_newcomer_cannot_approve_until_a_key_is_shared(stage):
