@@ -51,6 +51,7 @@ def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
     steps = [row["step"] for row in json.loads(ended.out)["people"] if row["state"] == "done"]
     assert " ".join(steps) == "create register share drill policy unshare delete roster"
     assert "WARNING: Key release-key" in ended.err
+    assert "one approval is below the quorum" in ended.err
     assert "Nothing to do" in site.run().out
 
 
@@ -71,7 +72,7 @@ def test_an_omitted_name_an_owner_and_a_mistyped_leaver_change_nothing(tmp_path)
     site = finished(tmp_path)
     text, before = site.plan.read_text(), changes(site)
     for edit, words in (
-        (('["user2", "user3"]', '["user2"]'), "The key differs"),
+        (('["user2", "user3"]', '["user2"]'), "still shared with user3, whom the plan omits"),
         (("version = 1\n", 'version = 1\nleaving = ["user1"]\n'), "cannot be deleted"),
         (("version = 1\n", 'version = 1\nleaving = ["usr3"]\n'), "has no user usr3"),
     ):
@@ -94,12 +95,21 @@ def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
     assert "Nothing to do" in site.run().out
 
 
-def test_with_an_executor_the_command_prints_the_hosts_commands(tmp_path):
+def test_with_an_executor_the_command_waits_until_the_hosts_commands_are_confirmed(tmp_path):
     site = finished(tmp_path)
     add(site)
     state(site, 'executor = true\nleaving = ["user3"]')
     ended = site.run()
     assert ended.code == ExitCode.TOO_FEW
     assert 0 < ended.err.index("--lock user4") < ended.err.index("--share user4")
-    ended = site.run()
-    assert (ended.code, "executor update --roster" in ended.err) == (ExitCode.DONE, True)
+    first, before = ended.out.split("--host-done ")[1].split()[0], changes(site)
+    for options in (), ("--host-done", "host"):
+        ended = site.run(*options)
+        assert (ended.code, "--lock user4" in ended.err) == (ExitCode.TOO_FEW, True)
+    assert changes(site) == before
+    for _ in range(2):  # the first code does not confirm the later command
+        ended = site.run("--host-done", first)
+        assert (ended.code, "--lock" in ended.err) == (ExitCode.TOO_FEW, False)
+        assert "done   Delete the user user3" in ended.out
+    last = ended.out.split("--host-done ")[1].split()[0]
+    assert site.run("--host-done", last).code == ExitCode.DONE

@@ -83,6 +83,7 @@ def test_policy_change_is_inspected_and_signed_like_token(keyed, tmp_path):
     assert keyed.run(*sign).code == REFUSED
     ended = keyed.run(*sign, "--acknowledge", "asked by voice", typed=(PASSPHRASE,))
     assert ended.code == DONE, ended.err
+    assert f"Reason          {report['policy']['reason']}" in ended.out
     assert len(parse_change(out.read_bytes()).signatures) == 1
 
 

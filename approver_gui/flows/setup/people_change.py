@@ -33,7 +33,11 @@ from approver_gui.flows.ceremony.operations import (
 from approver_gui.flows.cluster_selection import ClusterJournal
 from approver_gui.flows.cluster_state import REGISTERED, ClusterState, KeyName, number_in
 from approver_gui.flows.known_keys import KeyRecord, KnownKeys
-from approver_gui.flows.people.policy import renewed_policy, require_changeable
+from approver_gui.flows.people.policy import (
+    former_approvers,
+    renewed_policy,
+    require_changeable,
+)
 from approver_gui.flows.setup.by_hand import Instruction
 from approver_gui.flows.setup.config import FIRST_ADMIN, UserConfig
 from approver_gui.flows.setup.stops import ChangeRow, ChangeStep, PartState
@@ -193,6 +197,10 @@ class ChangeRecord:
         shares = own[0].texts("unsharing") if own else ()
         return frozenset((*shares, *(entry.text("done") for entry in own)))
 
+    def listings(self) -> tuple[str, ...]:
+        """Return ``open_shares`` as of the first time that the host's commands were shown."""
+        return next(filter(None, (entry.texts("listings") for entry in self._own())), ())
+
     def rejections(self) -> tuple[tuple[str, str], ...]:
         """Return the user and message of each rejection since the policy last changed."""
         found: list[tuple[str, str]] = []
@@ -337,7 +345,9 @@ class PeopleSteps:
 
     def omitted(self, step: Step) -> Collection[str]:
         """Return the users whom a policy step omits. An early one only ends requirements."""
-        return self._leaving if step.user == _NOBODY else ()
+        left = {member.ident for member in former_approvers(self._roster)}
+        left -= {user.ident for user in self._change.visitors}
+        return left.union(self._leaving if step.user == _NOBODY else ())
 
     @property
     def requester(self) -> str:
@@ -352,15 +362,28 @@ class PeopleSteps:
         users = (UserConfig(name, step.actor.role) for name in sorted(names))
         return tuple(filter(self._has_key, users))
 
-    def host_commands(self, step: Step, roster_file: str) -> tuple[Instruction, ...]:
-        """Return the commands for the executor's host, in order."""
+    def open_shares(self) -> dict[str, Step]:
+        """Return the remaining steps that change a key, by their ID and the key's listing."""
+        return {
+            f"{step.ident} {key.listed_at.isoformat()}": step
+            for step in self.remaining
+            if step.kind in _SHARING and step.key and (key := self._key(step.key.reference))
+        }
+
+    def host_commands(
+        self, step: Step, roster_file: str, connect: str = "local:"
+    ) -> tuple[Instruction, ...]:
+        """Return the commands for the executor's host, which uses the given connection."""
         is_first = step.kind is ChangeStep.HOST
         update = ["approver-gui", "executor", "update", "--roster", roster_file]
         for name in self._to_lock() if is_first else ():
             update += ["--lock", name]
         if "--lock" in update and self._state.hsms:
             update += ["--hsms", str(len(self._state.hsms))]
-        remark = say("Confirm each new key's comparison words with its approver.")
+        remark = say(
+            "Compare each new key's words with its approver, then type the user name that the"
+            " command asks for. Continue only if the command succeeds."
+        )
         found = [Instruction(say("Pin the roster"), (shlex.join(update),), remark)]
         folder = "~/.local/share/approver-gui/executor"
         for it in self.remaining if is_first else ():
@@ -370,9 +393,10 @@ class PeopleSteps:
                     f"{it.kind.value}-{it.user.username}-{it.key.short}",
                 )
                 line = (
-                    "approver-gui execute --connect local:"
+                    f"approver-gui execute --connect {shlex.quote(connect)}"
                     f" --as {shlex.quote(it.actor.username)}"
                     f" --role crypto-user --{it.kind.value} {name} --key {it.key.short}"
+                    f" --reason {shlex.quote(str(self._change.title()))}"
                     f" --roster {folder}/roster.json --out-token {tokens}/token.json"
                     f" --watch {tokens} --password-fd 3 3< {folder}/password"
                 )
@@ -442,9 +466,8 @@ class PeopleSteps:
                     yield KeyRegistration(user.username, user.role.value, key)
                     yield RosterEdit(roster)
                 case ChangeStep.POLICY:
-                    staying = tuple(
-                        it for it in roster.members if it.ident not in self.omitted(step)
-                    )
+                    omitted = self.omitted(step)
+                    staying = tuple(it for it in roster.members if it.ident not in omitted)
                     policy, before = (
                         renewed_policy(roster, self._leaving),
                         present_terms(roster),
@@ -559,7 +582,9 @@ class PeopleSteps:
         if user.role is Role.ADMIN:
             if (self._state.quorum_value(Service.USER) or 0) > 1:
                 yield self._as_noted(Step(ChangeStep.DRILL, False, user, self._admin))
-        elif not self._change.has_executor and (key := next((k for k in keys if k.use), None)):
+        elif not self._change.has_executor and (
+            key := next((it for it in keys if it.use > 1), None)
+        ):
             name = KeyName(key.reference, key.label)
             yield self._as_noted(Step(ChangeStep.DRILL, False, user, _owner(key), name))
 

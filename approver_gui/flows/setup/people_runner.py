@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony.checks import needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import Operation, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
-from approver_gui.flows.cluster_connection import Connection, Embedded, ViaExecutor
+from approver_gui.flows.cluster_connection import Connection, Embedded, ViaExecutor, to_text
 from approver_gui.flows.cluster_state import ClusterState, Drill
 from approver_gui.flows.code_exchange import pack_with_payloads
 from approver_gui.flows.exchange.watched_folder import Files
@@ -176,7 +176,7 @@ class PeopleRunner(SetupRunner):
             self._record.end("finished")
             return self._finished()
         if not is_started:
-            if not self._shown.issuperset(map(str, review.warnings)):
+            if not all(map(self._was_shown, review.warnings)):
                 return ReviewStop(review.warnings)
             self._record.start(steps.shares_of_leavers)
             self._known = None
@@ -188,6 +188,10 @@ class PeopleRunner(SetupRunner):
             raise wrong_state_error(message.put(step=step.title), say("Try again."))
         self._step = step
         return self._take(step)
+
+    def _was_shown(self, warning: Sentence) -> bool:
+        """Return whether a warning was confirmed, perhaps with the date of a stored listing."""
+        return any(f"{shown} ".startswith(f"{warning} ") for shown in self._shown)
 
     def _take(self, step: Step) -> Stop | None:
         match step.kind:
@@ -226,8 +230,23 @@ class PeopleRunner(SetupRunner):
             self._shown.update(map(str, stop.warnings))
 
     def acknowledge_advice(self) -> None:
-        """Continue after the commands were run on the executor's host."""
+        """Continue after the commands were run on the executor's host.
+
+        Raises RefusedError if keys were listed since then, and do not show the result.
+        """
         with self._answering(ManualStop):
+            self.flow.look()
+            earlier = self._record.listings()
+            for listing, step in self.steps.open_shares().items():
+                if earlier and listing not in earlier:
+                    message = say("The cluster does not show the result of this step: {step}.")
+                    raise wrong_state_error(
+                        message.put(step=step.title),
+                        say(
+                            "Run its command on the executor's host, then list the keys on"
+                            " this computer again."
+                        ),
+                    )
             self._note_done()
 
     def abandon(self) -> None:
@@ -434,10 +453,19 @@ class PeopleRunner(SetupRunner):
             self.flow.said = (pending.finish(),)
             self.flow.look_here()
 
+    @property
+    def host_code(self) -> str:
+        """The name of the current commands for the executor's host, for confirming them."""
+        return f"{self._step.kind.value}-{self._roster_digest()}" if self._step else ""
+
+    def _roster_digest(self) -> str:
+        return sha256(dump(self.flow.means.keeper.load())).hexdigest()[:8]
+
     def _host_commands(self, step: Step) -> ManualStop:
-        keeper = self.flow.means.keeper
-        digest = sha256(dump(keeper.load())).hexdigest()
-        file = self.folder / f"roster-{digest[:8]}.json"
+        keeper, connection = self.flow.means.keeper, self.plan.target.connection
+        file = self.folder / f"roster-{self._roster_digest()}.json"
+        if (listings := tuple(self.steps.open_shares())) and not self._record.listings():
+            self._record.note(listings=listings)
         if not file.exists():
             if self.folder == self.plan.registrations:
                 with writing(self.folder):
@@ -447,7 +475,8 @@ class PeopleRunner(SetupRunner):
             "Copy {file} to the executor's host and run these commands there. Give every"
             " coordinator the same roster."
         )
-        commands = self.steps.host_commands(step, file.name)
+        connect = to_text(connection) if isinstance(connection, Embedded) else "local:"
+        commands = self.steps.host_commands(step, file.name, connect)
         return ManualStop(SetupStep.HOST, message.put(file=str(file)), commands, is_advice=True)
 
     # --- Tokens ---

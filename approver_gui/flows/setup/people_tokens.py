@@ -18,6 +18,12 @@ from approver_gui.tokens.policy import change_of, dump
 from approver_gui.tokens.policy_token import PolicyToken
 
 _VERIFIED_REJECTION = "M28"
+DRILL_ADVICE = say(
+    "{user} opens the token on their own computer, checks the words and approves it. It is a"
+    " real token, so it warns that it could allow anything and does not mention a test. Nobody"
+    " else may approve it: one approval is below the quorum, and the token is cancelled after"
+    " the test."
+)
 
 
 class PersonalDrill(OpenCeremony):

@@ -2,6 +2,7 @@
 """Adding, removing and replacing people, with a new runner at every stop where that works."""
 
 from dataclasses import replace
+from datetime import timedelta
 from hashlib import sha256
 from pathlib import Path
 from types import SimpleNamespace
@@ -10,7 +11,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.operations import KeyKind, MakeKey, NewKeyConfig
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, policy_warnings
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.people_change import (
@@ -18,6 +19,7 @@ from approver_gui.flows.setup.people_change import (
     Newcomer,
     PeopleChange,
     pending_change,
+    preview,
 )
 from approver_gui.flows.setup.people_runner import PeopleRunner
 from approver_gui.flows.setup.stops import ChangeStep, PartState
@@ -84,9 +86,9 @@ class Team:
         means.keeper.save(replace(roster, members=members))
         PolicyChanging(means.keeper, means.journal, means.clock).create(WantedPolicy(policy))
 
-    def open(self, change: PeopleChange) -> PeopleRunner:
+    def open(self, change: PeopleChange, shown=()) -> PeopleRunner:
         ports, connection = self.setup.site.context().ports, self.setup.plan.target.connection
-        self.runner = PeopleRunner(change, connection, ports, self.drive)
+        self.runner = PeopleRunner(change, connection, ports, self.drive, shown=shown)
         return self.runner
 
     def until(self, is_wanted, *, restarts: bool = False) -> stops.Progress:
@@ -298,3 +300,45 @@ def test_with_an_executor_the_keys_are_changed_by_commands_on_its_host(tmp_path)
     assert "user3" not in (team.drive / pinned).read_text()
     assert {it.user.username for it in team.seen if hasattr(it, "use")} == {"admin"}
     assert "user3" not in team.users()
+
+
+def test_a_later_listing_without_the_hosts_result_refuses_the_confirmation(tmp_path):
+    team = Team(tmp_path)
+    team.open(replacing(team, has_executor=True))
+    team.until(lambda stop: isinstance(stop, stops.ManualStop))
+
+    def list_later(*names):
+        def edit(known):
+            (key,) = known.keys
+            at = key.listed_at + timedelta(minutes=1)
+            key = replace(key, shared_with=frozenset(names), listed_at=at)
+            return replace(known, keys=(key,))
+
+        team.flow.means.meeting.known_keys.update(edit)
+
+    list_later("user2", "user3", "user4")
+    with pytest.raises(RefusedError, match="Stop sharing release-key with user3"):
+        team.runner.acknowledge_advice()
+    list_later("user2", "user4")
+    team.until(lambda stop: isinstance(stop, stops.FinishedStop))
+
+
+def test_an_owner_who_left_stays_out_of_later_policies(tmp_path):
+    team = Team(tmp_path)
+    team.set_policy(Policy(one_vote_a_person=True))
+    team.finish(PeopleChange(leaving=(user("user1"),)))
+    team.finish(PeopleChange((Newcomer(user("user4")),)))
+    people = {it.username for it in present_terms(team.roster).people}
+    assert people == {"user2", "user3", "user4"}
+    (warning,) = map(str, policy_warnings(team.roster, has_cluster=True))
+    assert warning.startswith("user1 left the approval policy")
+
+
+def test_a_warning_that_only_lost_the_date_of_its_listing_is_not_confirmed_again(tmp_path):
+    team = Team(tmp_path)
+    change, known = replacing(team), team.flow.means.meeting.known_keys.load()
+    shown = preview(change, team.flow.look().survey, known, team.roster).warnings
+    assert any("based on the key listing" in str(warning) for warning in shown)
+    team.open(change, shown)
+    team.until(lambda stop: isinstance(stop, stops.VisitStop))
+    assert not any(isinstance(stop, stops.ReviewStop) for stop in team.seen)

@@ -15,6 +15,7 @@ from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.people_tokens import DRILL_ADVICE
 from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
 from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
@@ -462,10 +463,7 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
 def _instruction(stop: stops.ApprovalsStop) -> str:
     """Explain what the approvers of a step in a change of people must do."""
     if stop.kind is stops.ChangeStep.DRILL:
-        return tr(
-            "{user} opens the token on their own computer, checks these words and approves it."
-            " This tests the new key, and nothing is executed."
-        ).format(user=names_of(stop.approvers))
+        return translate(DRILL_ADVICE.put(user=names_of(stop.approvers)))
     text = tr(
         "Approvers open the file on their own computers and check these words. The change"
         " continues as soon as there are enough approvals."
