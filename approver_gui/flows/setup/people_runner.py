@@ -167,11 +167,14 @@ class PeopleRunner(SetupRunner):
         review = steps.preview()
         if review.stops:
             self._listed.clear()
-            raise RefusedError(
-                say("Cannot make this change"),
-                say("{what}").put(what=review.stops),
-                say("Resolve this problem, then continue. Completed steps are not repeated."),
-            )
+            hint = say("Resolve this problem, then continue. Completed steps are not repeated.")
+            if self.change.has_executor:
+                hint = say(
+                    "To list the keys as they are now, connect through the executor once on"
+                    " this computer. {hint}"
+                ).put(hint=hint)
+            why = say("{what}").put(what=review.stops)
+            raise RefusedError(say("Cannot make this change"), why, hint)
         if (step := steps.next) is None:
             self._record.end("finished")
             return self._finished()

@@ -214,6 +214,13 @@ def test_a_loss_in_a_later_step_stops_before_the_first_change(tmp_path, names):
     assert (team.setup.changes(), pending_change(team.flow.means.journal)) == (before, None)
 
 
+def test_a_stop_on_stored_keys_says_how_to_list_them_through_an_executor(tmp_path):
+    team = Team(tmp_path)
+    team.open(PeopleChange(leaving=(user("user2"), user("user3")), has_executor=True))
+    stop = team.until(lambda stop: isinstance(stop, stops.FailureStop)).stop
+    assert "connect through the executor once" in str(stop.error.hint)
+
+
 def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
     team = Team(tmp_path)
     team.second_key()
