@@ -394,7 +394,9 @@ class PeopleTeam:
         run.close() if run.is_finished else run.abandon()
         self.counts[f"{move.name}: {'finished' if run.is_finished else 'stopped'}"] += 1
         detail = f"{move} ends at {run}, with {truth}:\n{procedure.screen.getvalue()}"
-        if procedure.is_disturbed:
+        # An admin has one token at a time, and the other computer's change may be holding it.
+        is_held = self.procedures and "has an active token" in str(run)
+        if procedure.is_disturbed or is_held:
             return
         if procedure.is_possible:
             self.require(run.is_finished, PeopleInvariant.MOVE_IS_FINISHED, detail)
