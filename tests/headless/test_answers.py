@@ -90,7 +90,7 @@ def test_unexpected_error_shows_location_but_not_exception_message(console):
 EXPECTED = {
     1: "ApproverError",
     2: "NotInstalledError UsageError",
-    3: "RefusedError OtherClusterError UnknownHsmsError ChangedKeyError",
+    3: "RefusedError OtherClusterError UnknownHsmsError ChangedKeyError KeyLossError",
     4: "NewPasswordError KeyStoreError WrongPassphraseError BadSignatureError",
     5: "TokenFileError OtherFileError FileAccessError CertificateError JournalError",
     7: "HsmUnreachableError HsmRefusedError HsmSessionLostError UnexpectedAnswerError",

@@ -78,7 +78,7 @@ class ReadAloudDialog(PlainDialog):
         self.hex = Label(fixed=True)
         self.hex.setFont(_large(fixed_font(), self._scale))
         self.hex.setStyleSheet(f"font-size: {self.hex.font().pointSizeF():.1f}pt")
-        self._words = grid(16, 8)
+        self._words = grid(8, 8)  # four long words must fit a screen of 800 pixels
         self.in_full = CheckBox(tr("Show all words"))
         self.in_full.toggled.connect(lambda _on: self._show(self.which.currentIndex()))
         what = Label(translate(sentence_of_whole(ceremony)), wrap=True)

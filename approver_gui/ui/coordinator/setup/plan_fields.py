@@ -194,13 +194,13 @@ class NameChips(QWidget):
         self.field.setAccessibleDescription(error)
         if not error:
             self.field.clear()
-            if not (name and self.field.hasFocus()):
-                if self.field.hasFocus():
-                    self.add.setFocus()
-                self.field.hide()
             if name:
                 self._is_expanded = True  # the new name is the last one
                 self.added.emit(name)
+            else:
+                if self.field.hasFocus():
+                    self.add.setFocus()
+                self.field.hide()
         return not error
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
