@@ -16,6 +16,11 @@ class WindowContext(QObject):
 
     settings_changed = Signal()
     trouble = Signal(object)  # an error that no page handles
+    backup_asked = Signal()  # the user wants to back up the records
+    restore_asked = Signal(object)  # carries a backup file, or None to ask for one
+
+    has_backups = False
+    """Whether the window backs up and restores records. Practice and rehearsals do not."""
 
     def __init__(
         self, places: AppFolders, settings: Settings, clock: Callable[[], datetime]
