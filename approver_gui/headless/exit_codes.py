@@ -61,6 +61,7 @@ def exit_code(error: ApproverError) -> ExitCode:
 _OWN_NAME = ("inspect", "merge", "tally", "execute", "report", "logs", "keys", "journal")
 FORMATS: Mapping[tuple[str, ...], str] = {
     **{(name,): name for name in _OWN_NAME},
+    ("backup",): "backup",
     ("reject",): "reject",
     ("profile",): "profile",
     ("request",): "request",

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Encrypted backups of the records of every role. Keys have their own backups."""

@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: Apache-2.0
+"""This computer's backup key and folder, and the decisions that have no backup yet.
+
+The last backup's position in the journal is stored, so that only later entries are read.
+"""
+
+import json
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import asdict, dataclass, field, replace
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from approver_gui.files import read_limited
+from approver_gui.flows.backup.contents import DECISIONS
+from approver_gui.journal.entry import Entry, entry_of
+from approver_gui.journal.search import blocks_from_the_end
+from approver_gui.journal.verifier import blocks_of, reading
+from approver_gui.settings import AppFolders
+
+_REMINDER_AFTER = timedelta(days=7)
+_DECISION = re.compile(b'{"act":"(?:%b)".*' % "|".join(sorted(DECISIONS)).encode())
+_MAX_FILE_BYTES, _LINE_END_BYTES = 64 * 1024, 80
+
+
+@dataclass(frozen=True, slots=True)
+class BackupConfig:
+    """The content of ``config/backup.json``."""
+
+    key: str = field(default="", repr=False)  # derived from the recovery code, in hex
+    folder: str = ""  # for automatic backups
+    made_at: str = ""  # of the last backup with an intact journal, in ISO 8601
+    length: int = 0  # of the journal in that backup, up to the end of its last entry
+    seal: str = ""
+
+    @classmethod
+    def load(cls, places: AppFolders) -> "BackupConfig":
+        """Read the file. If it is missing or damaged, the next backup needs a new code."""
+        with suppress(OSError, ValueError, TypeError, AttributeError, RecursionError):
+            stored = json.loads(read_limited(places.backup_config_file, _MAX_FILE_BYTES))
+            known = asdict(cls()).items()
+            config = cls(
+                **{name: type(empty)(stored.get(name, empty)) for name, empty in known}
+            )
+            if config.made_at:
+                datetime.fromisoformat(config.made_at)
+            if re.fullmatch("[0-9a-f]{64}", config.key):
+                return config
+        return cls()
+
+    def covering(self, made_at: datetime, length: int, seal: str) -> "BackupConfig":
+        return replace(self, made_at=made_at.isoformat(), length=length, seal=seal)
+
+    def dump(self) -> bytes:
+        return json.dumps(asdict(self), indent=2).encode() + b"\n"
+
+
+@dataclass(frozen=True, slots=True)
+class BackupStatus:
+    """Whether backups are set up on this computer, and whether one is due."""
+
+    has_code: bool
+    folder: Path | None  # for automatic backups
+    made_at: datetime | None  # of the last backup that was created or restored here
+    first_unsaved: Entry | None  # the oldest decision that has no backup
+    last_unsaved: Entry | None  # the newest one
+
+    def is_overdue(self, now: datetime) -> bool:
+        """Return whether a decision has had no backup for seven days."""
+        return self.first_unsaved is not None and now - self.first_unsaved.at >= _REMINDER_AFTER
+
+
+def backup_status(places: AppFolders) -> BackupStatus:
+    """Return the status, quickly and without a lock. Raises JournalError."""
+    config, last = BackupConfig.load(places), None
+    with reading(places.journal_file) as file:
+        file.seek(max(0, config.length - _LINE_END_BYTES))
+        if not (config.seal and config.seal.encode() in file.read(_LINE_END_BYTES)):
+            file.seek(0)  # The journal was archived since.
+        if first := next(decisions_in(blocks_of(file)), None):
+            lines = (_DECISION.findall(block) for _offset, block in blocks_from_the_end(file))
+            last = next(decisions_in(line for some in lines for line in reversed(some)), first)
+    folder = Path(config.folder) if config.folder else None
+    made_at = datetime.fromisoformat(config.made_at) if config.made_at else None
+    return BackupStatus(bool(config.key), folder, made_at, first, last)
+
+
+def decisions_in(blocks: Iterable[bytes]) -> Iterator[Entry]:
+    """Yield the decisions in blocks of whole journal lines, without checking their seals."""
+    lines = (match[0] for block in blocks for match in _DECISION.finditer(block))
+    return filter(None, map(entry_of, lines))
