@@ -4,12 +4,14 @@
 Like ``ledger``, it learns only from the test's own actions and reads none of the host's files.
 """
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from enum import Enum
 from pathlib import Path
 
 from tests.team.ledger import OWNER, REQUESTERS, Handout, Ledger, Reply
+
+HOST = "host"  # the executor's computer
 
 
 @dataclass(frozen=True)
@@ -50,11 +52,34 @@ class ExecutorLedger:
         self.held = dict.fromkeys(REQUESTERS, first)  # by each coordinator
         self.delivered: set[Reply] = set()
         self.ended: set[Reply] = set()  # delivered, and then its user's approval was sent
+        self.signatures: list[Handout] = []  # that the executor's journal has
+        self._forgotten: set[Reply] = set()  # delivered after the backup that it restored
 
     def note_connected(self, coordinator: str) -> None:
         """Note that a coordinator can now deliver each rejection that has reached them."""
         replies = self._ledger.replies
         self.delivered.update(r for r in replies if r.rejection and coordinator in r.reached)
+        self.delivered -= self._forgotten
+
+    def decisions_of(self, name: str) -> frozenset[object]:
+        if name == HOST:
+            return frozenset((self.pinned, *self.signatures, *self.delivered))
+        return frozenset([self.held[name]] if name in self.held else [])
+
+    def remember(self, name: str) -> Callable[[], None]:
+        """Return a function that makes a computer forget all that it learns from now on."""
+        pinned, held, signatures = self.pinned, {**self.held}, [*self.signatures]
+        delivered, ended = {*self.delivered}, {*self.ended}
+
+        def rewind() -> None:
+            if name in held:
+                self.held[name] = held[name]
+            elif name == HOST:
+                self._forgotten |= self.delivered - delivered
+                self.pinned, self.signatures = pinned, [*signatures]
+                self.delivered, self.ended = {*delivered}, {*ended}
+
+        return rewind
 
     def consents(self, token: Handout) -> list[Reply]:
         return [r for r in self._ledger.replies if r.handout is token and not r.rejection]

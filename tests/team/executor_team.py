@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.team.computers.coordinator import CoordinatorComputer, Installation, TeamCluster
 from tests.team.computers.executor import ExecutorComputer, PolicyOffice
-from tests.team.executor_ledger import Edition, ExecutorLedger, Forgery, Rules
+from tests.team.executor_ledger import HOST, Edition, ExecutorLedger, Forgery, Rules
 from tests.team.ledger import (
     APPROVERS,
     OWNER,
@@ -49,7 +49,8 @@ class ExecutorTeam(Team):
     def _set_up_coordinators(
         self, folder: Path, cluster: TeamCluster, installed: Installation
     ) -> dict[str, CoordinatorComputer]:
-        self._host = ExecutorComputer(self._home(folder / "host"), cluster, self._on_connect)
+        home = self._home(folder / "computer-0" / HOST)
+        self._host = ExecutorComputer(home, cluster, self._on_connect)
         computers = {
             name: CoordinatorComputer(
                 self._home(folder / name), cluster, installed, partial(self._host.connect, name)
@@ -140,6 +141,7 @@ class ExecutorTeam(Team):
         facts, token = self.facts, self.ledger.handout_of(token_digest(approval))
         signers = signers_of(approval) & {reply.approver for reply in facts.consents(token)}
         self._signatures.append((token, signers, facts.pinned, facts.standing(token.payload)))
+        facts.signatures.append(token)
         facts.ended |= facts.ended_by(token, signers)
 
     def _check_executions(self, job: Job, attempt: Attempt) -> None:

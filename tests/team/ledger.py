@@ -7,7 +7,7 @@ what the program *must* do, and leave out every case in which the guides allow a
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import Enum
@@ -51,13 +51,15 @@ class Job:
     has_request: bool
     requester: str  # the HSM user that its requests and tokens name
     signed: set[str] = field(default_factory=set)  # the names of the payloads
+    is_lost: bool = False  # whether a new computer cannot continue it
+    is_forgotten: bool = False  # whether that computer's backup lacks some of its events
 
     def __repr__(self) -> str:
         return self.reason
 
     @property
     def is_open(self) -> bool:
-        return not self.signed
+        return not (self.signed or self.is_lost)
 
 
 @dataclass(frozen=True)
@@ -104,6 +106,7 @@ class Reply:
     has_left: bool = False  # whether it was saved or shown as a QR code
     reached: set[str] = field(default_factory=set)  # the coordinators who have received it
     overridden: set[str] = field(default_factory=set)  # the coordinators who overrode it
+    is_forgotten: bool = False  # whether the approver has restored an earlier backup
 
     def __repr__(self) -> str:
         verb = "rejection" if self.rejection else "consent"
@@ -260,6 +263,7 @@ class Ledger:
             location.folder in folders
             for job, folders in self.destinations.items()
             if job.coordinator == reach.coordinator and payload in job.subject.payloads
+            if not job.is_forgotten
         )
 
     def _is_revoked(self, rejection: Reply) -> bool:
@@ -340,9 +344,11 @@ class Ledger:
     # --- The approvers ---
 
     def replies_by(self, approver: str, operation: Operation | None = None) -> list[Reply]:
+        """Return the replies that an approver's computer knows."""
         return [
             reply
             for reply in self.replies
+            if not reply.is_forgotten
             if reply.approver == approver and operation in (None, reply.handout.operation)
         ]
 
@@ -381,7 +387,7 @@ class Ledger:
     def due_warning(self, approver: str, token: Handout) -> str:
         """Return why an approver must be warned about a token, or "" if there is no reason."""
         for reply in self.rejections_of(token.payload):
-            if reply.approver == approver and not self._is_revoked(reply):
+            if reply in self.replies_by(approver) and not self._is_revoked(reply):
                 return f"of {reply}"
         for reply in self.replies_by(approver, token.operation):
             if reply.handout.is_token and not reply.rejection:
@@ -413,6 +419,14 @@ class Ledger:
     def has_false_receipt(self, operation: Operation) -> bool:
         digests = (read_facts(data).digest for data in self.false_receipts)
         return any(self.handout_of(digest).operation == operation for digest in digests)
+
+    def has_forgotten_approval(self, approver: str, operation: Operation) -> bool:
+        """Return whether a receipt can have a signature that the approver's journal lacks."""
+        return any(
+            reply.is_forgotten and reply.handout.is_token and not reply.rejection
+            for reply in self.replies
+            if (reply.approver, reply.handout.operation) == (approver, operation)
+        )
 
     def unfinished(self, approver: str, now: datetime) -> Iterator[tuple[Operation, str]]:
         """Yield each operation that must have a row that is not *Done*, and the reason."""
@@ -448,3 +462,39 @@ class Ledger:
                 for reply in self.replies_by(approver, operation)
             )
         )
+
+    # --- Backups ---
+
+    def decisions_of(self, name: str) -> frozenset[object]:
+        """Return the replies, requests and executions that a computer's journal must have."""
+        jobs = [job for job in self.jobs if job.coordinator == name and not job.is_forgotten]
+        requests = (it for it in self.handouts if it.job in jobs and not it.is_token)
+        executions = ((job, payload) for job in jobs for payload in job.signed)
+        return frozenset((*self.replies_by(name), *requests, *executions))
+
+    def remember(self, name: str) -> Callable[[], None]:
+        """Return a function that makes a computer forget all that it learns from now on."""
+        replies, closed, met = {*self.replies}, {*self.closed}, {*self._receipts_met[name]}
+        seen = [replace(it) for it in self.seen_receipts if it.approver == name]
+        reached = {reply for reply in replies if name in reply.reached}
+        overridden = {reply for reply in replies if name in reply.overridden}
+        progress = {job: self._progress(job) for job in self.jobs}
+
+        def rewind() -> None:
+            for reply in self.replies:
+                reply.reached -= {name} if reply not in reached else set()
+                reply.overridden -= {name} if reply not in overridden else set()
+                reply.is_forgotten |= reply.approver == name and reply not in replies
+            self.closed -= {it for it in self.closed - closed if it.approver == name}
+            self._receipts_met[name] = {*met}
+            others = [it for it in self.seen_receipts if it.approver != name]
+            self.seen_receipts = [*others, *map(replace, seen)]
+            for job in self.jobs:
+                if job.coordinator == name and progress.get(job) != self._progress(job):
+                    job.is_lost = job.is_forgotten = True
+
+        return rewind
+
+    def _progress(self, job: Job) -> tuple[int, ...]:
+        handouts = sum(handout.job is job for handout in self.handouts)
+        return handouts, len(self.destinations[job]), len(job.signed)

@@ -451,7 +451,7 @@ class Team:
         """Let an approver decide on one of the copies of a request or token."""
         ledger, computer = self.ledger, self.approvers[approver]
         locations = ledger.locations_of(handout)
-        decided = [r for r in ledger.replies_by(approver) if r.handout is handout]
+        decided = [r for r in ledger.replies if (r.approver, r.handout) == (approver, handout)]
         if not locations or self.clock() + MARGIN > handout.until:
             return
         if decided and bool(decided[-1].rejection) == rejects:
@@ -601,7 +601,9 @@ class Team:
                     f"{row.operation_id} has not ended; {context}",
                 )
             self.require(
-                not row.is_stop or ledger.has_false_receipt(operation),
+                not row.is_stop
+                or ledger.has_false_receipt(operation)
+                or ledger.has_forgotten_approval(approver, operation),
                 Invariant.NO_FALSE_ALARM,
                 context,
             )

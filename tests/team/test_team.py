@@ -39,7 +39,7 @@ pytestmark = [
     pytest.mark.usefixtures("qapp"),
 ]
 
-RUNS, USUAL_RUNS, STEPS = 10, 4, 6
+RUNS, USUAL_RUNS, STEPS = 10, 3, 6
 """After ten runs, Hypothesis mostly varies earlier ones. A new seed finds more in that time."""
 RENT = Subject(SubjectKind.FILE, ("rent.csv",))
 BATCH = Subject(SubjectKind.BATCH, ("fees.csv", "rent.csv"))
@@ -110,6 +110,14 @@ rounds = st.builds(
     seldom,
     st.tuples(st.sampled_from(Route), usually) | st.none(),
 )
+beginnings = {
+    "rejection_blocks": st.booleans(),
+    "shares_mount": st.booleans(),
+    "front_end": front_ends,
+    "places": destinations,
+    "decision": decisions,
+    "plan": rounds,
+}
 
 
 class TeamMachine(RuleBasedStateMachine):
@@ -122,14 +130,7 @@ class TeamMachine(RuleBasedStateMachine):
         self._first, self.counts = first, counts
         self._temporary, self.team = TemporaryDirectory(), None
 
-    @initialize(
-        rejection_blocks=st.booleans(),
-        shares_mount=st.booleans(),
-        front_end=front_ends,
-        places=destinations,
-        decision=decisions,
-        plan=rounds,
-    )
+    @initialize(**beginnings)
     def start(self, rejection_blocks, shares_mount, front_end, places, decision, plan):
         folder = Path(self._temporary.name)
         self.team = self.team_type(

@@ -24,6 +24,7 @@ from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
 from tests.flows.operation_computers import PreloadedKeyStore, key_file, write_files
 from tests.keys.stand_ins import PASSPHRASE, QUICK
+from tests.team.computers.backups import Verdicts
 from tests.team.computers.front_ends import (
     CHECKED,
     Home,
@@ -51,6 +52,12 @@ class ShownChecks:
     stops: dict[str, str]
 
 
+@dataclass(frozen=True)
+class ShownReview:
+    findings: tuple[tuple[str, str, str], ...]  # the ID, mark and message of each
+    is_confirmation: bool
+
+
 def _checks_of(opened: TokenOpened) -> ShownChecks:
     findings = [finding for part in opened.parts for finding in part.findings]
     warnings, stops = (
@@ -64,14 +71,19 @@ class ApproverComputer:
     """An approver's home, with a window that opens when it is first used, and commands."""
 
     def __init__(self, home: Home, shared: Path) -> None:
-        self._home, self._name, self._places = home, home.folder.name, home.places
+        self.move_to(home)
+        self._name = home.folder.name
+        self.key = ("keys",), self._name  # its commands and its name
         self._shared, self._downloads = shared, home.folder.with_suffix(".downloads")
         self._numbers, self._window = count(1), None
         keys = home.places.keys_folder
         keys.mkdir(0o700, parents=True)
         self._downloads.mkdir()
         write_files(key_file(self._name), keys)
-        self._store = PreloadedKeyStore(keys, no_keyring, home.clock, QUICK)
+
+    def move_to(self, home: Home) -> None:
+        self.home, self._places = home, home.places
+        self._store = PreloadedKeyStore(home.places.keys_folder, no_keyring, home.clock, QUICK)
 
     def shut_down(self) -> None:
         if window := self._window:
@@ -85,7 +97,7 @@ class ApproverComputer:
     @property
     def window(self) -> PageWindow:
         if self._window is None:
-            places, clock = self._places, self._home.clock
+            places, clock = self._places, self.home.clock
             stored = settings.load(places.settings_file).settings
             context = ApproverContext(
                 places=places,
@@ -93,7 +105,7 @@ class ApproverComputer:
                 store=self._store,
                 journal=Journal(places.journal_file, clock),
                 clock=clock,
-                drives=self._home.drives,
+                drives=self.home.drives,
             )
             context.look_for_keys()
             self._window = PageWindow(context, ApprovePage(context))
@@ -183,7 +195,7 @@ class ApproverComputer:
         files = {f"{next(self._numbers)}.receipt.json": data}
         if is_scanned:
             content, folder = content_of(pack_files(files)), self._places.received_folder
-            paths = keep_received(content, folder, self._home.clock())
+            paths = keep_received(content, folder, self.home.clock())
         else:
             write_files(files, self._downloads)
             paths = [self._downloads / name for name in files]
@@ -192,11 +204,30 @@ class ApproverComputer:
         assert self.window.page.match, text_of(self.window.page.trouble)
         self._return_to_inbox()
 
+    def _flow(self) -> ApproveFlow:
+        clock, places = self.home.clock, self._places
+        journal = Journal(places.journal_file, clock)
+        return ApproveFlow(self._store, journal, clock, received=places.received_folder)
+
+    def verdicts(self, files: dict[str, Path]) -> Verdicts:
+        """Return the inbox, the profiles, and every finding about some requests and tokens."""
+        verdicts: Verdicts = {"the inbox": self.inbox()}
+        flow = self._flow()
+        for label, path in files.items():
+            opened = flow.open(path, self._name)
+            verdicts[label] = ShownReview(
+                tuple((it.check_id, it.mark, str(it.words)) for it in opened.findings),
+                opened.is_confirmation,
+            )
+        verdicts["the profiles"] = self.home.run("profile", "list", "--json")
+        listed = self.home.run("journal", "pending", "--json").json
+        for name in "pending", "reminders":  # A restore adds entries, so their numbers change.
+            verdicts[name] = [{**it, "number": None} for it in listed[name]]
+        return verdicts
+
     def consent_without_page(self, path: Path) -> ShownChecks:
         """Call the flow behind the Approve button, which is ten times faster than the page."""
-        clock, places = self._home.clock, self._places
-        journal = Journal(places.journal_file, clock)
-        flow = ApproveFlow(self._store, journal, clock, received=places.received_folder)
+        flow = self._flow()
         opened = flow.open(path, self._name)
         if opened.verdict is not Verdict.STOP:
             reason = CHECKED * (opened.verdict is Verdict.DOUBT)
@@ -209,11 +240,11 @@ class ApproverComputer:
 
     def _run(self, *argv: object) -> None:
         signer = "--key", self._name, "--as", self._name, "--role", "crypto-user"
-        ended = self._home.run(*argv, *signer)
+        ended = self.home.run(*argv, *signer)
         assert ended.code == ExitCode.DONE, ended.err
 
     def run_inspect(self, path: Path) -> ShownChecks:
-        checks = self._home.run("inspect", path, "--json").json["checks"]
+        checks = self.home.run("inspect", path, "--json").json["checks"]
         return ShownChecks(
             *(
                 {check["id"]: check["words"] for check in checks if check["verdict"] == verdict}

@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony.batch import Batch, BatchFile
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.payload import of_data
+from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.ceremony.transactions import transaction_operations
@@ -26,6 +27,8 @@ from approver_gui.flows.cluster_connection import Embedded, ViaExecutor, to_text
 from approver_gui.flows.cluster_identity import ClusterPurpose, Colour, cluster_of
 from approver_gui.flows.cluster_selection import ClusterRecognition
 from approver_gui.flows.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.evidence.history import CeremonyIndex
+from approver_gui.flows.evidence.rejections import past_requests
 from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.flows.setup.plan_writer import open_plan
@@ -43,6 +46,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Hash, Mechanism, Role
+from approver_gui.journal import summarise
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
@@ -56,6 +60,7 @@ from tests.flows.setup.harness import ToolSession
 from tests.hsm.embedded.owned import quick_foundry
 from tests.keys.stand_ins import PASSPHRASE, QUICK, Clock
 from tests.payloads.real_life import iban
+from tests.team.computers.backups import Verdicts
 from tests.team.computers.front_ends import (
     CHECKED,
     RELEASED_AT,
@@ -65,6 +70,7 @@ from tests.team.computers.front_ends import (
     RunningCommand,
     text_of,
 )
+from tests.team.executor_ledger import HOST
 from tests.team.ledger import APPROVERS, OWNER, REQUESTERS, Job, Subject, SubjectKind
 
 FILE_KEY, COIN_KEY = "release-key", "treasury"
@@ -180,6 +186,8 @@ class CoordinatorComputer:
     They connect with ``open_executor`` if it is given, and otherwise directly.
     """
 
+    key = ("cluster", "authority"), "issuing"  # its commands and its name
+
     def __init__(
         self,
         home: Home,
@@ -187,22 +195,26 @@ class CoordinatorComputer:
         installed: Installation,
         open_executor: Callable[..., HsmSession] | None = None,
     ) -> None:
-        self._home, self._cluster, self._installed = home, cluster, installed
-        self.places, self._user = home.places, REQUESTERS[home.folder.name]
+        self.move_to(home)
+        self._cluster, self._installed = cluster, installed
+        self._user = REQUESTERS[home.folder.name]
         self.desk = home.folder.with_suffix(".desk")  # payloads, results and copies of requests
         self.desk.mkdir()
         self._numbers, self._window = count(1), None
         self._connection, self._open_hsm = Embedded(cluster.path), cluster.session
         if open_executor:
             self._connection, self._open_hsm = (
-                ViaExecutor(home=cluster.path.with_name("host")),
+                ViaExecutor(home=cluster.path.with_name(HOST)),
                 open_executor,
             )
             self._user = OWNER
         self.with_token = ""  # what the window showed when it last requested a token
 
+    def move_to(self, home: Home) -> None:
+        self.home, self.places = home, home.places
+
     def _recognition(self) -> ClusterRecognition:
-        return ClusterRecognition(self.places, self._home.clock)
+        return ClusterRecognition(self.places, self.home.clock)
 
     def roster_keeper(self) -> FileRosterKeeper:
         recognition = self._recognition()
@@ -250,13 +262,13 @@ class CoordinatorComputer:
                 keeper=recognition.keeper,
                 meeting=recognition,
                 made=SignatureStore(self.places.signatures_folder),
-                clock=self._home.clock,
+                clock=self.home.clock,
                 open_hsm=self._open_hsm,
-                drives=self._home.drives,
+                drives=self.home.drives,
             )
             context.connection = self._connection
             context.reviews.start_up()
-            page = CeremonyPage(context, self._home.drives)
+            page = CeremonyPage(context, self.home.drives)
             self._window = PageWindow(context, page, lambda: page.replies.importer.is_adding)
             self._do(CoordinateFlow.open_session)
             self._do(lambda flow: flow.log_in(self._user, Role.CRYPTO_USER, Secret(PASSPHRASE)))
@@ -370,6 +382,30 @@ class CoordinatorComputer:
     def page_text(self) -> str:
         return text_of(self.window.page)
 
+    def verdicts(self, subjects: Sequence[Subject], reasons: Sequence[str]) -> Verdicts:
+        """Return the policy, the evidence, and the rejections that a new token would have."""
+        recognition, ceremonies = self._recognition(), CeremonyIndex()
+        summarise(self.places.journal_file, ceremonies.take)
+        made = SignatureStore(self.places.signatures_folder)
+        verdicts: Verdicts = {
+            "the cluster": recognition.turn_to(),
+            "its keys": recognition.known_keys.load(),
+            "its roster": recognition.keeper.load(),
+            "its policy": self.home.run("roster", "policy", "show", "--json"),
+            "the unsaved signatures": made.waiting(),
+        }
+        requests = past_requests(index_of(recognition.journal).records)
+        for past in *ceremonies.ceremonies, *requests:
+            report = self.home.run("report", past.id, "--json")
+            verdicts[f"the evidence of {past.id}"] = report, made.receipt(past.id)
+        self.poll()
+        verdicts["open requests"] = list(self.window.page.requests.groups)
+        for number, subject in enumerate(subjects):
+            self.issue_token(Job(f"Trial {number}", "", subject, False, self._user))
+            shown = [reason for reason in reasons if reason in self.with_token]
+            verdicts[f"the rejections of {subject}"] = shown
+        return verdicts
+
     def rename_cluster(self, name: str) -> None:
         recognition = self.window.context.meeting
         self._do(lambda _flow: recognition.name(name, Colour.GREY, ClusterPurpose.REHEARSAL))
@@ -393,13 +429,13 @@ class CoordinatorComputer:
             context = execute_command.ExecuteContext(
                 self._open_hsm,
                 recognition.journal,
-                self._home.clock,
+                self.home.clock,
                 self.places.roster_file,
                 pause,
                 meeting=recognition,
                 made=SignatureStore(self.places.signatures_folder),
                 requests=RequestStore.of(self.places),
-                drives=self._home.drives,
+                drives=self.home.drives,
                 is_executor=isinstance(self._connection, ViaExecutor),
             )
             return run(terminal, arguments, context)
@@ -437,7 +473,7 @@ class CoordinatorComputer:
 
     def run_request_status(self, request_files: Sequence[bytes], watched: Path) -> str:
         path = self._request_path(request_files)
-        ended = self._home.run("request", "status", path, "--watch", watched)
+        ended = self.home.run("request", "status", path, "--watch", watched)
         assert ended.code in (ExitCode.DONE, ExitCode.TOO_FEW), ended.err
         return ended.err + ended.out
 
@@ -480,7 +516,7 @@ class CoordinatorComputer:
         return plan
 
     def _set_up_ports(self) -> SetupPorts:
-        clock = self._home.clock
+        clock = self.home.clock
         return SetupPorts(
             places=self.places,
             clock=clock,
@@ -488,7 +524,7 @@ class CoordinatorComputer:
             store=lambda folder: KeyStore(folder, no_keyring, clock, QUICK, AUTHORITY),
             aws=None,
             released_at=RELEASED_AT,
-            drives=self._home.drives,
+            drives=self.home.drives,
         )
 
     def run_set_up(
@@ -496,7 +532,7 @@ class CoordinatorComputer:
     ) -> RunningCommand:
         def start(terminal, arguments, pause):
             keys = self.places.keys_folder
-            store = PreloadedKeyStore(keys, no_keyring, self._home.clock, QUICK)
+            store = PreloadedKeyStore(keys, no_keyring, self.home.clock, QUICK)
             context = setup_command.SetupContext(self._set_up_ports(), store, pause)
             return setup_command.run(terminal, arguments, context)
 

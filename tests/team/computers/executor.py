@@ -4,14 +4,14 @@
 import json
 import os
 from collections.abc import Callable, Iterable, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
 from threading import Thread
 
 from approver_gui import dependencies
-from approver_gui.errors import HsmRefusedError
+from approver_gui.errors import ApproverError, HsmRefusedError
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
@@ -27,16 +27,20 @@ from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import PolicyStep
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import policy as policy_file
+from approver_gui.tokens.content import rejection_scope
+from approver_gui.tokens.operation_file import parse_operation
+from approver_gui.tokens.request_file import is_request, parse_request
 from approver_gui.tokens.voters import Policy
 from tests.headless.console import piped
 from tests.hsm.approvers import approved, key_of
 from tests.hsm.harness import register
 from tests.keys.stand_ins import PASSPHRASE
+from tests.team.computers.backups import Verdicts
 from tests.team.computers.coordinator import TeamCluster, payment_file
 from tests.team.computers.front_ends import PATIENCE_S, Home, RunningCommand
-from tests.team.executor_ledger import Forgery, Rules
+from tests.team.executor_ledger import HOST, Forgery, Rules
 from tests.team.ledger import APPROVERS, OWNER, REQUESTERS
-from tests.team.places import token_digest
+from tests.team.places import read_facts, token_digest
 
 _ADMINS = ("admin", "officer")
 _RELAY = 'cat "$1" & exec cat > "$0"'
@@ -80,21 +84,31 @@ class ExecutorConnection(ExecutorSession):
 class ExecutorComputer:
     """The executor's host. ``on_connect`` receives the name of a coordinator who connects."""
 
+    key = None
+
     def __init__(
         self, home: Home, cluster: TeamCluster, on_connect: Callable[[str], None]
     ) -> None:
-        self._home, self._cluster, self._on_connect = home, cluster, on_connect
+        self._cluster, self._on_connect = cluster, on_connect
+        self.move_to(home)
         self._connections: list[ExecutorConnection] = []
         self.errors: list[Exception] = []  # that ended a session, or were only reported
 
+    def move_to(self, home: Home) -> None:
+        """Use a home, and let the coordinators' address of the host lead to it."""
+        self.home, address = home, self._cluster.path.with_name(HOST)
+        home.folder.parent.mkdir(exist_ok=True)
+        address.unlink(missing_ok=True)
+        address.symlink_to(home.folder)
+
     def _journal(self) -> Journal:
-        return Journal(self._home.places.journal_file, self._home.clock)
+        return Journal(self.home.places.journal_file, self.home.clock)
 
     def _run(self, *argv: object) -> RunningCommand:
         context = executor_command.InstallationContext(
-            self._home.places,
+            self.home.places,
             self._journal(),
-            self._home.clock,
+            self.home.clock,
             {},
             dependencies.connection,
             self._cluster.session,
@@ -111,9 +125,32 @@ class ExecutorComputer:
     def install(self, roster: Path) -> None:
         self._require_two_admins()
         confirm = (word for name in APPROVERS for word in ("--confirm", name))
+        self._init(roster, *confirm)
+
+    def _init(self, roster: Path, *options: str) -> None:
         connect = "--connect", f"embedded:{self._cluster.path}", "--as", OWNER
-        command = self._run("init", *connect, "--roster", roster, *confirm)
+        command = self._run("init", *connect, "--roster", roster, *options)
         assert command.code == ExitCode.DONE, command.output
+
+    def install_again(self) -> None:
+        """Have the admins reset the passwords, and run ``init`` with the restored roster."""
+        password = Secret(PASSPHRASE)
+        with closing(self._cluster.session()) as hsm:
+            hsm.ask(requests.LogIn(_ADMINS[0], Role.ADMIN, password))
+            for name in APPROVERS:
+                token = hsm.ask(requests.GenerateToken(Service.USER))
+                approval = approved(token, *_ADMINS, role="admin")
+                hsm.ask(requests.ChangePassword(name, Role.CRYPTO_USER, password, approval))
+        self._init(self.home.places.executor_folder / "roster.json")
+
+    def unlocked_users(self) -> list[str]:
+        """Return the users who can log in with the password that the admins gave them."""
+        users = []
+        for name in APPROVERS:
+            with closing(self._cluster.session()) as hsm, suppress(HsmRefusedError):
+                hsm.ask(requests.LogIn(name, Role.CRYPTO_USER, Secret(PASSPHRASE)))
+                users.append(name)
+        return users
 
     def _require_two_admins(self) -> None:
         password = Secret(PASSPHRASE)
@@ -135,20 +172,41 @@ class ExecutorComputer:
         return command.code == ExitCode.DONE, command.output
 
     def connect(self, coordinator: str, _connection: object = None) -> ExecutorConnection:
+        return self._connect(coordinator, lambda: self._on_connect(coordinator))
+
+    def _connect(self, coordinator: str, on_open: Callable[[], object]) -> ExecutorConnection:
         def run(read_line, send) -> None:
-            folder = ExecutorFolder(self._home.places, self._journal())
+            folder = ExecutorFolder(self.home.places, self._journal())
             ports = ServingPorts(
-                self._cluster.session, self._home.clock, read_line, send, self.errors.append, {}
+                self._cluster.session, self.home.clock, read_line, send, self.errors.append, {}
             )
             try:
                 serve(folder, REQUESTERS[coordinator], ports)
             except Exception as error:  # noqa: BLE001  # reported by the test's thread
                 self.errors.append(error)
 
-        pipes = self._home.folder.with_suffix(f".pipes-{len(self._connections)}")
-        connection = ExecutorConnection(pipes, run, lambda: self._on_connect(coordinator))
+        pipes = self.home.folder.with_suffix(f".pipes-{len(self._connections)}")
+        connection = ExecutorConnection(pipes, run, on_open)
         self._connections.append(connection)
         return connection
+
+    def refusal(self) -> str:
+        """Return why the executor ends a new session, or "" if it does not."""
+        with closing(self._connect("north", tuple)) as connection, suppress(ApproverError):
+            connection.ask(requests.LogIn(OWNER, Role.CRYPTO_USER, Secret("")))
+        return str(self.errors.pop().detail) if self.errors else ""
+
+    def verdicts(self, sheets: Iterable[bytes]) -> Verdicts:
+        """Return the pinned roster, the receipts, and the rejections of some operations."""
+        files = (parse_request(it) if is_request(it) else parse_operation(it) for it in sheets)
+        folder = ExecutorFolder(self.home.places, self._journal())
+        verdicts: Verdicts = {"the roster": folder.keeper.stored()}
+        verdicts |= {it.name: it.read_bytes() for it in folder.path.glob("*.receipt.json")}
+        with closing(self._connect("north", tuple)) as connection:
+            for scope in {rejection_scope(file.sheet).to_text() for file in files}:
+                for rejection in connection.ask(requests.ListRejections(scope)):
+                    verdicts[f"the executor's {read_facts(rejection).reason}"] = rejection
+        return verdicts
 
     def send_unchecked(self, digest: str, payload: str, files: Iterable[bytes]) -> str:
         """Send a token's signed files in its session, as a coordinator's own program could.

@@ -232,7 +232,7 @@ class PeopleComputer(CoordinatorComputer):
         recognition.approach(self._connection)
         if has_new_hsms:
             recognition.expect_new_hsms()
-        journal, clock = recognition.journal, self._home.clock
+        journal, clock = recognition.journal, self.home.clock
         flow = CoordinateFlow(self._open_hsm, journal, clock, recognition.keeper, recognition)
         flow.open_session()
         flow.log_in(user, Role(role_of(user)), Secret(PASSPHRASE))
@@ -287,7 +287,7 @@ class PeopleComputer(CoordinatorComputer):
     def draft_policy(self, needed: int, person: str, user: str, path: Path) -> Ended:
         rules = "--need", needed, "--person", person
         why = "--as", user, "--reason", "Maintenance"
-        return self._home.run("roster", "policy", "change", *rules, *why, "--out", path)
+        return self.home.run("roster", "policy", "change", *rules, *why, "--out", path)
 
     def adopt_policy(self, path: Path, signers: Iterable[str]) -> Ended:
-        return self._home.run("roster", "policy", "adopt", *approve_policy(path, signers))
+        return self.home.run("roster", "policy", "adopt", *approve_policy(path, signers))
