@@ -12,6 +12,7 @@ from pathlib import Path
 from approver_gui.errors import JournalError, KeyStoreError, RefusedError
 from approver_gui.flows import files
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
+from approver_gui.flows.approving.record import records_of
 from approver_gui.journal import Act, Fact, Journal, Task, TaskOutcome, act_of, log_task
 from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
@@ -226,6 +227,18 @@ class KeyManager:
 
     def last_backups(self) -> Mapping[str, LastBackup]:
         return last_backups(self._journal)
+
+    def missing_records(self) -> Sentence | None:
+        """Return a warning if a key was restored without its owner's records, or None."""
+        with suppress(JournalError):  # Every review reports an unreadable journal.
+            if records_of(self._journal).missing_before:
+                return say(
+                    "A key backup contains only the key. This computer does not have your"
+                    " earlier rejections, approvals, accepted requests, key profiles, baselines"
+                    " or the policy that you last saw, so the checks cannot use them. Restore"
+                    " the backup of your records before you decide on anything."
+                )
+        return None
 
     def deletion_warning(self, name: str) -> Sentence | None:
         """Return a warning if deleting a key would destroy its only known copy."""

@@ -131,7 +131,9 @@ def show(
     """Print the result. For a folder, print the outcome of each file."""
     if arguments.json:
         head = {"format": FORMAT, "exit_code": int(code), "words": words}
-        terminal.show_json({**head, **_fields(arguments, result)})
+        terminal.show_json(
+            {**head, **_fields(arguments, result), "warnings": terminal.said.warnings}
+        )
         return
     terminal.show(words)
     if isinstance(result, TransactionResult):

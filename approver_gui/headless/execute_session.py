@@ -223,7 +223,7 @@ class ApprovalSession:
         for warning in map(str, () if findings.unread else findings.warnings):
             if warning not in self._warnings:
                 self._warnings.add(warning)
-                self._remark(f"WARNING: {warning}")
+                self._terminal.warn(warning)
         self._report_rejections()
         if obstacle is None:  # An unread approval may end a rejection.
             self._cancel_blocked()

@@ -120,7 +120,9 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
     written = list(zip(requests, paths, strict=True))
     if arguments.json:
         rows = [{**_fields(stored), "file": str(path)} for stored, path in written]
-        terminal.show_json({"format": FORMAT, "requests": rows})
+        terminal.show_json(
+            {"format": FORMAT, "requests": rows, "warnings": terminal.said.warnings}
+        )
         return ExitCode.DONE
     for stored, path in written:
         _show_request(terminal, stored)

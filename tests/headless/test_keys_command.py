@@ -173,6 +173,9 @@ def test_backup_can_be_restored_on_another_computer_with_its_recovery_code(keyed
     typed = [code.lower().replace("-", " "), PASSPHRASE]
     restored = other.run("keys", "restore", backup, typed=typed)
     assert restored.code == DONE, restored.err
+    assert "earlier rejections" in restored.err
+    assert "backup restore" in restored.err
+    assert "rejections" not in restored.out
     mine = keyed.run("keys", "export-public", "mine").out
     assert other.run("keys", "export-public", "mine").out == mine
 
@@ -187,6 +190,7 @@ def test_backup_can_be_restored_on_another_computer_with_its_recovery_code(keyed
         )
         restored = keyed.run("keys", "restore", backup, "--name", "spare", *more)
     assert (restored.code, keyed.asked) == (DONE, []), restored.err
+    assert "rejections" not in restored.err  # This computer has its records.
     assert keyed.run("keys", "export-public", "spare").out == mine
     taken = keyed.run("keys", "restore", backup, "--passphrase-only", typed=typed)
     assert (taken.code, keyed.asked) == (LOCKED, [])

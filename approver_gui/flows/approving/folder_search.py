@@ -15,6 +15,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from pathlib import Path
+from typing import TypeVar
 
 from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.files import open_regular
@@ -57,6 +58,7 @@ MOST_READ, MOST_READ_BYTES = 200, 32 * 1024 * 1024  # limits on reading small fi
 MOST_READ_FOR_TRANSACTION = 2_500
 """The limit for a transaction: 100 tokens and sheets, and a signed copy from 11 approvers."""
 _STATEMENT_ENDINGS = (SHEET_ENDING, REQUEST_ENDING)
+_T = TypeVar("_T")
 _MIB = 1024 * 1024
 HEAD_OF_KNOWN = 64 * 1024
 _ENDINGS = (".pem", ".crt", ".cer", ".pub", ".key", ".sig", ".asc", ".sha256")
@@ -291,6 +293,34 @@ def _rejections(
     return tuple(unique.values())
 
 
+def rejected_operation(
+    path: Path, digest: bytes, *, by_id: bool = True
+) -> tuple[AttachedSheet, tuple[str, ...]] | None:
+    """Search a file's folder for a rejected request or sheet. Returns None if there is none.
+
+    The result includes the rejected digests in hex, one for each token of a transaction. If the
+    sheet has been removed, ``by_id`` accepts another one with the ID in the name of ``path``.
+    """
+    files = [*_operations(objects(related_files(path, most_bytes=MAX_FILE_BYTES)))]
+    matches = [
+        (where, file)
+        for where, file in files
+        if digest == (file.sheet.token or hashlib.sha256(file.body).digest())
+    ]
+    issued = [file.sheet for _where, file in files if matches and file.sheet.is_transaction]
+    if not matches and by_id and (label := labelled_id(path)):
+        matches = [item for item in files if labelled_id(item[0]) == label]
+    if not matches:
+        return None
+    where, file = matches[0]
+    sheet, attached = file.sheet, AttachedSheet(where, file, PayloadFacts.ABSENT)
+    if sheet.payload and sheet.payload.size <= MAX_DRAWN_BYTES:  # It may determine the scope.
+        payload, seen, preview = _finished(_payload(where, sheet, None))
+        attached = AttachedSheet(where, file, seen, payload, preview)
+    parts = (it.token for it in issued if it.token and sheet.token and it.is_issued_with(sheet))
+    return attached, tuple(it.hex() for it in dict.fromkeys((digest, *parts)))
+
+
 def _combined(
     matching: Sequence[tuple[Path, SignedOperationRequest]], preferred: Path
 ) -> tuple[Path, SignedOperationRequest, int]:
@@ -477,13 +507,16 @@ def _wrong_payload(detail: Sentence) -> TokenFileError:
 
 def collect_related_files(path: Path) -> RelatedFiles:
     """Like :func:`find_related_files`, but without reporting progress."""
-    steps = find_related_files(path)
+    return _finished(find_related_files(path))
+
+
+def _finished(steps: Generator[HashingProgress, None, _T]) -> _T:
     while True:
         try:
             next(steps)
         except StopIteration as end:
-            related: RelatedFiles = end.value
-            return related
+            result: _T = end.value
+            return result
 
 
 def _token_of(path: Path) -> Generator[HashingProgress, None, _Meant]:

@@ -38,6 +38,7 @@ from approver_gui.tokens.statements import as_title
 
 if TYPE_CHECKING:
     from approver_gui.flows.approving.inbox_scan import InboxFiles, ReceiptOnDrive
+    from approver_gui.tokens.rejection import RejectionFile
 
 MAX_APPROVALS = 2_000
 """The number of latest approvals that are listed even if their files are not available."""
@@ -145,6 +146,7 @@ class Inbox:
     valid_until: datetime = _NEVER  # when the next request or token expires
     # the decisions whose replies are due, each with its operation's listed files
     unsent: tuple[tuple[Entry, tuple[ListedRequest, ...]], ...] = ()
+    rejections: tuple[tuple[Path, "RejectionFile"], ...] = ()  # the own ones to record next
 
 
 @dataclass(slots=True)
@@ -164,6 +166,8 @@ class _ListedOperation:
         """Return when a token was last decided on or used, or None if none was."""
         times = [it.at for it in self.events if it.act == Act.TOKEN_SIGNED]
         for entry in self.events:
+            if "rejected_at" in entry.facts and "review_request" not in entry.facts:
+                times.append(entry.at)
             with suppress(ValueError, OverflowError):  # Only a token has this fact.
                 times.append(moment(entry.text("issued_at")))
         return max(times, default=None)

@@ -11,6 +11,10 @@ from typing import TYPE_CHECKING
 from approver_gui.errors import ApproverError, JournalError
 from approver_gui.flows.approving.inbox import Inbox, build_inbox, check_receipt
 from approver_gui.flows.approving.inbox_scan import InboxScanner, ReceiptOnDrive
+from approver_gui.flows.approving.own_rejections import (
+    recognise_rejections,
+    unrecorded_rejections,
+)
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.replies import ReplyStore
 from approver_gui.flows.approving.request_list import ListedRequest
@@ -20,6 +24,7 @@ from approver_gui.text import say
 
 if TYPE_CHECKING:
     from approver_gui.signing.checks import Verdict
+    from approver_gui.tokens.rejection import RejectionFile
 
 
 class InboxReader:
@@ -38,6 +43,7 @@ class InboxReader:
         self._journal, self._clock, self._keys, self._received = journal, clock, keys, received
         self._replies = ReplyStore(journal, received)
         self._verdicts: dict[ReceiptOnDrive, Verdict | None] = {}
+        self._tried: set[tuple[Path, RejectionFile]] = set()
         self.scanner = InboxScanner()
 
     def refresh(self, places: Sequence[Path]) -> Inbox:
@@ -45,7 +51,11 @@ class InboxReader:
         self.forget_failures()
         for _is_changed in self.scanner.scan(places, self._received):
             pass
-        self.check_receipts(self.build().unchecked)
+        inbox = self.build()
+        if inbox.rejections:
+            self.record_rejections(inbox.rejections)
+            inbox = self.build()
+        self.check_receipts(inbox.unchecked)
         self.save_replies(self.build())
         return self.build()
 
@@ -62,9 +72,22 @@ class InboxReader:
             message = message.put(title=error.title, detail=error.detail)
             files = replace(files, problems=(message, *files.problems))
         now = self._clock()
-        return build_inbox(
+        inbox = build_inbox(
             files, queued, records, now, verdicts=verdicts, replies=replies or {}
         )
+        untried = (item for item in files.rejections if item not in self._tried)
+        return replace(
+            inbox, rejections=(*unrecorded_rejections(untried, records, self._keys),)
+        )
+
+    def untried(self, inbox: Inbox) -> list[tuple[Path, "RejectionFile"]]:
+        return [item for item in inbox.rejections if item not in self._tried]
+
+    def record_rejections(self, found: Sequence[tuple[Path, "RejectionFile"]]) -> None:
+        """Record the approver's own rejections. If that fails, opening a file reports it."""
+        self._tried.update(found)
+        with suppress(JournalError):
+            recognise_rejections(found, self._journal, self._keys)
 
     def unchecked(self, inbox: Inbox) -> list[ReceiptOnDrive]:
         return [receipt for receipt in inbox.unchecked if receipt not in self._verdicts]
@@ -83,6 +106,7 @@ class InboxReader:
 
     def forget_failures(self) -> None:
         """Let the checks that failed be repeated, because their drive may have been removed."""
+        self._tried = set()
         self._verdicts = {k: v for k, v in self._verdicts.copy().items() if v is not None}
 
     def save_replies(self, inbox: Inbox) -> list[Path]:

@@ -38,6 +38,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, rejection, request_file
 from approver_gui.tokens.codec import Token, parse
 from approver_gui.tokens.content import RejectionScope, content_digest, rejection_scope
+from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest
 
@@ -76,6 +77,7 @@ class InboxFiles:
     rows: tuple[ListedRequest, ...] = ()
     receipts: tuple[ReceiptOnDrive, ...] = ()
     problems: tuple[Sentence, ...] = ()
+    rejections: tuple[tuple[Path, RejectionFile], ...] = ()  # unverified, by anyone
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +87,7 @@ class _TokenCopy:
     sheet: OperationRequest | None  # set for a request
 
 
-_Parsed = _TokenCopy | OperationRequest | ReceiptOnDrive | ApproverError | None
+_Parsed = _TokenCopy | OperationRequest | ReceiptOnDrive | RejectionFile | ApproverError | None
 
 
 @dataclass(slots=True)
@@ -114,6 +116,7 @@ class InboxScanner:
             tuple(row for part in parts for row in part.rows),
             tuple(receipt for part in parts for receipt in part.receipts),
             (*self._problems, *(problem for part in parts for problem in part.problems)),
+            tuple(item for part in parts for item in part.rejections),
         )
 
     def scan(self, places: Sequence[Path], received: Path) -> Iterator[bool]:
@@ -253,7 +256,7 @@ def _parse(
     """Parse a file. Returns None if it is a reply, a login token or an unrelated file."""
     try:
         if rejection.is_rejection(untrusted):
-            return None
+            return _rejection(untrusted)
         if operation_file.is_sheet(untrusted) and not request_file.is_request(untrusted):
             with suppress(ApproverError):  # Policy changes and receipts look similar.
                 return parser.parse(untrusted).sheet
@@ -265,6 +268,12 @@ def _parse(
     except ApproverError as error:
         return error if _is_expected(path, untrusted) else None
     return _token_copy(path, token)
+
+
+def _rejection(untrusted: bytes) -> RejectionFile | None:
+    with suppress(ApproverError):  # The coordinator reports a damaged reply.
+        return rejection.parse_rejection(untrusted)
+    return None
 
 
 def _token_copy(path: Path, token: Token) -> _TokenCopy | None:
@@ -355,4 +364,6 @@ def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
     if folder.watch.state is not FolderState.WATCHED:
         problems.append(folder.watch.words())
     receipts = (item for item in items.values() if isinstance(item, ReceiptOnDrive))
-    return InboxFiles(tuple(rows), tuple(receipts), tuple(problems))
+    place = folder.watch.folder
+    rejections = ((place / n, it) for n, it in items.items() if isinstance(it, RejectionFile))
+    return InboxFiles(tuple(rows), tuple(receipts), tuple(problems), tuple(rejections))

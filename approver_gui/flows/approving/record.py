@@ -17,6 +17,7 @@ from typing import ClassVar
 
 from approver_gui.incoming.text import moment
 from approver_gui.journal import Act, Entry, Journal
+from approver_gui.journal.entry import BEGUN
 from approver_gui.signing.checks import TOKEN_LIFE
 from approver_gui.text import say
 from approver_gui.tokens.content import RejectionScope, content_fields, json_digest
@@ -32,6 +33,13 @@ PENDING_LIMIT = say(
 )
 NO_SHEET = say("You approved a token without a sheet, so no receipt can be matched to it")
 _RECEIPTS = Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED
+_ORIGINS = (
+    Act.KEY_CREATED,
+    Act.KEY_IMPORTED,
+    Act.KEY_RESTORED,
+    BEGUN,
+    Act.RECORDS_RESTORED,
+)
 
 
 class InboxReminder(Enum):
@@ -226,6 +234,7 @@ class OperationRecords:
         *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN, Act.TOKEN_REJECTED),
         *(Act.TOKEN_SIGNED, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED, Act.APPROVAL_CLOSED),
         *(Act.RECEIPT_MISMATCHED, Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED),
+        *(Act.REJECTION_RECOGNISED, *_ORIGINS),
     )
 
     def __init__(self) -> None:
@@ -237,6 +246,9 @@ class OperationRecords:
         self._usernames: set[str] = set()
         self._pending: dict[str, PendingApproval] = {}
         self._reminders: dict[tuple[InboxReminder, str], Entry] = {}  # by kind and first digest
+        self._own_keys: set[str] = set()  # the fingerprints that the journal has mentioned
+        self._has_past = False  # whether the records were restored, or continue an archive
+        self.missing_before: datetime | None = None  # when a key was restored without them
 
     # --- Operations ---
 
@@ -356,6 +368,13 @@ class OperationRecords:
         """Add the next journal entry. Entries about other events are ignored."""
         if entry.act not in self.ACTS:
             return
+        self._update_origin(entry)
+        if entry.act in _ORIGINS:
+            return
+        if entry.act == Act.REJECTION_RECOGNISED:
+            with suppress(ValueError, OverflowError):
+                entry = replace(entry, at=moment(entry.text("rejected_at")))
+            entry = replace(entry, act=Act.TOKEN_REJECTED)
         self._update_reminders(entry)
         if entry.act in (Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED):
             return
@@ -376,6 +395,15 @@ class OperationRecords:
             self._records[content] = self._with_entry(self.of(content), entry)
             if payload:
                 self._contents.setdefault(payload, set()).add(content)
+
+    def _update_origin(self, entry: Entry) -> None:
+        """Note whether a restored key has a past that this journal lacks."""
+        if entry.act == Act.RECORDS_RESTORED or "continues" in entry.facts:
+            self._has_past, self.missing_before = True, None
+        elif (fingerprint := entry.text("fingerprint")) not in self._own_keys:
+            self._own_keys.add(fingerprint)
+            if entry.act == Act.KEY_RESTORED and not self._has_past:
+                self.missing_before = entry.at
 
     def _update_reminders(self, entry: Entry) -> None:
         """Apply an entry. Versions up to 0.3.0 wrote none of the facts that start a reminder.

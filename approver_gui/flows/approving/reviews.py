@@ -6,9 +6,11 @@ reviewed: only this computer's journal can prove that a review took place.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
+from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import (
     CLUSTER_FIELD,
     AcceptedRequest,
@@ -16,7 +18,7 @@ from approver_gui.flows.approving.record import (
     field_digests,
     records_of,
 )
-from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
+from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles, recorded_question
 from approver_gui.flows.approving.transaction_checks import transaction_review
 from approver_gui.flows.approving.warning_identity import KnownWarnings
 from approver_gui.journal import Act, Entry, Fact, Journal
@@ -51,6 +53,7 @@ _HISTORY_CHECKS = ("S10", "X13", "K4", "K5")
 """The checks that leave out an operation's own history, so they repeat for each token."""
 _ASKED_EVERY_TIME = ("T13", "T15", REPEAT, "V4", "V5")
 """The checks of the approver's own earlier decisions, which a review does not settle."""
+_NOTED_FOR = timedelta(days=30)  # how long reviews mention that the records are missing
 _NOT_HERE = (PayloadFacts.ABSENT, PayloadFacts.HASHED)
 
 # --- The compared content ---
@@ -120,6 +123,25 @@ def scope_of(attached: AttachedSheet) -> RejectionScope:
     ):
         digests = (*digests, preview.raw)  # It may be the digest of a rejected file.
     return rejection_scope(sheet, digests)
+
+
+def rejected_facts(attached: AttachedSheet) -> dict[str, Fact]:
+    """Return the journal facts that name a rejected operation and its scope."""
+    return {
+        **content_facts(attached.file.sheet),
+        "operation": recorded_question(attached),
+        "signing_digests": tuple(sorted(scope_of(attached).digests)),
+    }
+
+
+def retract(
+    content: str, journal: Journal, history: EarlierPayloads, *, is_rejected: bool
+) -> None:
+    """Apply a recorded rejection or withdrawal to the history of payloads."""
+    # Refusing a duplicate does not undo an operation that is known to have been executed.
+    is_executed = bool(records_of(journal).of(content).receipts)
+    with suppress(OSError):  # Every comparison reports a history that cannot be written.
+        history.retract(content, is_rejected=is_rejected and not is_executed)
 
 
 # --- Comparing with the operation's record ---
@@ -207,7 +229,7 @@ def check_reviews(
         result = ReviewResult(findings=differences or _check_expired(same, now))
     scope, is_request = scope_of(attached), isinstance(token, ReviewRequest)
     repeats = tuple(_check_repeats(records, scope, sheet.requester, own, is_request=is_request))
-    rejections = _check_rejections(records, scope, own, review)
+    rejections = _check_rejections(records, scope, own, review, now)
     findings = tuple(map(featured, (*repeats, *rejections, *result.findings)))
     last_rejection = record.rejections[-1].number if record.rejections else 0
     approved = tuple(
@@ -426,6 +448,7 @@ def _check_rejections(
     scope: RejectionScope,
     own_digests: frozenset[str],
     review: AcceptedRequest | None,
+    now: datetime,
 ) -> Iterator[Finding]:
     """Yield a warning if this payload or operation was rejected in another token or request.
 
@@ -443,6 +466,16 @@ def _check_rejections(
             "V4", message, when=last.at, reason=last.facts.get("reason")
         )
         yield replace(finding, subject=f"entry {last.number}")
+    elif (
+        (since := records.missing_before)
+        and now < since + _NOTED_FOR
+        and not (entries or review)
+    ):
+        message = say(
+            "Your key was restored at {when} without your records, so this computer cannot tell"
+            " whether you rejected or approved this before."
+        )
+        yield note("V4", message, when=since)
 
 
 def _check_expired(same: Sequence[AcceptedRequest], now: datetime) -> tuple[Finding, ...]:

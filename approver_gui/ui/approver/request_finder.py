@@ -179,12 +179,20 @@ class RequestFinder(QObject):
         self._save_replies()
 
     def _check_receipts(self) -> None:
-        """Check a few receipts in the context's worker, which is the only one that writes."""
-        reader = self._reader
-        receipts = reader.unchecked(self.inbox)[:RECEIPTS_PER_JOB] if reader else []
-        if reader and receipts and not self._is_checking:
-            self._is_checking, check = True, partial(reader.check_receipts, receipts)
-            self._context.worker.run(check, self._on_checked, self._context.trouble.emit)
+        """Check a few files in the context's worker, which is the only one that writes.
+
+        Own rejections are first, because receipts are compared with them.
+        """
+        if (reader := self._reader) is None or self._is_checking:
+            return
+        if rejections := reader.untried(self.inbox)[:RECEIPTS_PER_JOB]:
+            check = partial(reader.record_rejections, rejections)
+        elif receipts := reader.unchecked(self.inbox)[:RECEIPTS_PER_JOB]:
+            check = partial(reader.check_receipts, receipts)
+        else:
+            return
+        self._is_checking = True
+        self._context.worker.run(check, self._on_checked, self._context.trouble.emit)
 
     def _on_checked(self, _none: None) -> None:
         self._is_checking = False

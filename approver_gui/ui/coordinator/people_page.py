@@ -489,7 +489,7 @@ class PeoplePage(Page):
     def import_roster(self) -> None:
         """Ask for a roster file and review it before it replaces the current roster."""
         if path := ask_file(self, tr("Roster to import")):
-            self._do(lambda flow: self.people.review_file(flow.state, path), self._review)
+            self._do(lambda flow: self.people.review_file(flow.state, path), self.show_review)
 
     def export_roster(self) -> None:
         if path := ask_new_file(self, tr("Export roster"), "roster.json"):
@@ -506,7 +506,7 @@ class PeoplePage(Page):
     def add_key(self, member: RosterUser) -> None:
         title = tr("Open the public key of {user} (PEM)").format(user=member.username)
         if path := ask_file(self, title):
-            self._do(lambda _flow: self.people.review_key(member, path), self._review)
+            self._do(lambda _flow: self.people.review_key(member, path), self.show_review)
 
     def name_person(self, member: RosterUser) -> None:
         dialog, renamed = (
@@ -538,7 +538,8 @@ class PeoplePage(Page):
         dialog.edited.connect(ask)
         dialog.finished.connect(lambda _result: wanted.clear())
 
-    def _review(self, review: RosterReview) -> None:
+    def show_review(self, review: RosterReview) -> None:
+        """Ask the user to confirm a change of the roster, and save it."""
         self.trouble.show_trouble(None)
         if review.proposed.items:
             self._ask(ReviewDialog(review, self), partial(self.people.accept, review))

@@ -83,6 +83,7 @@ TOPICS: dict[str, str] = {
     "PeoplePage": "coordinator-reference#managing-approvers",
     "ClusterPage": "coordinator-reference#managing-keys",
     "ReceiptDialog": "sheets#verify-a-receipt",
+    "NoRosterDialog": "coordinator-reference#a-computer-without-a-roster",
     "RecordOutcomeDialog": "coordinator-reference#unknown-outcomes",
     "EvidencePage": "coordinator-reference#comparing-the-audit-log",
 }

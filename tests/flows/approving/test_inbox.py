@@ -15,7 +15,8 @@ from approver_gui.flows.approving.token_queue import with_batch_folders
 from approver_gui.flows.receipt import key_fingerprint
 from approver_gui.flows.receipt_file import dump
 from approver_gui.journal import Act, Journal
-from approver_gui.tokens import request_file
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.tokens import rejection, request_file
 from approver_gui.tokens.operation_file import new
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.builders import a_file, a_login_token, a_registration_token
@@ -33,7 +34,7 @@ from tests.flows.approving.operation import (
 from tests.flows.approving.receipts import HSM_PEM, a_receipt
 from tests.flows.approving.transactions import Transaction, problems
 from tests.flows.harness import Harness
-from tests.keys.stand_ins import secret
+from tests.keys.stand_ins import another_key, secret
 
 NAME = "key-usage-salaries-0123abcd"
 KEY = SheetKey("0x220d", "release", key_fingerprint(HSM_PEM))
@@ -88,6 +89,13 @@ class Approver(Harness):
 
     def stored(self):
         return list(self.journal.path.with_name("replies").glob("*"))
+
+
+def sign_with_another_key(path):
+    """Replace a rejection's signature with a valid one by a key that the approver lacks."""
+    body = rejection.body_of(rejection.parse_rejection(path.read_bytes()).rejection)
+    signature = signature_over(another_key(), rejection.signed_bytes(body))
+    path.write_bytes(rejection.dump(body, signature))
 
 
 @pytest.fixture
@@ -339,6 +347,8 @@ def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_
     other = Approver(tmp_path / "other")
     first = approver.token()
     other.reject(other.flow.open(first.path), "Acme has another account")
+    (theirs,) = approver.operation.glob("*.rejected.json")
+    sign_with_another_key(theirs)
     approver.reject(first, "My own reason")
     first.path.unlink()
     first.enclosed.path.unlink()
