@@ -5,6 +5,7 @@ Modules are imported lazily, as in ``app``.
 """
 
 import gc
+import os
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
@@ -30,7 +31,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.cluster_connection import Connection
     from approver_gui.hsm.port import HsmSession
     from approver_gui.hsm.transcript import Transcript
-    from approver_gui.ui.shell.window import BaseWindow
+    from approver_gui.ui.shell.window import BaseWindow, Greeting
 
 GC_THRESHOLDS = (100_000, 20, 20)
 """Garbage collection thresholds that make collections rare.
@@ -65,14 +66,14 @@ def open_approver(
     from approver_gui.ui.shell.app import run
 
     loaded = load(places.settings_file)
-    store, journal = dependencies.store(places, ports), dependencies.journal(places, ports)
     network_state = partial(detect_airgap, is_given_up=is_given_up)
 
     def make() -> MainWindow:
+        store, journal = dependencies.store(places, ports), dependencies.journal(places, ports)
         window = MainWindow()
         context = ApproverContext(
             places=places,
-            settings=loaded.settings,
+            settings=load(places.settings_file).settings,  # changed, after a restart
             store=store,
             journal=journal,
             clock=ports.clock,
@@ -80,10 +81,12 @@ def open_approver(
             drives=media,
             keys_in_memory=bool(ports.environ.get("APPROVER_KEYS_IN_MEMORY")),
         )
+        context.has_backups = True
         ApproverController(window, context, journal, network_state, loaded.trouble)
         return window
 
-    return run(loaded=loaded, make=make, files=files, half=half, shown=shown)
+    prepare = partial(_finish_restore, places, ports)
+    return run(loaded=loaded, make=make, files=files, half=half, shown=shown, prepare=prepare)
 
 
 def open_coordinator(
@@ -111,7 +114,8 @@ def open_coordinator(
     from approver_gui.ui.shell.app import run
 
     loaded = load(places.settings_file)
-    is_first_start = not (connection or loaded.settings.connection)
+    is_restoring = os.path.lexists(places.restore_marker)
+    is_first_start = not (connection or loaded.settings.connection or is_restoring)
     kept: list[Transcript] = []
 
     def add_controller(window: CoordinatorWindow) -> None:
@@ -128,7 +132,7 @@ def open_coordinator(
         recognition = ClusterRecognition(places, ports.clock)
         context = CoordinatorContext(
             places=places,
-            settings=loaded.settings,
+            settings=load(places.settings_file).settings,  # changed, after a restart
             journal=recognition.journal,
             keeper=lambda: recognition.keeper,
             meeting=recognition,
@@ -138,24 +142,43 @@ def open_coordinator(
             transcript=lambda: "".join(transcript.text() for transcript in kept),
             office=lambda: replace(dependencies.setup_ports(places, ports), open_hsm=open_hsm),
         )
+        context.has_backups = True
         CoordinatorController(window, context, connection=connection, trouble=loaded.trouble)
 
     def make() -> CoordinatorWindow:
         window = CoordinatorWindow()
+        window.welcome.restore.show()
         if not is_first_start:
             add_controller(window)
         return window
 
     def on_visible(window: CoordinatorWindow) -> None:
+        nonlocal is_first_start
         if is_first_start:
             start = DeferredStart(window, partial(add_controller, window))
             start.finished.connect(lambda: shown(window))
         opened(window)
         if not is_first_start:
             shown(window)
+        is_first_start = False  # for a restart
 
-    entry = "approver-gui-coordinator"
-    return run(loaded=loaded, make=make, half=half, entry=entry, shown=on_visible)
+    entry, prepare = "approver-gui-coordinator", partial(_finish_restore, places, ports)
+    return run(
+        loaded=loaded, make=make, half=half, entry=entry, shown=on_visible, prepare=prepare
+    )
+
+
+def _finish_restore(places: AppFolders, ports: Ports) -> "Greeting | None":
+    """Offer to repeat an unfinished restore. Raises JournalError if it stays unfinished."""
+    from approver_gui.ui.shell.app import can_ask
+
+    greeting = None
+    if os.path.lexists(places.restore_marker) and can_ask():
+        from approver_gui.ui.backup.banner import repeat_restore
+
+        greeting = repeat_restore(places, ports.clock)
+    dependencies.require_whole_records(places)
+    return greeting
 
 
 def open_practice(
@@ -178,6 +201,7 @@ def open_practice(
     from approver_gui.settings import load
     from approver_gui.ui.practice.app import run_practice
 
+    dependencies.require_whole_records(places)
     display = display_settings(load(places.settings_file).settings, ports.environ)
     network_state = partial(detect_airgap, is_given_up=is_given_up)
     return run_practice(display, ports.clock, network_state, shown, is_windows=ports.is_windows)

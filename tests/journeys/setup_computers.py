@@ -65,6 +65,7 @@ class CoordinatorComputer(BaseDriver):
             office=SetupPorts(places, clock, self.open_hsm, self._store, self._plane),
             drives=lambda: tuple(self.drives),
         )
+        self.context.has_backups = True
         self.record_crashes()
         self.window = CoordinatorWindow()
         self.window.resize(1024, 700)

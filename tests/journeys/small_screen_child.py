@@ -22,6 +22,7 @@ from approver_gui.ui.controls.codes import CameraView
 from approver_gui.ui.controls.page_stack import TITLE_BAR
 from approver_gui.ui.controls.theme import install_translations
 from tests.journeys.test_accessibility import missed_by_tab
+from tests.ui.backup.steps import every_backup_scene
 from tests.ui.dressing import letters
 from tests.ui.layout_checks import layout_problems
 from tests.ui.scenes import Scene, every_payment_scene, every_practice_scene, every_scene
@@ -86,6 +87,10 @@ def _keyboard_problems(window: QWidget) -> Iterator[str]:
 
 def test_approver(bare, size):
     check(every_scene(bare, size), size)
+
+
+def test_backups(bare, size):
+    check(every_backup_scene(bare, size), size)
 
 
 def test_payments(bare, size):

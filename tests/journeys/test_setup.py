@@ -34,6 +34,7 @@ def test_default_plan_reaches_a_test_signature_with_one_admin_and_three_users(jo
     journey.finish()
 
     assert journey.effort.counts == (37, 15), journey.effort
+    journey.user.read("Back up your records too")
     status = journey.check_result()
     assert len(status.units) == 2
     assert {value for _service, value in status.quorum_values} == {1}

@@ -48,9 +48,11 @@ class StartView(QWidget):
     scan_asked = Signal()
     key_asked = Signal()
     other_key_asked = Signal()  # a smart card or a backup
+    restore_asked = Signal()
 
-    def __init__(self) -> None:
+    def __init__(self, *, has_backups: bool = False) -> None:
         super().__init__()
+        self._has_backups = has_backups
         self._needs_key = self._has_places = False
         self._problems: Sequence[Sentence] = ()
         self.headline = Label(tr("Requests"), role="headline")
@@ -114,6 +116,8 @@ class StartView(QWidget):
         request.button.clicked.connect(self.folder_asked)
         request.link.clicked.connect(self.scan_asked)
         view = WelcomeView((key, request, practice))
+        view.restore.setVisible(self._has_backups)
+        view.restore.clicked.connect(self.restore_asked)
         self._pages.addWidget(view)
         return view
 
@@ -172,7 +176,9 @@ class StartView(QWidget):
             self.setFocus()
 
     def _order_tabs(self) -> None:
-        if not self._needs_key:
+        if self._needs_key:
+            self.welcome.order_tabs()
+        else:
             # Tab enters the view at its focus proxy and would skip any earlier widget.
             others = [part for part in reading_order(self._content) if part is not self.choose]
             set_tab_order(

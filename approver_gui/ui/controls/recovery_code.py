@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Widgets that show, confirm and ask for the recovery code of a key or CA backup."""
+"""Widgets that show, confirm and ask for the recovery code of a backup."""
 
 from functools import partial
 from pathlib import Path
@@ -28,9 +28,9 @@ class RecoveryCodeField(QWidget):
 
     changed = Signal()
 
-    def __init__(self) -> None:
+    def __init__(self, message: str = "") -> None:
         super().__init__()
-        message = tr(
+        message = message or tr(
             "The backup has been written. Write down this recovery code now and store it"
             " separately from the backup. The backup cannot be opened without it."
         )

@@ -357,7 +357,7 @@ class AuthoritiesDialog(QDialog):
         self.certify = button(tr("Sign another CA's CSR..."), self._on_certify)
         self.export = button(tr("Save certificate..."), self._on_export)
         self.back_up = button(tr("Back up..."), self._on_back_up)
-        self.restore = button(tr("Restore a backup..."), self._on_restore)
+        self.restore = button(tr("Restore a backup..."), self.restore_ca)
         self.finish = button(tr("Close"), self.reject)
         about = tr(
             "A CA signs certificates for clusters or for other CAs. This lets you keep a"
@@ -476,8 +476,8 @@ class AuthoritiesDialog(QDialog):
             dialog.accepted.connect(lambda: self._show_status(message))
             dialog.open()
 
-    def _on_restore(self) -> None:
-        if path := ask_file(self, tr("Choose a CA backup")):
+    def restore_ca(self, given: Path | None = None) -> None:
+        if path := given or ask_file(self, tr("Choose a CA backup")):
             self.trouble.show_trouble(None)
             self._context.worker.run(
                 partial(inspect_ca_backup, path),

@@ -6,6 +6,9 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.ui.controls.tables import Table
 
 TOPICS: dict[str, str] = {
+    "RecordsBackupDialog": "approver-reference#back-up-and-restore-your-records",
+    "RestoreRecordsDialog": "approver-reference#back-up-and-restore-your-records",
+    "RecordsRestoredDialog": "approver-reference#back-up-and-restore-your-records",
     # --- Approver ---
     "NewKeyDialog": "approver#create-and-back-up-your-key",
     "BackupDialog": "approver#create-and-back-up-your-key",

@@ -7,11 +7,12 @@ import signal
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from types import TracebackType
 from typing import TypeVar
 
-from PySide6.QtCore import QLibraryInfo, QPluginLoader, QTimer
+from PySide6.QtCore import QEvent, QLibraryInfo, QPluginLoader, QTimer
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.settings import LoadResult
@@ -22,7 +23,7 @@ from approver_gui.ui.controls.theme import (
     new_app,
     set_text_size,
 )
-from approver_gui.ui.shell.window import BaseWindow
+from approver_gui.ui.shell.window import BaseWindow, Greeting
 
 W = TypeVar("W", bound=BaseWindow)
 
@@ -35,11 +36,13 @@ def run(
     half: str | None = None,
     entry: str = "approver-gui",
     shown: Callable[[W], object] = lambda _window: None,
+    prepare: Callable[[], Greeting | None] = lambda: None,
 ) -> int:
     """Open a window, run until it is closed and return the exit code.
 
     ``half`` is the half of the screen to fill, "left" or "right". ``entry`` is the desktop menu
-    entry that provides the window's icon and name.
+    entry that provides the window's icon and name. ``prepare`` runs before each window is
+    made, and may show dialogs. A window that restarts is replaced by another from ``make``.
     """
     # Qt's event loop does not handle Ctrl-C promptly. Exiting at once is safe because all
     # writes are atomic.
@@ -48,12 +51,30 @@ def run(
     app.setApplicationName("approver-gui")
     app.setApplicationDisplayName("Approver GUI")
     app.setDesktopFileName(entry)
-    window = open_window(app, loaded, make, half)
+    greetings: list[Greeting | None] = []
+
+    def prepare_and_make() -> W:
+        greetings.append(prepare())
+        return make()
+
+    window = open_window(app, loaded, prepare_and_make, half)
     catch_bugs(window)
     shown(window)
     if files:
         QTimer.singleShot(0, window, lambda: window.open_files(files))
-    return app.exec()
+    while True:
+        for greet in filter(None, greetings):
+            QTimer.singleShot(0, window, partial(greet, window))
+        code = app.exec()
+        if window.after_restart is None:
+            return code
+        greetings[:], geometry = [window.after_restart], window.saveGeometry()
+        window.deleteLater()
+        app.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+        window = prepare_and_make()
+        window.restoreGeometry(geometry)
+        catch_bugs(window)
+        window.show()
 
 
 def open_window(
@@ -70,6 +91,11 @@ def open_window(
         window.move(free.right() + 1 - width if half == "right" else free.left(), free.top())
     window.show()
     return window
+
+
+def can_ask() -> bool:
+    """Return whether Qt draws on a screen, so that a person can answer a dialog."""
+    return QApplication.platformName() not in ("offscreen", "minimal")
 
 
 def remove_import_hook() -> None:

@@ -16,6 +16,7 @@ class WindowContext(QObject):
 
     settings_changed = Signal()
     trouble = Signal(object)  # an error that no page handles
+    backup_offered = Signal()  # a first step is done, so backups should be set up
     backup_asked = Signal()  # the user wants to back up the records
     restore_asked = Signal(object)  # carries a backup file, or None to ask for one
 

@@ -8,7 +8,15 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, Surface
-from approver_gui.ui.controls.layouts import TurningRow, hbox, marked, vbox, widget_of
+from approver_gui.ui.controls.layouts import (
+    TurningRow,
+    hbox,
+    marked,
+    reading_order,
+    set_tab_order,
+    vbox,
+    widget_of,
+)
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.theme import colours, tr
 from approver_gui.ui.controls.widgets import Icon, Label, button
@@ -112,12 +120,21 @@ class WelcomeView(QWidget):
             narrowest=_NARROWEST_CARD,
         )
         self.below = vbox(spacing=GAP)
-        title = vbox(None, self.headline, subtitle, spacing=2)
+        self.restore = button(tr("Restore..."))
+        self.restore.setToolTip(tr("Restore your records or a key from a backup"))
+        self.restore.hide()  # the owner shows it if the window has backups
+        title = hbox(vbox(None, self.headline, subtitle, spacing=2), self.restore, grows=0)
         self._row = TurningRow(*cards, narrowest=_NARROWEST_CARD)
         content = widget_of(vbox(None, title, self._row, steps, self.below, spacing=24))
         page = vbox(None, None, centred(content), None, spacing=0, margin=PAGE_MARGIN)
         vbox(self, ScrollArea(page))
         self.setFocusProxy(cards[0].button)
+        self.order_tabs()
+
+    def order_tabs(self) -> None:
+        """Start the tab order at the focus proxy, because Tab skips any earlier widget."""
+        controls = [control for card in self.cards for control in (card.button, card.link)]
+        set_tab_order([*controls, *reading_order(self.below), self.restore])
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the icons in a short window, so that the buttons stay visible."""

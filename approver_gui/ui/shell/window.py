@@ -188,11 +188,13 @@ class BaseWindow(QMainWindow):
 
     page_asked = Signal(int)
     help_asked = Signal(str, QWidget)  # the topic, if any, and the window that asks
+    closed = Signal()  # emitted after the controller has finished all its work
 
     def __init__(self, title: str, tabs: Sequence[str], menus: Sequence[str]) -> None:
         super().__init__()
         self.controller: WindowController | None = None
         self.badge: ClusterBadge | None = None
+        self.after_restart: Greeting | None = None
         self.setWindowTitle(title)
         self.resize(opening_size(self, WIDTH, HEIGHT))
         self.pills = (StatusButton(), StatusButton())
@@ -282,7 +284,16 @@ class BaseWindow(QMainWindow):
         if self.controller and not self.controller.close():
             event.ignore()
             return
+        self.closed.emit()
         super().closeEvent(event)
+
+    def restart(self, greet: "Greeting") -> None:
+        """Close the window. The application opens a new one and passes it to ``greet``."""
+        self.after_restart = greet
+        self.close()
+
+
+Greeting = Callable[[BaseWindow], object]
 
 
 # --- Controller and shared context ---
@@ -360,6 +371,17 @@ class WindowController(QObject):
     def close(self) -> bool:
         """Finish all work. Returns False if the window must stay open."""
         return True
+
+    def may_restart(self) -> bool:
+        """Return whether the window has no unfinished work that a restart would lose."""
+        return True
+
+    def add_backup_actions(self, menu: QMenu) -> None:
+        context = self.context
+        if context.has_backups:
+            self.add_action(menu, tr("&Back up records..."), context.backup_asked.emit)
+            self.add_action(menu, tr("Restor&e..."), lambda: context.restore_asked.emit(None))
+            menu.addSeparator()
 
     def add_action(
         self, menu: QMenu, label: str, callback: Callable[[], object], keys: str = ""

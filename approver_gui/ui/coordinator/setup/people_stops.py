@@ -666,6 +666,7 @@ class FinishedView(StopView[stops.FinishedStop]):
 
     def __init__(self, controller: SetupController, stop: stops.FinishedStop) -> None:
         super().__init__(controller, stop, tr("Set-up is complete"))
+        controller.context.backup_offered.emit()
         last = controller.progress.steps[-1] if controller.progress else None
         is_proven = last is not None and last.standing is StepStatus.DONE
         result = MessagePanel(

@@ -1,0 +1,82 @@
+# SPDX-License-Identifier: Apache-2.0
+"""When a window backs up automatically, and when it warns about missing backups."""
+
+import os
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.backup.status import backup_status
+from approver_gui.journal import Journal
+from approver_gui.settings import AppFolders
+from approver_gui.text import Sentence, say
+
+_DELAY, _RETRY_DELAY = timedelta(minutes=1), timedelta(minutes=10)
+
+
+@dataclass(frozen=True, slots=True)
+class BackupOutlook:
+    """What a window has to report about its backups."""
+
+    is_automatic: bool
+    failure: tuple[Sentence, ...] = ()  # why the due backup was not made
+    overdue_since: datetime | None = None
+
+
+class BackupSchedule:
+    """The automatic backups of one window.
+
+    Decisions are read from the journal, so those of commands and earlier runs count too.
+    """
+
+    def __init__(
+        self, places: AppFolders, journal: Journal, clock: Callable[[], datetime]
+    ) -> None:
+        self._places, self._journal, self._clock = places, journal, clock
+        self._attempt: object = None  # the decision and folder of the last attempt
+        self._attempted_at: datetime | None = None  # None if repeating it cannot help
+        self._failure: tuple[Sentence, ...] = ()
+
+    def run(self, *, is_closing: bool = False) -> BackupOutlook:
+        """Make a backup if one is due. A closing window does not wait for the usual delay."""
+        try:
+            status = backup_status(self._places)
+            decision, folder = status.last_unsaved, status.folder
+            if decision and folder and (is_closing or self._has_passed(_DELAY, decision.at)):
+                self._back_up(folder, decision.seal, is_closing=is_closing)
+                status = backup_status(self._places)
+        except ApproverError as error:
+            return BackupOutlook(False, (error.detail, error.hint))
+        if status.first_unsaved is None:
+            self._attempt, self._failure = None, ()
+            return BackupOutlook(folder is not None)
+        since = status.first_unsaved.at if status.is_overdue(self._clock()) else None
+        return BackupOutlook(folder is not None, self._failure, since)
+
+    def _has_passed(self, delay: timedelta, start: datetime | None) -> bool:
+        """Return whether a delay has passed, or the clock was set back."""
+        return start is not None and not timedelta(0) <= self._clock() - start < delay
+
+    def _back_up(self, folder: Path, seal: str, *, is_closing: bool) -> None:
+        from approver_gui.flows.backup import archive, creating  # noqa: PLC0415  # slow to load
+
+        if not os.path.isdir(folder):  # noqa: PTH112  # Path.is_dir raises for a failing drive
+            message = say(
+                "The backup folder {folder} is not available. Connect its drive, and the backup"
+                " is made automatically."
+            )
+            self._attempt, self._failure = None, (message.put(folder=str(folder)),)
+            return
+        delay = timedelta(0) if is_closing else _RETRY_DELAY
+        if self._attempt == (seal, folder) and not self._has_passed(delay, self._attempted_at):
+            return
+        self._attempt, self._attempted_at = (seal, folder), self._clock()
+        try:
+            backup = creating.back_up_automatically(self._places, self._journal, self._clock())
+        except ApproverError as error:
+            self._failure = (error.detail, error.hint)
+        else:
+            self._attempted_at = None
+            self._failure = () if backup.holds else (archive.BROKEN_JOURNAL,)

@@ -1,0 +1,216 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A window's automatic backups, their banner, and the steps of a restore.
+
+The dialogs and flows are imported on first use, because they would delay the first page.
+"""
+
+import os
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtWidgets import QApplication, QWidget
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.backup.schedule import BackupOutlook, BackupSchedule
+from approver_gui.flows.backup.status import BackupStatus, backup_status
+from approver_gui.journal import Journal
+from approver_gui.settings import AppFolders
+from approver_gui.text import local_time, say
+from approver_gui.ui.controls.dialogs import ask_file
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.panels import MessagePanel, show_error
+from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
+from approver_gui.ui.controls.widgets import button
+from approver_gui.ui.controls.worker import Timer, Worker
+from approver_gui.ui.shell.window import BaseWindow, Greeting, WindowController
+
+if TYPE_CHECKING:
+    from approver_gui.flows.backup.archive import RecordsBackup
+    from approver_gui.flows.backup.restoring import RestoredRecords
+
+_POLL_MS = 3000
+
+
+@dataclass(frozen=True, slots=True)
+class KeyRestore:
+    """How a window restores its keys, which are not part of the records."""
+
+    action: str  # the label of the button
+    is_needed: Callable[[], bool]  # runs in the worker
+    start: Callable[[Path | None], object]  # asks for a file if it receives None
+
+
+class BackupBanner(QWidget):
+    """The banner that offers backups and reports missing ones. It also runs them.
+
+    A dismissed message stays hidden while the window is open, unless its cause recurs.
+    """
+
+    def __init__(
+        self,
+        controller: WindowController,
+        journal: Journal,
+        drives: Callable[[], Sequence[Path]],
+        keys: KeyRestore,
+    ) -> None:
+        super().__init__()
+        self._controller, self._journal, self._drives = controller, journal, drives
+        self._context = context = controller.context
+        self._keys = keys
+        self._schedule = BackupSchedule(context.places, journal, context.clock)
+        self._outlook = BackupOutlook(is_automatic=True)
+        self._is_offered = False
+        self._dismissed: set[str] = set()
+        self._worker = Worker(self)  # A backup must not delay the pages' own work.
+        self._worker.crashed.connect(self._on_crash)
+        back_up = button(tr("Back up records..."), self._back_up)
+        self._panel = MessagePanel("doubt", acts=(back_up, button(tr("Later"), self._dismiss)))
+        vbox(self, self._panel, margin=(24, 8, 24, 8))
+        self.hide()
+        controller.window.above.addWidget(self)
+        controller.window.closed.connect(self._on_closed)
+        context.backup_offered.connect(self._offer)
+        context.backup_asked.connect(self._back_up)
+        context.restore_asked.connect(self._restore)
+        self._timer = Timer(self, _POLL_MS, self.look)
+        self._timer.start()
+
+    # --- Automatic backups ---
+
+    def look(self) -> None:
+        """Make a backup in the background if one is due, and update the banner."""
+        if not self._worker.is_busy:
+            self._worker.run(self._schedule.run, self._render, self._controller.report)
+
+    def _on_crash(self, bug: BaseException) -> None:
+        self._timer.stop()
+        self._controller.explain_crash(bug)
+
+    def _on_closed(self) -> None:
+        window, is_running = self._controller.window, self._timer.isActive()
+        self._timer.stop()
+        if not is_running or window.after_restart:
+            return
+        window.hide()
+        failure = self._schedule.run(is_closing=True).failure
+        if failure and not self._outlook.failure:  # otherwise the banner has reported it
+            hint = say("The backup is tried again when you next start Approver GUI.")
+            title = say("Your latest decisions have no backup")
+            show_error(FileAccessError(title, failure[0], hint), window).exec()
+
+    # --- Banner ---
+
+    def _offer(self) -> None:
+        self._is_offered = True
+        self.look()
+
+    def _messages(self) -> dict[str, str]:
+        """Return the current messages by their cause."""
+        outlook, messages = self._outlook, {}
+        if outlook.overdue_since:
+            text = tr("Your decisions since {when} have no backup.")
+            messages["overdue"] = text.format(when=local_time(outlook.overdue_since))
+        if outlook.failure:
+            sentences = (tr("The automatic backup failed."), *map(translate, outlook.failure))
+            messages["failure"] = " ".join(sentences)
+        if self._is_offered and not (outlook.is_automatic or messages):
+            messages["offer"] = tr(
+                "Back up your records too, so that a new computer remembers your decisions."
+            )
+        return messages
+
+    def _dismiss(self) -> None:
+        self._dismissed = {*self._messages()}
+        self._render(self._outlook)
+
+    def _render(self, outlook: BackupOutlook) -> None:
+        self._outlook = outlook
+        messages = self._messages()
+        self._dismissed &= {*messages}
+        text = " ".join(messages.values()) if {*messages} - self._dismissed else ""
+        if text != self._panel.accessibleName():
+            self._panel.tell(text, "note" if "offer" in messages else "doubt")
+        self.setVisible(bool(text))
+
+    # --- Dialogs ---
+
+    def _back_up(self) -> None:
+        from approver_gui.ui.backup.dialogs import RecordsBackupDialog
+
+        context, window = self._context, self._controller.window
+
+        def ask(status: BackupStatus) -> None:
+            dialog = RecordsBackupDialog(context, self._journal, status, self._drives, window)
+            dialog.made.connect(self._on_made)
+            dialog.open()
+
+        context.worker.run(partial(backup_status, context.places), ask, self._controller.report)
+
+    def _on_made(self, backup: "RecordsBackup") -> None:
+        self._controller.say(tr("Records backed up to {path}").format(path=backup.file))
+        self.look()
+
+    def _restore(self, given: Path | None) -> None:
+        from approver_gui.flows.backup.archive import is_records_backup
+        from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
+
+        context, window = self._context, self._controller.window
+        parent = QApplication.activeModalWidget() or window
+        path = given or ask_file(parent, tr("Choose a backup"))
+        if path is None:
+            return
+        if path.suffix != ".backup" and not is_records_backup(path):
+            self._keys.start(path)
+            return
+        if not self._controller.may_restart():
+            return
+        dialog = RestoreRecordsDialog(
+            context.places, context.clock, context.worker, path, parent
+        )
+
+        def restart(_result: int) -> None:
+            if dialog.restored or os.path.lexists(context.places.restore_marker):
+                window.restart(partial(_greet, dialog.restored))
+
+        dialog.finished.connect(restart)
+        dialog.open()
+
+    def show_restored(self, restored: "RestoredRecords") -> None:
+        """Show the result of the restore that preceded this window, and ask for the key."""
+        from approver_gui.ui.backup.dialogs import RecordsRestoredDialog
+
+        def show(needs_key: bool) -> None:
+            action = self._keys.action if needs_key else ""
+            dialog = RecordsRestoredDialog(restored, action, self._controller.window)
+            if needs_key:
+                dialog.accepted.connect(lambda: self._keys.start(None))
+            dialog.open()
+
+        self._offer()  # The folder for automatic backups is not restored.
+        self._context.worker.run(self._keys.is_needed, show, lambda _error: show(True))
+
+
+def _greet(restored: "RestoredRecords | None", window: BaseWindow) -> None:
+    if restored and (banner := window.findChild(BackupBanner)):
+        banner.show_restored(restored)
+
+
+def repeat_restore(places: AppFolders, clock: Callable[[], datetime]) -> Greeting:
+    """Offer to repeat an unfinished restore before any window exists, and wait for the user."""
+    from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
+
+    worker = Worker()
+    dialog = RestoreRecordsDialog(places, clock, worker, None, None)
+    apply_style_sheet(dialog)
+    bugs: list[BaseException] = []
+    worker.crashed.connect(bugs.append)
+    worker.crashed.connect(dialog.succeed)
+    dialog.exec()
+    worker.finish()
+    if bugs:
+        raise bugs[0]
+    return partial(_greet, dialog.restored)

@@ -1,0 +1,111 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What a user does to back up and restore the records, and the scenes on the way."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from PySide6.QtWidgets import QWidget
+
+from approver_gui.journal import Act
+from approver_gui.ui.backup.banner import BackupBanner
+from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
+from approver_gui.ui.controls.theme import apply_style_sheet
+from approver_gui.ui.shell.window import BaseWindow
+from tests.journeys.window_user import Effort, WindowUser
+from tests.ui.onlooker import BaseDriver
+from tests.ui.stage import Stage
+
+CODE = r"^(\w{5}-){3} ?(\w{5}-){2}\w{5}$"
+
+
+def user_of(driver: BaseDriver) -> WindowUser:
+    return WindowUser(driver, Effort(), by_keyboard=False)
+
+
+def with_backups(stage: Stage, size: tuple[int, int] = (1024, 700)) -> Stage:
+    stage.context.has_backups = True
+    return stage.open_window(size)
+
+
+def banner_of(driver: BaseDriver) -> BackupBanner:
+    return driver.window.findChild(BackupBanner)
+
+
+def write_down(user: WindowUser) -> str:
+    code = user.read(CODE)[0].replace(" ", "")
+    user.type("Type the last", code[-5:])
+    return code
+
+
+def back_up(user: WindowUser, folder: Path) -> str:
+    """Complete the open dialog for the first backup, and return the recovery code."""
+    folder.mkdir(exist_ok=True)
+    user.click_and_choose("Choose", folder)
+    code = write_down(user)
+    user.click("Back up now")
+    return code
+
+
+def restore(user: WindowUser, code: str) -> None:
+    """Complete the open dialog, after which the window closes."""
+    user.type("Recovery code", code)
+    user.click("Restore records$")
+
+
+def greet(closed: BaseWindow, new: BaseWindow) -> None:
+    """Pass the result of a restore to the next window, as the application does."""
+    assert not closed.isVisible()
+    closed.after_restart(new)
+
+
+def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[str, QWidget]]:
+    window = with_backups(stage, size).window
+    user, context, banner = user_of(stage), stage.context, banner_of(stage)
+    folder = stage.stick / "backups-of-the-records-of-the-treasury-department"
+    folder.mkdir()
+    yield "backups: welcome", window
+    stage.book.record(Act.TOKEN_REJECTED)
+    stage.drives.append(folder)
+    context.change_settings(context.settings.changed(ca_folders=[str(stage.stick / "ca")]))
+    context.backup_offered.emit()
+    stage.settle()
+    yield "backups: offer", window
+    context.backup_asked.emit()
+    stage.settle()
+    dialog = user.front
+    yield "backups: first", dialog
+    code = user.read(CODE)[0]
+    dialog.unsaved_fields[0].setText(code[-5:])
+    stage.click(dialog.primary)
+    yield "backups: incomplete", dialog
+    stage.click(dialog.primary)
+    context.backup_asked.emit()
+    stage.settle()
+    yield "backups: again", user.front
+    stage.click(user.front.cancel)
+    stage.book.record(Act.TOKEN_REJECTED)
+    stage.clock.move(days=8)
+    folder.rename(away := stage.stick / "away")
+    banner.look()
+    stage.settle()
+    yield "backups: overdue", window
+    away.rename(folder)
+    banner.look()
+    stage.settle()
+    unfinished = RestoreRecordsDialog(stage.places, stage.clock, context.worker, None, None)
+    apply_style_sheet(unfinished)
+    unfinished.open()
+    yield "backups: unfinished restore", unfinished
+    unfinished.reject()
+    path = max(folder.iterdir())
+    dialog = RestoreRecordsDialog(stage.places, stage.clock, context.worker, path, window)
+    dialog.open()
+    dialog.code.setText("AAAAA")
+    stage.click(dialog.primary)
+    yield "backups: wrong code", dialog
+    dialog.code.setText(code)
+    stage.click(dialog.primary)
+    banner.show_restored(dialog.restored)
+    stage.settle()
+    yield "backups: restored", user.front
+    stage.click(user.front.cancel)

@@ -1,0 +1,298 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for a window's automatic backups, their banner, and the restart after a restore."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton, QMessageBox
+
+from approver_gui.errors import WrongPassphraseError
+from approver_gui.flows.backup.archive import open_backup
+from approver_gui.flows.backup.creating import create_backup
+from approver_gui.flows.backup.status import backup_status
+from approver_gui.journal import Act, Journal
+from approver_gui.keys.sealed import new_recovery_code
+from approver_gui.settings import AppFolders
+from approver_gui.signing.messages import Secret
+from approver_gui.ui.backup.banner import repeat_restore
+from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
+from tests.ui.backup.steps import back_up, banner_of, restore, user_of, with_backups, write_down
+from tests.ui.stage import Stage
+
+
+class Computer:
+    """An approver's window that has made its first backup."""
+
+    def __init__(self, stage: Stage) -> None:
+        self.stage, self.user = with_backups(stage), user_of(stage)
+        self.folder, self.away = stage.stick / "backups", stage.stick / "away"
+        self.decide()
+        self.user.choose_from_menu("Back up records")
+        self.code = back_up(self.user, self.folder)
+
+    def decide(self) -> None:
+        """Record a decision as a command does, without the window's knowledge."""
+        Journal(self.stage.places.journal_file, self.stage.clock).record(Act.TOKEN_REJECTED)
+
+    def wait(self, **step: float) -> None:
+        self.stage.clock.move(**step)
+        banner_of(self.stage).look()
+        self.stage.settle()
+
+    @property
+    def backups(self) -> list[Path]:
+        return sorted(self.folder.glob("*.backup"))
+
+
+@pytest.fixture
+def computer(stage) -> Computer:
+    return Computer(stage)
+
+
+def test_backup_is_made_a_minute_after_the_last_decision_and_three_are_kept(computer):
+    computer.decide()
+    computer.wait(seconds=59)
+    computer.decide()
+    computer.wait(seconds=59)
+    assert len(computer.backups) == 1
+    computer.wait(seconds=1)
+    computer.wait(hours=1)
+    first_two = computer.backups
+    assert len(first_two) == 2
+    for _ in range(2):
+        computer.decide()
+        computer.wait(minutes=1)
+    assert len(computer.backups) == 3
+    assert computer.backups[0] == first_two[1]
+    assert not banner_of(computer.stage).isVisible()
+
+
+def test_decision_is_backed_up_after_the_clock_was_set_back(computer):
+    computer.decide()
+    computer.wait(days=-1)
+    assert len(computer.backups) == 2
+
+
+@pytest.mark.parametrize("decisions", [0, 1])
+def test_closing_backs_up_only_new_decisions(computer, decisions):
+    for _ in range(decisions):
+        computer.decide()
+    computer.stage.window.close()
+    assert len(computer.backups) == 1 + decisions
+
+
+def test_missing_drive_is_reported_once_and_used_when_it_returns(computer):
+    banner = banner_of(computer.stage)
+    computer.folder.rename(computer.away)
+    computer.wait(minutes=5)
+    assert not banner.isVisible()
+    computer.decide()
+    computer.wait(minutes=1)
+    assert "is not available. Connect its drive" in computer.user.text
+    computer.user.click("Later")
+    computer.decide()
+    computer.wait(days=6)
+    assert not banner.isVisible()
+    computer.wait(days=1)
+    assert "Your decisions since 2026-03-14" in computer.user.text
+    computer.away.rename(computer.folder)
+    computer.wait(seconds=3)
+    assert (len(computer.backups), banner.isVisible()) == (2, False)
+
+
+@pytest.mark.parametrize("was_reported", [False, True])
+def test_closing_reports_a_missing_drive_unless_the_banner_did(computer, was_reported):
+    computer.folder.rename(computer.away)
+    computer.decide()
+    computer.wait(minutes=int(was_reported))
+    texts = []
+    computer.stage.when_modal(QMessageBox, lambda box: texts.append(box.text()))
+    computer.stage.window.close()
+    assert texts == ["Your latest decisions have no backup"] * (not was_reported)
+
+
+@pytest.mark.linux_only("Windows limits the length of paths")
+def test_failed_backup_is_repeated_after_ten_minutes(computer):
+    blocker = computer.stage.places.data / ("x" * 250)
+    for _ in range(4):  # a name that is too long for a backup
+        blocker /= "x" * 250
+    blocker.parent.mkdir(parents=True)
+    blocker.touch()
+    computer.decide()
+    computer.wait(minutes=1)
+    assert "The automatic backup failed. A backup cannot contain" in computer.user.text
+    blocker.unlink()
+    computer.wait(minutes=9)
+    assert len(computer.backups) == 1
+    computer.wait(minutes=1)
+    assert (len(computer.backups), banner_of(computer.stage).isVisible()) == (2, False)
+
+
+def test_broken_journal_is_reported_and_copied_only_once(computer):
+    computer.decide()
+    journal = computer.stage.places.journal_file
+    journal.write_bytes(journal.read_bytes().replace(b"T12:00", b"T11:00", 1))
+    computer.wait(minutes=1)
+    computer.wait(hours=1)
+    assert "The journal in this backup is damaged" in computer.user.text
+    computer.stage.window.close()
+    assert len(computer.backups) == 2
+
+
+def test_reminder_appears_after_seven_days_if_backups_were_never_set_up(stage):
+    user, banner = user_of(with_backups(stage)), banner_of(stage)
+    stage.book.record(Act.TOKEN_REJECTED)
+    for step, is_shown in (({"days": 7, "seconds": -1}, False), ({"seconds": 1}, True)):
+        stage.clock.move(**step)
+        banner.look()
+        stage.settle()
+        assert banner.isVisible() == is_shown
+    user.click("Back up records")
+    back_up(user, stage.stick)
+    assert not banner.isVisible()
+
+
+def test_code_and_folder_can_be_changed(computer):
+    user, other = computer.user, computer.stage.stick / "other"
+    other.mkdir()
+    user.choose_from_menu("Back up records")
+    assert "same drive as your records" in user.text
+    assert "Write it down" not in user.text
+    user.click("Use a new recovery code")
+    user.type("Type the last", "WRONG")
+    assert not user.controls(QAbstractButton, "Back up now")
+    user.click_and_choose("Choose", other)
+    code = write_down(user)
+    user.click("Back up now")
+    computer.decide()
+    computer.wait(minutes=1)
+
+    assert (len(computer.backups), len(list(other.iterdir()))) == (1, 2)
+    open_backup(max(other.iterdir()), Secret(code))
+    with pytest.raises(WrongPassphraseError):
+        open_backup(max(other.iterdir()), Secret(computer.code))
+
+
+def test_code_is_not_saved_if_the_first_backup_fails(stage):
+    user = user_of(with_backups(stage))
+    stage.book.record(Act.TOKEN_REJECTED)
+    user.choose_from_menu("Back up records")
+    code = back_up(user, stage.places.data / "inside")
+    assert "one of Approver GUI's own folders" in user.text
+    assert not backup_status(stage.places).has_code
+    assert back_up(user, stage.stick) == code
+    open_backup(next(stage.stick.iterdir()), Secret(code))
+
+
+def test_refused_restore_leaves_the_window_open(computer):
+    computer.decide()
+    computer.stage.choose(computer.backups[0])
+    computer.user.choose_from_menu(r"Restore\.\.\.")
+    restore(computer.user, computer.code)
+    assert "Restoring would undo decisions" in computer.user.text
+    computer.user.click("Cancel")
+    assert computer.stage.window.isVisible()
+
+
+def test_window_without_backups_offers_none(bare):
+    window = bare.open_window().window
+    assert banner_of(bare) is None
+    assert not user_of(bare).controls(QAbstractButton, "Restore")
+    assert not any("records" in action.text() for action in window.menus[0].actions())
+
+
+def test_german_menu_keeps_unique_mnemonics(german, bare):
+    texts = [action.text() for action in with_backups(bare).window.menus[0].actions()]
+    letters = [text[text.index("&") + 1].lower() for text in texts if text]
+    assert len(letters) == len(set(letters)), texts
+
+
+def test_unfinished_restore_can_be_repeated_without_a_window(computer, tmp_path):
+    places = AppFolders.under(tmp_path / "new")
+    places.state.mkdir(parents=True)
+    places.restore_marker.touch()
+
+    def repeat(dialog: RestoreRecordsDialog) -> None:
+        dialog.file.setText(str(computer.backups[0]))
+        dialog.code.setText(computer.code)
+        with computer.stage.bot.waitSignal(dialog.accepted):
+            dialog.primary.click()
+
+    computer.stage.when_modal(RestoreRecordsDialog, repeat)
+    repeat_restore(places, computer.stage.clock)(computer.stage.window)
+    assert not places.restore_marker.exists()
+    computer.user.read("Your records are restored")
+
+
+# --- The real launcher ---
+
+_CHILD = """
+import sys
+from pathlib import Path
+from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QApplication
+from approver_gui import dependencies, launcher
+from approver_gui.settings import AppFolders
+
+role, home, backup, code = sys.argv[1:]
+
+def shown(first):
+    def look():
+        dialog = QApplication.activeModalWidget()
+        if type(dialog).__name__ == "RestoreRecordsDialog":
+            dialog.code.setText(code)
+            dialog.primary.click()
+        elif dialog:
+            window = dialog.parent()
+            print(dialog.windowTitle(), window is not first, window.isVisible())
+            dialog.cancel.click()
+            window.close()
+
+    timer = QTimer(QApplication.instance(), interval=20)
+    timer.timeout.connect(look)
+    timer.start()
+    QTimer.singleShot(0, lambda: first.controller.context.restore_asked.emit(Path(backup)))
+
+places, ports = AppFolders.under(Path(home)), dependencies.real_ports()
+if role == "approver":
+    sys.exit(launcher.open_approver((), places, ports, None, shown))
+sys.exit(launcher.open_coordinator(None, places, ports, None, shown))
+"""
+ROLES = ["approver", pytest.param("coordinator", marks=pytest.mark.linux_only("coordinator"))]
+
+
+def run_python(*arguments: object) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(
+        [sys.executable, *map(str, arguments)],
+        cwd=Path(__file__).parents[3],
+        env={**os.environ, "QT_QPA_PLATFORM": "offscreen"},
+        capture_output=True,
+        text=True,
+        timeout=60,
+        check=False,
+    )
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_application_opens_a_new_window_after_a_restore(bare, tmp_path, role):
+    bare.book.record(Act.TOKEN_REJECTED)
+    code = new_recovery_code()
+    backup = create_backup(bare.places, bare.book, bare.clock(), bare.stick, code)
+    child = run_python(
+        "-c", _CHILD, role, tmp_path / "new", backup.file, code.reveal().decode()
+    )
+    assert child.stdout == "Your records are restored True True\n", child.stderr
+    assert (child.returncode, "Traceback" in child.stderr) == (0, False), child.stderr
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_window_refuses_to_start_during_an_unfinished_restore(tmp_path, role):
+    places = AppFolders.under(tmp_path)
+    places.state.mkdir()
+    places.restore_marker.touch()
+    options = ["--coordinator"] * (role == "coordinator")
+    child = run_python("-m", "approver_gui", "--home", tmp_path, *options)
+    assert (child.returncode, "A restore is unfinished" in child.stderr) == (5, True)
