@@ -225,7 +225,7 @@ def _policies(opened: OpenedBackup) -> Iterator[tuple[str, int]]:
 def _notes(
     result: RestoredRecords, opened: OpenedBackup, places: AppFolders
 ) -> Iterator[Sentence]:
-    yield say("Decisions after {time} are missing.").put(time=utc(result.backup.made_at))
+    yield say("Decisions after {time} are missing.").put(time=result.backup.made_at)
     yield say("Stop using the old computer, because two journals cannot be merged.")
     if not result.backup.holds:
         yield BROKEN_JOURNAL
