@@ -45,7 +45,7 @@ from approver_gui.flows.cluster_identity import (
     recognise,
     require_same,
 )
-from approver_gui.flows.files import changing, writing
+from approver_gui.flows.files import changing, read_file, writing
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskAct, TaskOutcome
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence, say
@@ -433,8 +433,12 @@ class ClusterRecognition:
 
     def _merge(self, anonymous: KnownCluster, identified: KnownCluster) -> None:
         """Merge two records and their rosters. An interrupted merge can be repeated safely."""
-        from approver_gui.flows.roster_keeper import FileRosterKeeper
-        from approver_gui.keys.roster import dump
+        from approver_gui.flows.roster_keeper import (
+            FileRosterKeeper,
+            earlier_rosters_folder,
+            keep_roster_version,
+        )
+        from approver_gui.keys.roster import MAX_FILE_BYTES, dump
 
         journal = ClusterJournal(self._places.journal_file, self._clock)
         journal.cluster_id = identified.cluster_id
@@ -449,6 +453,8 @@ class ClusterRecognition:
                 roster = _merged_roster(roster, other)
                 # The coordinator has already confirmed every key in both rosters.
                 keeper.save(roster, {user.ident for user in roster.members})
+                replaced = read_file(target, MAX_FILE_BYTES)
+                keep_roster_version(earlier_rosters_folder(target), replaced)
                 with writing(target):
                     backup = make_backup_copy(target, "merged", self._clock())
                 users = tuple(user.ident for user in other.members if user.key)

@@ -10,12 +10,13 @@ from approver_gui.flows import receipt as receipts
 from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.receipts import ENDING, recorded_quorum
 from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.journal import Journal
 from approver_gui.keys.roster import Roster
 from approver_gui.pki.ca_folder import CertificateDetails, RootFile
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 
 
 class ExportFormat(Enum):
@@ -53,6 +54,7 @@ class CertificateReceipt:
     operation_id: str  # empty if the operation is not in this computer's journal
     payload: receipts.SeenPayload | None = None  # the certificate
     quorum: int | None = None  # from this computer's journal
+    roster_note: Sentence | None = None  # which roster was used, unless it is the given one
 
     @property
     def approvers(self) -> tuple[str, ...]:
@@ -62,7 +64,11 @@ class CertificateReceipt:
 
 
 def find_receipt(
-    path: Path, details: CertificateDetails, roster: Roster, journal: Journal
+    path: Path,
+    details: CertificateDetails,
+    roster: Roster,
+    journal: Journal,
+    history: RosterHistory | None = None,
 ) -> CertificateReceipt | None:
     """Return the receipt for the certificate in ``path``, or None if its folder has none.
 
@@ -79,12 +85,16 @@ def find_receipt(
         payload = receipt.sheet.sheet.payload
         if payload and payload.sha256 == details.draft_sha256:
             seen = receipts.hash_payload([details.pem], receipt)
+            past = history.of_receipt(receipt) if history else None
+            roster, note = (past.roster or roster, past.words()) if past else (roster, None)
             quorum = recorded_quorum(receipt, roster, journal)
             result = receipts.check_receipt(receipt, roster, need=quorum, payload=seen)
             digest = receipt.sheet.sheet.token.hex()
             tokens = index_of(journal).record_of(digest).tokens
             op_id = next((token.operation_id for token in tokens if token.digest == digest), "")
-            return CertificateReceipt(candidate, receipt, result, roster, op_id, seen, quorum)
+            return CertificateReceipt(
+                candidate, receipt, result, roster, op_id, seen, quorum, note
+            )
     if error:
         raise error
     return None

@@ -18,6 +18,8 @@
 
 6. A change is judged by the policy in effect here. Anyone can write a change, so its account
    of the previous policy counts only if it matches the journal or the stored roster.
+
+7. Every version of a roster is kept, so that a receipt can be verified with that of its time.
 """
 
 import json
@@ -29,9 +31,15 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
-from approver_gui.errors import ApproverError, JournalError, KeyStoreError, RefusedError
-from approver_gui.files import write_atomically
-from approver_gui.flows.files import changing, read_file, write_and_record
+from approver_gui.errors import (
+    ApproverError,
+    FileAccessError,
+    JournalError,
+    KeyStoreError,
+    RefusedError,
+)
+from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.files import changing, read_file, write_and_record, writing
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.policy import PolicyStep, fault_of, votes
@@ -277,6 +285,24 @@ def _refused(detail: Sentence) -> RefusedError:
     )
 
 
+def earlier_rosters_folder(roster_file: Path) -> Path:
+    """Return the folder ``rosters/earlier`` for a roster in or next to ``rosters``."""
+    folder = roster_file.parent
+    return (folder if folder.name == "rosters" else folder / "rosters") / "earlier"
+
+
+def keep_roster_version(folder: Path, data: bytes) -> str:
+    """Store a roster file under its SHA-256, and return that. Raises FileAccessError."""
+    path = folder / f"{_hex(data)}.json"
+    with suppress(FileAccessError):
+        if read_file(path, len(data)) == data:
+            return path.stem
+    with writing(path):
+        make_private_folder(folder)
+        write_atomically(path, data, replace=True)
+    return path.stem
+
+
 class FileRosterKeeper:
     """Storage of the roster in one file, which need not exist yet.
 
@@ -393,6 +419,8 @@ class FileRosterKeeper:
                 "old_sha256": _hex(now) if now else "",
                 "sha256": _hex(data),
             }
+            for version in filter(None, (now, data)):
+                keep_roster_version(earlier_rosters_folder(self.path), version)
             self._journal.record(Act.ROSTER_CHANGE_DECIDED, **facts)
             write_atomically(self.path, data, replace=True)
             self._loaded = data

@@ -276,7 +276,16 @@ def test_drives_are_found_directly_under_root_or_in_user_folder(tmp_path):
     assert len(media((closed,), lambda _path: True, tuple)) == MAX_MEDIA
 
 
-FORMULAS = ('=HYPERLINK("http://x","y")', "+1+1", "-2+3", "@SUM(1)", "\t=1", "\r=1", "\n=1")
+FORMULAS = (
+    '=HYPERLINK("http://x","y")',
+    "+1+1",
+    "-2+3",
+    "@SUM(1)",
+    "\t1",
+    "\r1",
+    "\n1",
+    '"=1"',
+)
 MORE_FORMULAS = (" =1", "\uff1d1", "'=1", "|calc", "%0A")
 VALUES = ("007", "1234567890123456789", "1e5", "3-4", "12:30", "1/2", ".5", "5 %", "$3", "(3)")
 DATES = ("MAR1", "sep-2", "1 May 2026", "12. M\u00e4rz", "2026-12-18", "Dezember 3", "TRUE")
@@ -291,6 +300,8 @@ def test_escape_cell_marks_formulas_numbers_and_dates_as_text():
         assert escape_cell(text) == f"'{text}"
     for text in TEXTS:
         assert escape_cell(text) == text
+    assert escape_cell("\n=1") == "'\n'=1"
+    assert escape_cell("a;=1+1\t@b, -c; d") == "a;'=1+1\t'@b, '-c; d"
 
 
 @pytest.mark.parametrize("separator", [",", ";", "\t"], ids=["comma", "semicolon", "tab"])
@@ -301,6 +312,9 @@ def test_spreadsheet_cells_survive_round_trip(separator):
     data = spreadsheet(("a", "b", "c"), rows, separator)
     assert data.startswith(b"\xef\xbb\xbfa" + separator.encode())
     reader = csv.reader(StringIO(data.decode("utf-8-sig"), newline=""), delimiter=separator)
-    again = [[cell.removeprefix("'") for cell in row] for row in reader]
-    assert again == [["a", "b", "c"], *rows]
+    again = [[cell.replace("'", "") for cell in row] for row in reader]
+    assert again[1:] == [[cell.replace("'", "") for cell in row] for row in rows]
+    for other in ",;\t":
+        for row in csv.reader(StringIO(data.decode("utf-8-sig"), newline=""), delimiter=other):
+            assert not any(cell.lstrip().startswith(tuple("=+-@")) for cell in row)
     assert b"\\udc80" in spreadsheet(("a",), [["\udc80"]])  # a lone surrogate

@@ -16,6 +16,7 @@ from approver_gui.cluster.port import (
     Description,
     HsmOfCluster,
 )
+from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster_connection import Embedded, host
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.headless.exit_codes import ExitCode
@@ -31,7 +32,7 @@ from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed
 from tests.flows.cluster_harness import after, before, unknown
 from tests.flows.setup.runs import move_to_aws
 from tests.headless.codes import CLUSTER, DONE, LOCKED, REFUSED, TOO_FEW, UNKNOWN, USAGE
-from tests.headless.console import everything_below
+from tests.headless.console import Console, everything_below
 from tests.headless.setup_site import USERS, WORD, NearSite, Site, now
 from tests.hsm.approvers import public_pem, signed
 from tests.hsm.embedded.owned import quick_foundry
@@ -57,6 +58,21 @@ def site(tmp_path):
     site = NearSite(tmp_path)
     site.write_plan()
     return site
+
+
+def test_test_signature_is_stored_without_a_reminder_and_its_export_verifies(
+    completed_run, tmp_path
+):
+    site, out = completed_run[0], tmp_path / "export"
+    store, console = (
+        SignatureStore(site.places.signatures_folder),
+        Console(site.folder / "home"),
+    )
+    assert (len(store.stored()), store.waiting()) == (1, ())
+    ended = console.run("report", "--from", "2020-01-01", "--to", "2999-01-01", "--out", out)
+    assert (ended.code, ended.err) == (DONE, "")
+    verified = Console(tmp_path / "auditor").run("report", "--verify", out, "--json")
+    assert (verified.code, verified.json["receipts"]) == (DONE, 1)
 
 
 def test_single_run_takes_new_cluster_to_first_signature(completed_run):

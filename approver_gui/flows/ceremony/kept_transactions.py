@@ -80,7 +80,8 @@ def recover_transaction(
         digests = read_transaction(data, public_key, network).digests
     stored = {
         other.digest: other
-        for other in store.waiting()
+        # If the file was signed more than once, the attempt that ``kept`` is part of wins.
+        for other in sorted(store.stored(), key=lambda it: (-abs(it.at - kept.at), it == kept))
         if other.result_id == kept.result_id and other.forms()
     }
     parts = tuple(stored[digest] for digest in digests if digest in stored)

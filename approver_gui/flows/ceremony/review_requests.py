@@ -212,6 +212,7 @@ class ReviewRequests:
             created.append(_with_inputs(stored, operation))
             flow.fetch_rejections(scope_of(operation, sheet))
         for stored, operation in zip(created, requested, strict=True):
+            facts = operation.facts()
             self._record(
                 Act.REVIEW_REQUESTED,
                 stored,
@@ -222,6 +223,7 @@ class ReviewRequests:
                 reason=reason,
                 open_until=utc(stored.sheet.valid_until),
                 **purpose_facts(operation),
+                **{name: facts[name] for name in facts.keys() & {"payload_facts"}},
                 **({"abandoned_keys": tuple(abandon)} if abandon else {}),
                 **scope_of(operation, stored.sheet).facts(),
             )

@@ -98,13 +98,16 @@ class KeptSignature:
 
 
 class SignatureStore:
-    """A folder of signatures that keeps unsaved ones separate from saved ones."""
+    """A folder of signatures that keeps unsaved ones separate from saved ones.
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
+    Without ``reminds``, a new signature counts as saved at once.
+    """
+
+    def __init__(self, folder: Path, *, reminds: bool = True) -> None:
+        self.folder, self._reminds = folder, reminds
 
     def place(self, ident: str) -> Path:
-        return self.folder / f"{ident}.json"
+        return (self.folder if self._reminds else self.folder / SAVED) / f"{ident}.json"
 
     def receipt_path(self, ident: str) -> Path:
         return self.folder / RECEIPTS / f"{ident}.json"
@@ -133,9 +136,16 @@ class SignatureStore:
         """Return the signatures that the user has not saved yet, oldest first."""
         if not self.folder.is_dir():
             return ()
-        signatures = []
         with writing(self.folder):
-            paths = sorted(self.folder.glob("*.json"))
+            return self._read(sorted(self.folder.glob("*.json")))
+
+    def stored(self, ident: str = "*") -> tuple[KeptSignature, ...]:
+        """Return a ceremony's signature or all signatures, whether saved or not."""
+        folders = (self.folder, self.folder / SAVED)
+        return self._read([path for it in folders for path in it.glob(f"{ident}.json")])
+
+    def _read(self, paths: list[Path]) -> tuple[KeptSignature, ...]:
+        signatures = []
         for path in paths:
             with suppress(FileAccessError, ValueError):
                 data = read_file(path, MAX_FILE_BYTES)

@@ -30,6 +30,7 @@ from approver_gui.flows.ceremony.operations import (
     require_possible_kind,
     require_users,
 )
+from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster_selection import ClusterJournal, ClusterRecognition
 from approver_gui.flows.cluster_state import (
     CanAsk,
@@ -249,8 +250,10 @@ class ToolSetup:
         clock: Callable[[], datetime],
         keep: FileRosterKeeper,
         meeting: ClusterRecognition | None = None,
+        *,
+        store: SignatureStore | None = None,
     ) -> None:
-        self._connect, self._recognition = connect, meeting
+        self._connect, self._recognition, self._store = connect, meeting, store
         self._journal, self._clock, self._keep = journal, clock, keep
         self._sessions = Sessions(connect, meeting, journal)
 
@@ -374,7 +377,7 @@ class ToolSetup:
     def ceremonies(self) -> CoordinateFlow:
         """Return a new ceremony flow for the same cluster, without sending anything."""
         means = self._connect, self._journal, self._clock, self._keep, self._recognition
-        return CoordinateFlow(*means)
+        return CoordinateFlow(*means, made=self._store)
 
     def _sent(self) -> Sent:
         return keys_sent(self._journal.about(role=Role.ADMIN.value))

@@ -13,6 +13,7 @@ from approver_gui.flows import root_ca
 from approver_gui.flows.ceremony.batch import Deed
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.draft_titles import title_in_name
+from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.issued_certificates import (
     CertificateReceipt,
     ExportFormat,
@@ -239,7 +240,8 @@ class CertificatesPage(Page):
         def find() -> CertificateReceipt | None:
             if rows is not self._shown:  # the user only passed over this row
                 return None
-            return find_receipt(rows[0].path, details, keeper.load(), journal)
+            history = RosterHistory(self._context.places)
+            return find_receipt(rows[0].path, details, keeper.load(), journal, history)
 
         def show(receipt: CertificateReceipt | None, absence: str = "") -> None:
             if rows is self._shown:
@@ -262,6 +264,7 @@ class CertificatesPage(Page):
                 title,
                 receipt.payload,
                 receipt.quorum,
+                receipt.roster_note,
             )
             ReceiptDialog(opened, receipt.roster, self._context.worker, self).open()
 

@@ -30,8 +30,9 @@ from PySide6.QtWidgets import (
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn
-from approver_gui.flows.ceremony.receipts import recorded_quorum
+from approver_gui.flows.ceremony.receipts import ENDING, recorded_quorum
 from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.signatures import KeptSignature
 from approver_gui.flows.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster_identity import KnownClusters
 from approver_gui.flows.draft_titles import payload_title
@@ -45,10 +46,12 @@ from approver_gui.flows.evidence.history import (
     transaction_ceremonies,
 )
 from approver_gui.flows.evidence.hsm_log import save_report
+from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.evidence.rehearsals import was_rehearsal
 from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.flows.evidence.report import Report, ReportContext, report_of
 from approver_gui.flows.evidence.report import report_html as page_of
+from approver_gui.flows.files import read_file, write_and_record
 from approver_gui.flows.receipt import (
     UNKNOWN_QUORUM,
     CheckedReceipt,
@@ -59,8 +62,8 @@ from approver_gui.flows.receipt import (
     read_signed_file,
     verify,
 )
-from approver_gui.flows.receipt_file import ReceiptFile
-from approver_gui.journal import Journal, LogTail
+from approver_gui.flows.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
+from approver_gui.journal import Act, Journal, LogTail
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Finding
 from approver_gui.signing.token_file import MAX_USERS
@@ -78,6 +81,7 @@ from approver_gui.ui.controls.theme import language_of, paper_font, tr, translat
 from approver_gui.ui.controls.widgets import Label, button, set_property
 from approver_gui.ui.controls.worker import BackgroundSearch, Worker, ignore, workers_of
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.export_dialog import ExportPeriodDialog
 from approver_gui.ui.coordinator.hsm_log_page import TimelinePage
 from approver_gui.ui.journal.page import JournalPage
 from approver_gui.ui.shell.window import Page, Tabs
@@ -96,7 +100,7 @@ class ReportView(QWidget):
 
     said = Signal(str)
 
-    def __init__(self, worker: Worker, context: CoordinatorContext) -> None:
+    def __init__(self, worker: Worker, context: CoordinatorContext, *more: QWidget) -> None:
         super().__init__()
         self._worker, self._context = worker, context
         self._ceremony_id = self._title = self._kind = ""
@@ -104,7 +108,7 @@ class ReportView(QWidget):
         self.save_html = button(tr("Save report as HTML..."), lambda: self._save("html"))
         self.save_pdf = button(tr("Save report as PDF..."), lambda: self._save("pdf"))
         self.print_button = button(tr("Print report..."), self._print)
-        buttons = FlowLayout(self.save_html, self.save_pdf, self.print_button)
+        buttons = FlowLayout(*more, self.save_html, self.save_pdf, self.print_button)
         vbox(self, self.paper, self.trouble, buttons, spacing=12, grows=0)
 
     def show_report(self, report: Report, ident: str, kind: str = "ceremony") -> None:
@@ -222,6 +226,7 @@ class OpenedReceipt:
     title: Sentence | None = None  # of the certificate that the receipt was compared with
     payload: SeenPayload | None = None  # the file that the receipt was compared with
     quorum: int | None = None  # from this computer's journal
+    roster_note: Sentence | None = None  # which roster was used, unless it is the current one
 
 
 def open_receipt(path: Path, roster: Roster, journal: Journal | None = None) -> OpenedReceipt:
@@ -269,6 +274,8 @@ class ReceiptDialog(TaskDialog):
         self._opened, self._roster, self._worker = opened, roster, worker
         sheet = opened.receipt.sheet.sheet
         self._payload = opened.payload
+        if opened.roster_note:
+            self.note(translate(opened.roster_note))
         operation = TokenFactsPanel("read", tr("The operation"))
         facts = [fact for fact in facts_of(sheet_statements(sheet)) if fact[1]]
         operation.show_facts(as_title(translate(_receipt_headline(opened))), facts)
@@ -405,6 +412,7 @@ class HistoryView(QWidget):
 
     said = Signal(str)
     settled = Signal()  # the user has recorded a ceremony's outcome
+    signature_asked = Signal(object)  # save this KeptSignature
 
     def __init__(
         self,
@@ -416,7 +424,7 @@ class HistoryView(QWidget):
         self._worker, self._journal, self._report = worker, context.journal, report
         self._operations: Sequence[PastOperation] = ()
         self.questions: Sequence[PastOperation] = ()  # operations whose outcome is unknown
-        self._chosen = self._wanted = ""
+        self._chosen = self._wanted = self._offered = ""
         self._show = button(tr("Show what to check"), self._show_open)
         self.settle = button(tr("Record outcome..."), self._on_settle)
         self._open = MessagePanel("stop", acts=(self._show, self.settle))
@@ -428,7 +436,14 @@ class HistoryView(QWidget):
         self.bar.arranged.connect(self._select_chosen)
         self.bar.report_to(self.said, self.trouble)
         vbox(list_panel := QWidget(), self.bar, self.table, spacing=4, grows=1)
-        self.report = ReportView(worker, context)
+        self._store = context.made
+        self._signature: KeptSignature | None = None  # of the selected ceremony
+        self._receipt: bytes | None = None
+        self.save_signature = button(
+            tr("Save signature..."), lambda: self.signature_asked.emit(self._signature)
+        )
+        self.save_receipt = button(tr("Save receipt..."), self._on_save_receipt)
+        self.report = ReportView(worker, context, self.save_signature, self.save_receipt)
         self.report.said.connect(self.said)
         self._both = TurningSplitter(
             list_panel, self.report, widths=WIDTHS, heights=HEIGHTS, wide=BOTH_PX
@@ -508,14 +523,42 @@ class HistoryView(QWidget):
     def _render_report(self) -> None:
         chosen = self._shown()
         self.settle.setEnabled(chosen is not None and bool(chosen.checks))
+        if chosen is None or chosen.id != self._offered:
+            self._offer("", None, None)
         if chosen:
 
-            def on_built(report: Report) -> None:
+            def build() -> tuple[Report, KeptSignature | None, bytes | None]:
+                store = self._store
+                signature = next(iter(store.stored(chosen.id)), None) if store else None
+                receipt = store.receipt(chosen.id) if store else None
+                return self._report(chosen), signature, receipt
+
+            def on_built(built: tuple[Report, KeptSignature | None, bytes | None]) -> None:
+                report, signature, receipt = built
                 if chosen.id == self._chosen:
+                    self._offer(chosen.id, signature, receipt)
                     kind = "request" if isinstance(chosen.deed, PastRequest) else "ceremony"
                     self.report.show_report(report, chosen.id, kind)
 
-            self._worker.run(lambda: self._report(chosen), on_built, self.trouble.show_trouble)
+            self._worker.run(build, on_built, self.trouble.show_trouble)
+
+    def _offer(
+        self, ident: str, signature: KeptSignature | None, receipt: bytes | None
+    ) -> None:
+        self._offered, self._signature, self._receipt = ident, signature, receipt
+        self.save_signature.setVisible(signature is not None)
+        self.save_receipt.setVisible(receipt is not None)
+
+    def _on_save_receipt(self) -> None:
+        ident, receipt = self._offered, self._receipt
+        if receipt and (path := ask_new_file(self, tr("Save receipt"), f"{ident}{ENDING}")):
+            event, message = Act.RECEIPT_SAVED, tr("Saved to {path}").format(path=path)
+            save = partial(
+                write_and_record, path, receipt, self._journal, event, ceremony=ident
+            )
+            self._worker.run(
+                save, lambda _none: self.said.emit(message), self.trouble.show_trouble
+            )
 
 
 def _table() -> Table[PastOperation]:
@@ -576,7 +619,12 @@ class EvidencePage(Page):
         self.tabs = Tabs(tr("Evidence"), titles)
         self.tabs.asked.connect(self.turn_to)
         self.receipt = button(tr("Check a receipt..."), self._on_receipt)
-        above = vbox(None, FlowLayout(self.tabs, self.receipt, apart=1), margin=(16, 8, 24, 0))
+        exporter = Worker(self)  # A long export must not delay the reports.
+        self.export = button(
+            tr("Export period..."), lambda: ExportPeriodDialog(context, exporter, self).open()
+        )
+        line = FlowLayout(self.tabs, self.receipt, self.export, apart=2)
+        above = vbox(None, line, margin=(16, 8, 24, 0))
         vbox(self, above, self.source_htmls, spacing=0, grows=1)
         context.state_changed.connect(self._look)
         self._look()
@@ -591,8 +639,11 @@ class EvidencePage(Page):
         keeper = self._context.keeper
 
         def read() -> tuple[OpenedReceipt, Roster]:
-            roster = keeper.load()
-            return open_receipt(path, roster, self._context.journal), roster
+            receipt = parse(read_file(path, MAX_FILE_BYTES))
+            past = RosterHistory(self._context.places).of_receipt(receipt)
+            roster = (past.roster if past else None) or keeper.load()
+            opened = open_receipt(path, roster, self._context.journal)
+            return replace(opened, roster_note=past.words() if past else None), roster
 
         def show(result: tuple[OpenedReceipt, Roster]) -> None:
             ReceiptDialog(*result, self.worker, self).open()

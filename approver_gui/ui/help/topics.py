@@ -87,6 +87,7 @@ TOPICS: dict[str, str] = {
     "ClusterPage": "coordinator-reference#managing-keys",
     "ReceiptDialog": "sheets#verify-a-receipt",
     "NoRosterDialog": "coordinator-reference#a-computer-without-a-roster",
+    "ExportPeriodDialog": "coordinator-reference#export-for-an-auditor",
     "RecordOutcomeDialog": "coordinator-reference#unknown-outcomes",
     "EvidencePage": "coordinator-reference#comparing-the-audit-log",
 }

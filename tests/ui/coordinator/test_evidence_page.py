@@ -4,6 +4,7 @@
 They cover past operations, unknown outcomes, reports and the journal.
 """
 
+import json
 import re
 from collections.abc import Iterator
 from dataclasses import replace
@@ -11,7 +12,7 @@ from dataclasses import replace
 import pytest
 from PySide6.QtCore import QUrl
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter
-from PySide6.QtWidgets import QFileDialog, QLabel
+from PySide6.QtWidgets import QFileDialog, QLabel, QPushButton
 
 from approver_gui.flows.cluster_connection import Local
 from approver_gui.flows.evidence.report import Report, Section
@@ -30,6 +31,7 @@ from approver_gui.ui.coordinator.evidence_page import (
     as_pdf,
     open_receipt,
 )
+from approver_gui.ui.coordinator.export_dialog import ExportPeriodDialog
 from approver_gui.ui.journal.words import act_words
 from approver_gui.verify import load_roster
 from tests.flows.ceremony.test_review_requests import rejection_of
@@ -330,3 +332,71 @@ def test_rejected_request_is_listed_when_the_page_is_shown_again(coordinator_ui,
         "Month end",
     ):
         assert text in paper(page)
+
+
+@pytest.fixture
+def storing(known) -> CoordinatorStage:
+    """Provide a window that stores signatures, with ``user1`` logged in."""
+    known.open_window().log_in()
+    return known
+
+
+def test_ceremony_of_another_flow_is_listed_as_soon_as_it_has_ended(coordinator_ui, page):
+    other = coordinator_ui.backstage  # The set-up also has its own flow.
+    other.flow = other.new_flow()
+    other.log_in()
+    ceremony = other.ready()
+    page.read()
+    coordinator_ui.settle()
+    assert column(page.done.rows, 0) == []
+    other.execute(ceremony)
+    page.read()
+    coordinator_ui.settle()
+    assert column(page.done.rows, 0) == ["done"]
+
+
+def test_saved_signature_and_receipt_are_offered_after_a_restart(storing, monkeypatch):
+    ceremony_id = sign(storing)
+    storing.context.made.saved(ceremony_id)
+    storing.request()
+    storing.restart().open_window().turn_to(3)
+    done = storing.controller.evidence.done
+    for row, is_offered in enumerate((False, True)):
+        done.table.selectRow(row)
+        storing.settle()
+        offered = {b.text() for b in done.findChildren(QPushButton) if b.isVisibleTo(done)}
+        assert ({"Save signature...", "Save receipt..."} <= offered) is is_offered
+    for name, act in (("a.sig.b64", done.save_signature), ("b.json", done.save_receipt)):
+        chosen = str(storing.stick / name), ""
+        monkeypatch.setattr(QFileDialog, "getSaveFileName", lambda *_, to=chosen, **__: to)
+        storing.press(act)
+    receipt = storing.context.made.receipt(ceremony_id)
+    assert (storing.stick / "b.json").read_bytes() == receipt
+    assert (storing.stick / "a.sig.b64").read_text().strip() == json.loads(receipt)["signature"]
+
+
+def test_export_dialog_writes_the_chosen_period_and_shows_its_warnings(storing, monkeypatch):
+    sign(storing)  # without approvals of the sheet
+    storing.turn_to(3)
+    storing.press(storing.controller.evidence.export)
+    dialog, out = storing.dialog(ExportPeriodDialog), storing.stick / "audit"
+    dialog.last.setText("2001-01-01")
+    assert not dialog.primary.isEnabled()
+    dialog.preset.setCurrentText("This year")
+    monkeypatch.setattr(QFileDialog, "getSaveFileName", lambda *_, **__: (str(out), ""))
+    storing.press(dialog.primary)
+    assert "Operations exported: 1" in told(dialog)
+    assert "Only 0 of the 2 required approvers" in told(dialog)
+    assert len([*out.glob("receipts/*")]) == 1
+    storing.press(dialog.primary)
+    assert "already exists" in told(dialog)
+
+
+def test_receipt_is_checked_with_the_roster_of_its_execution(storing):
+    path, keeper = storing.context.made.receipt_path(sign(storing)), storing.context.keeper
+    keeper.save(replace(keeper.load(), members=()))
+    storing.controller.evidence.check_receipt(path)
+    storing.settle()
+    text = told(storing.dialog(ReceiptDialog))
+    assert "2 of its approvals are counted" in text
+    assert "in effect at the execution (SHA-256" in text

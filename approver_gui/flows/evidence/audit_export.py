@@ -1,0 +1,413 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Writing the export of a period for an auditor, and verifying it on another computer.
+
+Files are found by their place in the home. The paths in journal entries are never used, because
+the home may have been restored elsewhere.
+"""
+
+import csv
+import re
+import shutil
+import tempfile
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from functools import reduce
+from hashlib import sha256
+from io import StringIO
+from pathlib import Path
+from textwrap import fill
+
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError, UsageError
+from approver_gui.files import (
+    TEMPORARY_PREFIX,
+    TEMPORARY_SUFFIX,
+    make_public_folder,
+    sync_folder,
+)
+from approver_gui.flows import receipt_file
+from approver_gui.flows.ceremony.receipts import ENDING
+from approver_gui.flows.ceremony.rejection_store import RejectionStore
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.cluster_identity import KnownClusters
+from approver_gui.flows.cluster_selection import CLUSTER
+from approver_gui.flows.evidence.history import transaction_ceremonies
+from approver_gui.flows.evidence.past_rosters import RosterHistory, journal_files
+from approver_gui.flows.evidence.period import (
+    ExportPeriod,
+    PeriodJournals,
+    PeriodRow,
+    file_sha256,
+)
+from approver_gui.flows.evidence.rehearsals import was_rehearsal
+from approver_gui.flows.evidence.rejections import PastRequest
+from approver_gui.flows.evidence.report import (
+    ReportContext,
+    Section,
+    Translate,
+    report_html,
+    report_of,
+)
+from approver_gui.flows.files import (
+    escape_formulas,
+    read_file,
+    require_free,
+    spreadsheet,
+    write_file,
+    writing,
+)
+from approver_gui.flows.receipt import check_receipt
+from approver_gui.journal import MAX_LINE_BYTES, Act, Journal, copy
+from approver_gui.keys import roster as rosters
+from approver_gui.settings import AppFolders
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence, safe_text, say
+
+_COLUMNS = (
+    *("time", "id", "cluster", "key", "file", "sha256", "total", "requester", "approvers"),
+    *("rejections", "outcome", "receipt", "roster", "report"),
+)
+_INDEX, _SUMS, _README, _JOURNAL = "index.csv", "SHA256SUMS", "README.txt", "journal.jsonl"
+_MAX_LIST_BYTES = 256 * 1024 * 1024
+_ABOUT = Sentence("{name}: {note}")
+_JOINED = Sentence("{first} {second}")
+_NO_RECEIPT = say("No receipt is stored, so only the journal shows who approved.")
+_NO_ROSTER = say(
+    "The roster that was in effect at the execution is no longer stored, and the receipt does"
+    " not verify with the current one."
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ExportResult:
+    """The result of writing an export."""
+
+    operations: int
+    holds: bool  # whether all journals are intact
+    notes: tuple[Sentence, ...]  # everything that is missing or damaged
+
+
+def export_period(
+    places: AppFolders,
+    period: ExportPeriod,
+    out: Path,
+    clock: Callable[[], datetime],
+    translate: Translate = str,
+    *,
+    language: str = "en",
+) -> ExportResult:
+    """Write a period's evidence to a new folder, completely or not at all.
+
+    A damaged journal is exported too. Raises RefusedError if there is no journal or ``out`` is
+    inside the home, and FileAccessError or JournalError if a file cannot be used.
+    """
+    if not journal_files(places.journal_file):
+        raise RefusedError(
+            say("There is nothing to export"),
+            say("This computer has no journal."),
+            say("Export on the coordinator's computer, or restore its records first."),
+        )
+    own = (places.config, places.data, places.state)
+    if any(out.resolve().is_relative_to(folder.resolve()) for folder in own):
+        raise RefusedError(
+            say("Cannot save in this folder"),
+            say("{path} is inside a folder of Approver GUI.").put(path=str(out)),
+            say("Choose another name, folder or drive. Nothing was changed."),
+        )
+    with writing(out):
+        make_public_folder(out.parent)
+        require_free(out)
+        draft = Path(tempfile.mkdtemp(TEMPORARY_SUFFIX, TEMPORARY_PREFIX, out.parent))
+        try:
+            result = _ExportWriter(places, draft, clock, translate, language).write(period)
+            require_free(out)
+            draft.rename(out)
+        finally:
+            shutil.rmtree(draft, ignore_errors=True)
+        sync_folder(out.parent)
+    return result
+
+
+class _ExportWriter:
+    def __init__(
+        self,
+        places: AppFolders,
+        folder: Path,
+        clock: Callable[[], datetime],
+        translate: Translate,
+        language: str,
+    ) -> None:
+        self._places, self._folder, self._clock = places, folder, clock
+        self._translate, self._language = translate, language
+        self._rosters = RosterHistory(places)
+        self._sums: dict[str, str] = {}
+        self._rehearsals: dict[str, bool] = {}  # by cluster
+
+    def write(self, period: ExportPeriod) -> ExportResult:
+        for name in ("receipts", "reports", "rosters"):
+            make_public_folder(self._folder / name)
+        for path in journal_files(self._places.journal_file):
+            copy(path, self._folder / path.name)
+            self._sums[path.name] = file_sha256(self._folder / path.name)
+        journals = PeriodJournals(self._folder / _JOURNAL, period)
+        notes, lines = [*journals.damage, *journals.gaps], []
+        if not journals.rows:
+            notes.append(say("There are no operations in this period."))
+        for row in journals.rows:
+            cells = row.cells()
+            if isinstance(row.subject, PastRequest):
+                own_notes = [*self._complete_request(row.subject, cells)]
+            else:
+                own_notes = [*self._add_receipt(row, cells)]
+            self._add_report(row, cells, journals, own_notes)
+            notes += (_ABOUT.put(name=row.subject.id, note=note) for note in own_notes)
+            lines.append([_plain(cells.get(column, "")) for column in _COLUMNS])
+        self._put(_INDEX, spreadsheet(_COLUMNS, lines, escape=escape_formulas))
+        self._put(_README, _instructions(period, notes, self._translate).encode())
+        sums = (f"{digest}  {name}\n" for name, digest in sorted(self._sums.items()))
+        self._put(_SUMS, "".join(sums).encode())
+        return ExportResult(len(lines), not journals.damage, tuple(notes))
+
+    def _put(self, name: str, data: bytes) -> str:
+        if name not in self._sums:
+            write_file(self._folder / name, data)
+            self._sums[name] = sha256(data).hexdigest()
+        return name
+
+    def _complete_request(self, past: PastRequest, cells: dict[str, str]) -> Iterator[Sentence]:
+        """Add the cells that only the stored request has, and yield what is unknown."""
+        store = RejectionStore(Journal(self._places.journal_file, self._clock))
+        stored, created = store.rejected_file(past.request.digest), past.request.created
+        if stored is None:
+            yield say("The request is no longer stored, so its file is unknown.")
+        else:
+            sheet = stored.statement.sheet
+            if sheet.key:
+                cells["key"] = sheet.key.reference
+            if sheet.payload:
+                cells |= {"file": sheet.payload.name, "sha256": sheet.payload.sha256.hex()}
+        has_total = created.text("purpose") in ("payments", "transactions")
+        if has_total and "payload_facts" not in created.facts:
+            yield say("An earlier version created this request and did not record its total.")
+
+    def _add_receipt(self, row: PeriodRow, cells: dict[str, str]) -> Iterator[Sentence]:
+        """Add a ceremony's receipt and roster, and yield why they may not verify."""
+        receipt = SignatureStore(self._places.signatures_folder).receipt(row.subject.id)
+        if receipt is None:
+            yield from [_NO_RECEIPT] if row.needs_receipt else []
+            return
+        cells["receipt"] = self._put(f"receipts/{row.subject.id}{ENDING}", receipt)
+        past, current = self._rosters.of_ceremony(row.subject.id), b""
+        if past:
+            with suppress(FileAccessError):
+                current = read_file(past.current_file, rosters.MAX_FILE_BYTES)
+        if past and current:  # It has the history of the policy.
+            self._put(f"rosters/{past.current_file.name}", current)
+        roster = past.data if past and past.roster else current
+        verdict, words = _check(row, receipt, roster)
+        if not (past and past.roster):
+            if not past or verdict is Verdict.STOP:
+                yield _NO_ROSTER
+                return
+            yield past.words()
+        cells["roster"] = self._put(f"rosters/{sha256(roster).hexdigest()}.json", roster)
+        if verdict is Verdict.STOP:
+            yield words
+
+    def _add_report(
+        self,
+        row: PeriodRow,
+        cells: dict[str, str],
+        journals: PeriodJournals,
+        notes: list[Sentence],
+    ) -> None:
+        journal, cluster = Journal(row.journal_file, self._clock), cells[CLUSTER]
+        if not cluster or cluster not in self._rehearsals:  # It searches the whole journal.
+            clusters = KnownClusters(self._places.clusters_file)
+            whole = row.subject, row.entries, journal, clusters
+            self._rehearsals[cluster] = was_rehearsal(*whole)
+        context = ReportContext(
+            cluster="",
+            is_embedded=self._rehearsals[cluster],
+            roster=rosters.Roster(),
+            entries=row.entries,
+            last_seal=journals.last_seals[row.journal_file],
+            made_at=self._clock(),
+            part_ids=transaction_ceremonies(journal, row.entries),
+            record=row.record,
+        )
+        files: tuple[tuple[Sentence, Sentence | str], ...] = (
+            (say("Journal"), row.journal_file.name),
+            (say("Receipt"), cells.get("receipt", "")),
+            (say("Roster"), cells.get("roster", "")),
+            *((say("Warning"), note) for note in (*journals.damage, *notes)),
+        )
+        report = report_of(row.subject, context)
+        section = Section(say("Files in this export"), tuple(it for it in files if it[1]))
+        report = replace(report, sections=(section, *report.sections))
+        html = report_html(report, self._translate, self._language)
+        cells["report"] = self._put(f"reports/{row.subject.id}.html", html.encode())
+
+
+def _plain(untrusted: str) -> str:
+    return safe_text(untrusted, MAX_LINE_BYTES)
+
+
+def _check(row: PeriodRow, receipt_data: bytes, roster_data: bytes) -> tuple[Verdict, Sentence]:
+    """Verify a row's receipt with the journal's quorum. Too few approvals are a stop."""
+    try:
+        receipt, roster = receipt_file.parse(receipt_data), rosters.parse(roster_data)
+    except ApproverError as error:
+        return Verdict.STOP, error.detail
+    if not isinstance(roster, rosters.Roster):
+        return Verdict.STOP, _NO_ROSTER
+    issued = {
+        "token": receipt.token.digest.hex(),
+        "sheet": sha256(receipt.sheet.body).hexdigest(),
+    }
+    if not any(
+        all(entry.text(name) in ("", digest) for name, digest in issued.items())
+        for entry in row.entries
+        if entry.act == Act.TOKEN_ISSUED
+    ):
+        return Verdict.STOP, say("The receipt belongs to another ceremony.")
+    need = max(row.entries[0].amount("needed"), roster.policy.needed or 0)
+    checked = check_receipt(receipt, roster, need=need or None)
+    problems = [it.words for it in checked.findings if it.verdict is not Verdict.GOOD]
+    words = reduce(lambda a, b: _JOINED.put(first=a, second=b), problems or [checked.words()])
+    return checked.verdict if checked.is_approved else Verdict.STOP, words
+
+
+def _instructions(period: ExportPeriod, notes: list[Sentence], translate: Translate) -> str:
+    """Return the text of the README. :func:`verify_export` reads the dates from its title."""
+    title = say("Approver GUI: operations started from {first} to {last} (UTC)")
+    paragraphs = (
+        title.put(first=str(period.first), last=str(period.last)),
+        say(
+            "index.csv has one row for each ceremony and each rejected or withdrawn request,"
+            " and names its report, receipt and roster. Each signature of a transaction has"
+            " its own row, which repeats the total. The journals are complete, so they also"
+            " cover other periods."
+        ),
+        say("1. Install Approver GUI, and run this command in this folder:"),
+        "approver-gui report --verify .",
+        say(
+            "It works offline. It checks SHA256SUMS and the journals' hash chains, compares"
+            " index.csv with the journals, and verifies each receipt with its roster. It exits"
+            " with 0 if all checks pass."
+        ),
+        say(
+            "2. Anyone can create a consistent folder, so compare the values that the command"
+            " prints with independent sources: each signing key's fingerprint with the public"
+            " key that its recipients use, and each approver's fingerprint with that person."
+            " Have the last seal confirmed on the coordinator's computer with 'journal verify"
+            " --noted SEAL'. Ask the approvers which policy applied; it is in the rosters. Only"
+            " a seal that was noted earlier and stored elsewhere reveals a rewritten journal:"
+            " search the journals for it."
+        ),
+        say(
+            "3. The signed files are not included. To compare one, use the receipt and roster"
+            " from its row:"
+        ),
+        "approver-gui receipt verify RECEIPT --roster ROSTER --payload FILE",
+        say(
+            "A receipt proves who approved an operation, and that the key signed the approved"
+            " file. Times, totals and operations without a receipt rest on the journal."
+            " Nothing here proves that the key signed nothing else: CloudHSM does not log"
+            " signatures."
+        ),
+        say("Missing or damaged at the time of the export:") if notes else "",
+        *notes,
+    )
+    texts = (
+        f"    {text}"
+        if isinstance(text, str)
+        else fill(text.render(translate), 78, break_long_words=False, break_on_hyphens=False)
+        for text in paragraphs
+        if text
+    )
+    return "\n\n".join(texts) + "\n"
+
+
+# --- Verifying an export ---
+
+
+@dataclass(frozen=True, slots=True)
+class VerifiedExport:
+    """The result of verifying an export."""
+
+    period: ExportPeriod
+    operations: int
+    receipts: int  # the number that verify
+    damage: tuple[Sentence, ...]  # files that differ from their checksum or the journals
+    unproven: tuple[Sentence, ...]  # executions without a valid receipt
+    warnings: tuple[Sentence, ...]
+    # the values to compare with independent sources, by label, in hex
+    fingerprints: tuple[tuple[str, str], ...]
+
+
+def verify_export(folder: Path) -> VerifiedExport:
+    """Verify an export using only its own files. Raises FileAccessError or JournalError."""
+
+    def text(name: str) -> str:
+        return read_file(folder / name, _MAX_LIST_BYTES).decode("utf-8-sig", "replace")
+
+    listed = {line[66:]: line[:64] for line in text(_SUMS).splitlines()}
+    try:
+        first, last = map(date.fromisoformat, re.findall(r"\d{4}-\d\d-\d\d", text(_README))[:2])
+        period = ExportPeriod(first, last)
+        index = [*csv.DictReader(StringIO(text(_INDEX), newline=""), restval="")]
+    except (ValueError, UsageError, csv.Error) as error:
+        raise FileAccessError(
+            say("Cannot read the export"),
+            say("README.txt or index.csv is damaged."),
+            say("Ask for a new copy of the export."),
+        ) from error
+    files = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*")}
+    files = {name: path for name, path in files.items() if path.is_file() and name != _SUMS}
+    changed = say("This file is missing or does not match SHA256SUMS.")
+    damage = [
+        _ABOUT.put(name=name, note=changed)
+        for name, digest in {_JOURNAL: "", **listed}.items()
+        if name not in files or file_sha256(files[name]) != digest
+    ]
+    journals = PeriodJournals(folder / _JOURNAL, period)
+    extra = say("This file is not part of the export.")
+    warnings = [_ABOUT.put(name=name, note=extra) for name in sorted(files.keys() - listed)]
+    damage += journals.damage
+    differs = say("index.csv and the journal do not agree.")
+    lines, receipts = {line.get("id"): line for line in index}, 0
+    unproven: list[Sentence] = []
+    fingerprints = {(f"Last seal of {p.name}", s): None for p, s in journals.last_seals.items()}
+    for row in journals.rows:
+        line, cells = lines.get(row.subject.id, {}), row.cells()
+        if isinstance(row.subject, PastRequest):  # These are from the request's file.
+            del cells["key"], cells["file"], cells["sha256"]
+        if any(line.get(name) != escape_formulas(_plain(it)) for name, it in cells.items()):
+            damage.append(_ABOUT.put(name=row.subject.id, note=differs))
+        receipt, roster = (files.get(line.get(name, "")) for name in ("receipt", "roster"))
+        verdict, words = Verdict.STOP, _NO_ROSTER if receipt else _NO_RECEIPT
+        if receipt and roster:
+            data = [read_file(path, _MAX_LIST_BYTES) for path in (receipt, roster)]
+            verdict, words = _check(row, *data)
+            if verdict is not Verdict.STOP:
+                receipts += 1
+                fingerprints |= dict.fromkeys(_fingerprints(*data))
+        if verdict is not Verdict.GOOD and (receipt or row.needs_receipt):
+            note = _ABOUT.put(name=row.subject.id, note=words)
+            (unproven if verdict is Verdict.STOP else warnings).append(note)
+    if len(index) > len(journals.rows):
+        damage.append(differs)
+    findings = tuple(damage), tuple(unproven), (*journals.gaps, *warnings)
+    return VerifiedExport(period, len(index), receipts, *findings, tuple(sorted(fingerprints)))
+
+
+def _fingerprints(receipt_data: bytes, roster_data: bytes) -> Iterator[tuple[str, str]]:
+    key, roster = receipt_file.parse(receipt_data).sheet.sheet.key, rosters.parse(roster_data)
+    if key and key.fingerprint:
+        yield f"Key {key.label} ({key.reference})", key.fingerprint.hex()
+    yield "Roster", sha256(roster_data).hexdigest()
+    for member in roster.members if isinstance(roster, rosters.Roster) else ():
+        if member.key:
+            yield f"Approver {member.ident}", member.key.fingerprint().hex()

@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Finding the roster that was in effect when this computer executed a ceremony.
+
+An earlier roster is used only for the exact sheet that the journal records. People who have
+left could otherwise approve a new sheet for an old token.
+"""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import cached_property, partial
+from hashlib import sha256
+from pathlib import Path
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.cluster_identity import KnownClusters
+from approver_gui.flows.cluster_selection import CLUSTER
+from approver_gui.flows.files import read_file
+from approver_gui.flows.receipt_file import ReceiptFile
+from approver_gui.flows.roster_keeper import earlier_rosters_folder
+from approver_gui.journal import Act, Entry, Journal
+from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterError, parse
+from approver_gui.settings import AppFolders
+from approver_gui.text import Sentence, say
+
+_CHANGES = (Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
+
+
+def journal_files(current: Path) -> list[Path]:
+    """Return the archived journals and the current one, oldest first."""
+    archives = current.parent.glob(f"{current.stem}.set-aside-*{current.suffix}")
+    return [*sorted(archives, key=lambda path: path.stem), *filter(Path.exists, [current])]
+
+
+@dataclass(frozen=True, slots=True)
+class PastRoster:
+    """The roster of an execution. ``roster`` is None if its file is missing or damaged."""
+
+    current_file: Path  # the same cluster's roster today, which need not exist
+    roster: Roster | None = None
+    data: bytes = b""
+
+    @property
+    def digest(self) -> str:
+        return sha256(self.data).hexdigest()
+
+    def words(self) -> Sentence:
+        if self.roster is None:
+            return say(
+                "The roster that was in effect at the execution is no longer stored, so the"
+                " current one was used. If the approvers or the policy have changed since, a"
+                " valid receipt can fail."
+            )
+        return say(
+            "Checked with the roster that was in effect at the execution (SHA-256 {digest})."
+        ).put(digest=self.digest)
+
+
+class RosterHistory:
+    """The rosters of a home's executions, read on first use. Methods raise JournalError."""
+
+    def __init__(self, places: AppFolders) -> None:
+        self._places, clock = places, partial(datetime.now, UTC)
+        self._journals = [Journal(path, clock) for path in journal_files(places.journal_file)]
+
+    def of_receipt(self, receipt: ReceiptFile) -> PastRoster | None:
+        """Return a receipt's roster, or None unless its sheet was executed on this computer."""
+        sheet = sha256(receipt.sheet.body).hexdigest()
+        for issued in self._find(Act.TOKEN_ISSUED, sheet=sheet):
+            return self.of_ceremony(issued.text("ceremony"))
+        return None
+
+    def of_ceremony(self, ceremony_id: str) -> PastRoster | None:
+        """Return a ceremony's roster, or None if its execution never started."""
+        if ceremony_id not in self._executions:
+            return None
+        current, digest = self._executions[ceremony_id]
+        for path in (earlier_rosters_folder(current) / f"{digest}.json", current):
+            with suppress(FileAccessError, RosterError):
+                data = read_file(path, MAX_FILE_BYTES)
+                is_wanted = digest in (None, sha256(data).hexdigest())
+                if is_wanted and isinstance(roster := parse(data), Roster):
+                    return PastRoster(current, roster, data)
+        return PastRoster(current)
+
+    def _find(self, *events: str, **facts: str) -> Iterator[Entry]:
+        for journal in self._journals:
+            yield from journal.find(*events, **facts)
+
+    @cached_property
+    def _executions(self) -> dict[str, tuple[Path, str | None]]:
+        """Each ceremony's roster file, and its SHA-256 then, or None if it never changed."""
+        folder = self._places.rosters_folder
+        files = {"": self._places.roster_file}
+        for cluster in KnownClusters(self._places.clusters_file).faces():
+            files |= dict.fromkeys(cluster.idents, folder / f"{cluster.ident}.json")
+        executions: dict[str, tuple[Path, str | None]] = {}
+        latest: dict[Path, str] = {}
+        first: dict[Path, str] = {}  # the roster before the first recorded change
+        for entry in self._find(Act.EXECUTION_BEGUN, *_CHANGES):
+            file = files.get(entry.text(CLUSTER)) or folder / "unknown cluster"
+            if entry.act in _CHANGES:
+                first.setdefault(file, entry.text("old_sha256"))
+                latest[file] = entry.text("sha256")
+            else:
+                given = entry.text("roster_sha256")
+                executions[entry.text("ceremony")] = file, given or latest.get(file)
+        return {
+            ceremony_id: (file, digest or first.get(file))
+            for ceremony_id, (file, digest) in executions.items()
+        }

@@ -1,0 +1,300 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for exporting a period, verifying the export, and the rosters of old receipts."""
+
+import csv
+import shutil
+from dataclasses import replace
+from datetime import date
+from io import StringIO
+from pathlib import Path
+
+import pytest
+
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.review_requests import ReviewRequests
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.cluster_connection import Local
+from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.evidence.past_rosters import RosterHistory
+from approver_gui.flows.evidence.period import file_sha256, usual_periods
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.receipt_file import parse as parse_receipt
+from approver_gui.headless.roster_command import GivenRoster
+from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.keys.roster import dump
+from approver_gui.settings import AppFolders
+from approver_gui.tokens.voters import Policy
+from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
+from tests.flows.cluster_harness import a_roster, ecdsa
+from tests.headless.codes import DONE, FILE, REFUSED, USAGE
+from tests.headless.console import Console, everything_below
+from tests.hsm.approvers import approved_sheet, key_of
+
+PAYMENTS = b"name,iban,amount,currency\nAda,DE89370400440532013000,%d.50,EUR\n"
+YEAR = ("--from", "2026-01-01", "--to", "2026-12-31")
+
+
+class StoringCoordinator(ReviewHarness):
+    """A coordinator that keeps its records in a home, as the program does."""
+
+    def __init__(self, home: Path) -> None:
+        super().__init__(home)
+        self.places = AppFolders.under(home)
+        self.places.data.mkdir(parents=True)
+        self.places.roster_file.write_bytes(dump(a_roster()))
+        recognition = ClusterRecognition(self.places, self.clock)
+        recognition.approach(Local())
+        self.journal, self.keeper = recognition.journal, recognition.keeper
+        self.reviews = ReviewRequests(self.store, self.journal, self.clock)
+        store = SignatureStore(self.places.signatures_folder)
+        means = self._connect, self.journal, self.clock, self.keeper, recognition
+        self.flow = CoordinateFlow(*means, made=store)
+        self.log_in()
+
+    def payment(self, amount: int, name: str = "pay.csv"):
+        return self.a_signing(ecdsa(PAYMENTS % amount, name))
+
+    def sign(self, amount: int, *names: str, meanwhile=lambda: None) -> str:
+        self.clock.move(seconds=1)
+        ceremony = self.approve(self.request(self.payment(amount)), *names)
+        self.flow.add(ceremony.id, [("sheet.json", approved_sheet(ceremony.sheet, *names))])
+        meanwhile()
+        self.execute(ceremony)
+        return ceremony.id
+
+    def change_policy(self, policy: Policy, *names: str) -> None:
+        changing = PolicyChanging(self.keeper, self.journal, self.clock)
+        token = changing.draft(WantedPolicy(policy, "user1"))
+        changing.put_into_force(token.signed(*(signature_of(key_of(n), token) for n in names)))
+        self.flow.reload_roster()
+
+
+@pytest.fixture(scope="module")
+def year(tmp_path_factory):
+    """Return a home in which user3 left and the policy became stricter, and its ceremonies."""
+    home = StoringCoordinator(tmp_path_factory.mktemp("year") / "home")
+    home.change_policy(Policy(needed=2))
+    ids = [home.sign(100, "user1", "user3")]
+    home.clock.move(seconds=1)
+    rejected = home.create(home.payment(9000, "a;=1+1.csv"))
+    home.reviews.add_replies(
+        [rejected], [rejection_of(rejected.request, "user2")], home.keeper.load()
+    )
+    ids += [rejected.id, home.sign(200, "user2", "user3", meanwhile=home.journal.set_aside)]
+    home.reviews.withdraw([rejected])
+    home.change_policy(Policy(needed=2, requires_sheet=True), "user1", "user2")
+    roster = home.keeper.load()
+    home.keeper.save(
+        replace(roster, members=tuple(it for it in roster.members if it.username != "user3"))
+    )
+    home.flow.reload_roster()
+    ids.append(home.sign(300, "user1", "user2"))
+    home.flow.close()
+    return home.folder, ids
+
+
+@pytest.fixture
+def coordinator(year, tmp_path) -> Console:
+    """Return a copy of the home at another path."""
+    return Console(Path(shutil.copytree(year[0], tmp_path / "restored")))
+
+
+@pytest.fixture
+def out(tmp_path) -> Path:
+    return tmp_path / "export"
+
+
+@pytest.fixture
+def auditor(tmp_path) -> Console:
+    return Console(tmp_path / "auditor")
+
+
+def rows_of(folder: Path) -> list[dict[str, str]]:
+    return [*csv.DictReader(StringIO((folder / "index.csv").read_text("utf-8-sig")))]
+
+
+def update_checksums(folder: Path) -> None:
+    files = (path for path in folder.rglob("*.*") if path.is_file())
+    (folder / "SHA256SUMS").write_text(
+        "".join(f"{file_sha256(it)}  {it.relative_to(folder).as_posix()}\n" for it in files)
+    )
+
+
+def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
+    year, coordinator, auditor, out, monkeypatch
+):
+    before = everything_below(coordinator.home)
+    ended = coordinator.run("report", *YEAR, "--out", out, "--json")
+    assert (ended.code, ended.json["operations"], ended.json["warnings"]) == (DONE, 4, [])
+    assert everything_below(coordinator.home) == before
+    shutil.rmtree(coordinator.home)
+    rows = rows_of(out)
+    assert " ".join(rows[0]) == (
+        "time id cluster key file sha256 total requester approvers rejections outcome receipt"
+        " roster report"
+    )
+    assert [row["id"] for row in rows] == year[1]
+    assert [(row["total"], row["approvers"], row["outcome"]) for row in rows] == [
+        ("100.50 EUR", "user1; user3", "done"),
+        ("9,000.50 EUR", "", "request rejected and withdrawn"),
+        ("200.50 EUR", "user2; user3", "done"),
+        ("300.50 EUR", "user1; user2", "done"),
+    ]
+    assert (rows[1]["file"], rows[1]["rejections"]) == ("a;'=1+1.csv", "user2: wrong account")
+    assert rows[1]["key"] == rows[0]["key"]
+    monkeypatch.chdir(out)
+    lines = Path("README.txt").read_text("utf-8").splitlines()
+    whole, single = (line.split()[1:] for line in lines if line.startswith("    approver-gui"))
+    verified = auditor.run(*whole)
+    assert (verified.code, "Warning" in verified.out) == (DONE, False), verified.out
+    for text in (
+        "Valid receipts  3",
+        "Approver crypto-user/user3",
+        "Key release-key",
+        "Last seal",
+    ):
+        assert text in verified.out
+    for row, amount in zip((rows[3], rows[0], rows[2]), (300, 100, 200), strict=True):
+        (payload := out.parent / "pay.csv").write_bytes(PAYMENTS % amount)
+        values = {"RECEIPT": row["receipt"], "ROSTER": row["roster"], "FILE": payload}
+        ended = auditor.run(*(values.get(word, word) for word in single), "--strict")
+        assert ended.code == DONE, ended.out + ended.err
+        assert row["roster"] in Path(row["report"]).read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    "change", ["report", "row", "total", "journal", "archive", "receipt", "roster"]
+)
+def test_changed_export_fails_verification(coordinator, auditor, out, change):
+    coordinator.run("report", *YEAR, "--out", out)
+    rows, index = rows_of(out), out / "index.csv"
+    (archive,) = out.glob("journal.set-aside-*")
+    path, data = {
+        "report": (out / rows[0]["report"], b"changed"),
+        "row": (index, b"".join(index.read_bytes().splitlines(keepends=True)[:-1])),
+        "total": (index, index.read_bytes().replace(b"300.50", b"3.50")),
+        "journal": (archive, archive.read_bytes().replace(b"logged_in", b"logged_on")),
+        "archive": (archive, b"".join(archive.read_bytes().splitlines(keepends=True)[:-1])),
+        "receipt": (out / rows[0]["receipt"], (out / rows[2]["receipt"]).read_bytes()),
+        "roster": (out / rows[0]["roster"], (out / rows[3]["roster"]).read_bytes()),
+    }[change]
+    path.write_bytes(data)
+    if change != "report":
+        update_checksums(out)
+    ended = auditor.run("report", "--verify", out, "--json")
+    assert ended.code == (REFUSED if change in ("receipt", "roster") else FILE)
+    assert ended.json["problems"]
+
+
+def test_missing_roster_and_receipt_are_reported(year, coordinator, auditor, out):
+    shutil.rmtree(coordinator.places.rosters_folder / "earlier")
+    SignatureStore(coordinator.places.signatures_folder).receipt_path(year[1][2]).unlink()
+    ended = coordinator.run("report", *YEAR, "--out", out, "--json")
+    gone, missing = ended.json["warnings"]
+    assert gone.startswith(f"{year[1][0]}: The roster that was in effect")
+    assert missing.startswith(f"{year[1][2]}: No receipt is stored")
+    rows = rows_of(out)
+    assert [bool(row["roster"]) for row in rows] == [False, False, False, True]
+    assert "no longer stored" in (out / rows[0]["report"]).read_text("utf-8")
+    assert missing in " ".join((out / "README.txt").read_text("utf-8").split())
+    verified = auditor.run("report", "--verify", out, "--json")
+    assert (verified.code, verified.json["problems"]) == (REFUSED, [gone, missing])
+
+
+def test_broken_journal_is_exported_and_reported(coordinator, out):
+    journal = coordinator.places.journal_file
+    journal.write_bytes(journal.read_bytes().replace(b"300.50", b"3.50"))
+    ended = coordinator.run("report", *YEAR, "--out", out)
+    assert (ended.code, "fails verification" in ended.err) == (FILE, True)
+    assert (out / "journal.jsonl").read_bytes() == journal.read_bytes()
+
+
+def test_missing_archive_is_reported(coordinator, out):
+    next(coordinator.places.state.glob("journal.set-aside-*")).unlink()
+    assert (
+        "is missing, with its operations" in coordinator.run("report", *YEAR, "--out", out).err
+    )
+
+
+@pytest.mark.parametrize(("days", "count"), [((0, 0), 4), ((-9, -1), 0), ((1, 9), 0)])
+def test_period_includes_both_days_and_an_empty_one_is_reported(coordinator, out, days, count):
+    coordinator.run("report", *YEAR, "--out", whole := out.with_name("whole"))
+    day = date.fromisoformat(rows_of(whole)[0]["time"][:10]).toordinal()
+    first, last = (date.fromordinal(day + offset) for offset in days)
+    ended = coordinator.run("report", "--from", first, "--to", last, "--out", out)
+    assert (ended.code, len(rows_of(out))) == (DONE, count)
+    assert ("no operations in this period" in ended.err) is (count == 0)
+
+
+def test_failed_export_leaves_nothing(coordinator, auditor, out, tmp_path):
+    for options in (
+        ("--from", "2026-02-01", "--to", "2026-01-31", "--out", out),
+        ("--from", "2026-02-30", "--to", "2026-03-31", "--out", out),
+        ("--from", "2026-02-01", "--out", out),
+        ("abc", *YEAR, "--out", out),
+        ("--verify", out, "--out", out),
+        (),
+    ):
+        assert coordinator.run("report", *options).code == USAGE, options
+    assert auditor.run("report", *YEAR, "--out", out).code == REFUSED
+    assert (
+        coordinator.run("report", *YEAR, "--out", coordinator.places.data / "x").code == REFUSED
+    )
+    assert coordinator.run("report", *YEAR, "--out", tmp_path).code == FILE
+    coordinator.places.clusters_file.write_text("damaged")  # read after the journals are copied
+    assert coordinator.run("report", *YEAR, "--out", out).code == FILE
+    assert [*tmp_path.iterdir()] == [coordinator.home]
+
+
+def test_receipt_verify_with_the_stored_roster_uses_that_of_the_execution(
+    year, coordinator, auditor
+):
+    receipt = SignatureStore(coordinator.places.signatures_folder).receipt_path(year[1][0])
+    (stored,) = coordinator.places.rosters_folder.glob("*.json")
+    ended = coordinator.run("receipt", "verify", receipt, "--roster", stored)
+    assert (ended.code, "in effect at the execution (SHA-256" in ended.err) == (DONE, True)
+    assert auditor.run("receipt", "verify", receipt, "--roster", stored).code == REFUSED
+    shutil.rmtree(stored.with_name("earlier"))
+    ended = coordinator.run("receipt", "verify", receipt, "--roster", stored)
+    assert (ended.code, "no longer stored" in ended.err) == (REFUSED, True)
+
+
+def test_earlier_roster_is_not_used_for_another_sheet_with_the_same_token(year, coordinator):
+    data = SignatureStore(coordinator.places.signatures_folder).receipt(year[1][0])
+    receipt, history = parse_receipt(data), RosterHistory(coordinator.places)
+    assert history.of_receipt(receipt).roster
+    other = replace(receipt.sheet, body=receipt.sheet.body + b" ")
+    assert history.of_receipt(replace(receipt, sheet=other)) is None
+
+
+def test_roster_from_an_earlier_release_is_kept_when_it_is_replaced(tmp_path):
+    home = StoringCoordinator(tmp_path / "home")
+    ceremony_id, before = home.sign(1, "user1", "user3"), home.keeper.path.read_bytes()
+    shutil.rmtree(home.places.rosters_folder / "earlier")
+    home.change_policy(Policy(needed=2))
+    assert RosterHistory(home.places).of_ceremony(ceremony_id).data == before
+
+
+def test_roster_from_the_command_line_is_kept_for_its_execution(tmp_path):
+    home, roster = StoringCoordinator(tmp_path / "home"), a_roster()
+    (given := tmp_path / "given.json").write_bytes(
+        dump(replace(roster, members=roster.members[-3:]))
+    )
+    archive = home.places.rosters_folder / "earlier"
+    home.flow.keep = GivenRoster(given, "crypto-user", archive=archive)
+    home.flow.reload_roster()
+    ceremony_id = home.sign(1, "user2", "user3")
+    assert RosterHistory(home.places).of_ceremony(ceremony_id).data == given.read_bytes()
+
+
+def test_usual_periods_cross_the_start_of_a_year():
+    periods = usual_periods(date(2028, 3, 1)).items()
+    assert {str(n): f"{it.first} {it.last}" for n, it in periods} == (
+        {
+            "Last quarter": "2027-10-01 2027-12-31",
+            "Last month": "2028-02-01 2028-02-29",
+            "Last year": "2027-01-01 2027-12-31",
+            "This quarter": "2028-01-01 2028-03-01",
+            "This year": "2028-01-01 2028-03-01",
+        }
+    )
