@@ -50,7 +50,7 @@ class PastRoster:
             return say(
                 "The roster that was in effect at the execution is no longer stored, so the"
                 " current one was used. If the approvers or the policy have changed since, a"
-                " valid receipt can fail."
+                " genuine receipt can fail."
             )
         return say(
             "Checked with the roster that was in effect at the execution (SHA-256 {digest})."
