@@ -524,6 +524,55 @@ def journal(home: Path) -> None:
     _end(heart.longest_ms, shown * 1000, _peak_mib())
 
 
+def records(folder: Path, action: str) -> None:
+    """Back up the home in a folder or restore it to a new one, measuring time and memory."""
+    from datetime import UTC, datetime
+
+    from approver_gui.flows.backup.archive import open_backup
+    from approver_gui.flows.backup.creating import create_backup
+    from approver_gui.flows.backup.restoring import restore_backup
+    from approver_gui.journal import Journal
+    from approver_gui.settings import AppFolders
+    from approver_gui.signing.messages import Secret
+
+    code, now = Secret((folder / "code").read_bytes()), datetime.now(UTC)
+    places, begun = AppFolders.under(folder / "home"), time.perf_counter()
+    if action == "backup":
+        journal = Journal(places.journal_file, lambda: now)
+        create_backup(places, journal, now, folder, code, remember=True)
+    else:
+        opened = open_backup(min(folder.glob("*.backup")), code)
+        restore_backup(AppFolders.under(folder / "restored"), now, opened)
+    _end(time.perf_counter() - begun, _peak_mib())
+
+
+def automatic(folder: Path) -> None:
+    """Run an automatic backup behind the approver's window, measuring GUI thread stalls."""
+    from approver_gui import dependencies, launcher
+    from approver_gui.flows.backup.creating import back_up_automatically
+    from approver_gui.settings import AppFolders
+
+    places, ports = AppFolders.under(folder / "home"), dependencies.real_ports()
+
+    def shown(top: "QWidget") -> None:
+        from approver_gui.ui.controls.worker import Worker, workers_of
+        from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
+
+        driver, heart = WindowDriver(offscreen_app(), patience_ms=600_000), Heartbeat()
+        driver.wait(lambda: heart.longest_ms > 0, "the first timer tick")
+        driver.wait(lambda: not any(it.is_busy for it in workers_of(top)), "the start-up")
+        journal = dependencies.journal(places, ports)
+        heart.begin()
+        Worker(top).run(
+            lambda: back_up_automatically(places, journal, ports.clock()),
+            lambda _backup: _end(heart.longest_ms),
+            lambda error: sys.exit(str(error)),
+        )
+        driver.wait(lambda: False, "the backup")
+
+    launcher.open_approver((), places, ports, None, shown)
+
+
 def _children() -> list[str]:
     me = os.getpid()
     return Path(f"/proc/{me}/task/{me}/children").read_text().split()
@@ -570,6 +619,10 @@ if __name__ == "__main__":
             log(Path(folder))
         case "verify":
             verify(Path(folder))
+        case "backup" | "restore":
+            records(Path(folder), name)
+        case "automatic":
+            automatic(Path(folder))
         case "journal":
             journal(Path(folder))
         case _:

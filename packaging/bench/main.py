@@ -18,6 +18,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from bench.approvals import measure_approvals
+from bench.backup import measure_backup
 from bench.cluster import BenchCluster, measure, measure_log
 from bench.coins import measure_coins
 from bench.crl import measure_crl
@@ -61,6 +62,7 @@ def main() -> int:
         "payments": measure_payments,
         "year": measure_year,
         "journal": journals,
+        "backup": measure_backup,
         "cluster": measure,
         "executor": measure_executor,
         "merging": _merging,

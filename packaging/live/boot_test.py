@@ -94,7 +94,7 @@ def main(arguments: Sequence[str]) -> int:
             shutil.rmtree(folder, ignore_errors=True)
             folder.mkdir(parents=True)
             if part == "inside":
-                look_inside(iso, folder, has_kvm=asked.kvm)
+                look_inside(iso, folder, make_stick(folder / "RECORDS.img"), has_kvm=asked.kvm)
             else:
                 keys = make_stick(folder / "KEYS.img")
                 options = {"is_uefi": part == "uefi", "has_kvm": asked.kvm}

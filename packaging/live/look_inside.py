@@ -65,6 +65,26 @@ _QUESTIONS: Mapping[str, str] = {
     ),
 }
 """The Python snippets to run on the console, keyed by what they report."""
+_BACKUP = """
+import json, os, pwd, subprocess, time
+def run(home, *argv, typed=None):
+    user = pwd.getpwnam("approver")
+    done = subprocess.run(
+        ["/usr/libexec/approver-gui/approver", "--portable", f"{user.pw_dir}/{home}", *argv],
+        user=user.pw_uid, group=user.pw_gid, input=typed, capture_output=True, text=True,
+        env={"APPROVER_LIVE": "/run/approver", "LC_CTYPE": "C.UTF-8"},
+    )
+    assert not done.returncode, done.stderr
+    return done.stdout
+while not os.path.ismount("/media/RECORDS"):
+    time.sleep(0.2)
+run("old", "profile", "set", "0x220e", "--purpose", "payments")
+made = json.loads(run("old", "backup", "create", "--json", "--out", "/media/RECORDS"))
+restore = ("backup", "restore", made["file"], "--recovery-code-fd", "0")
+run("new", *restore, typed=made["recovery_code"] + "\\n")
+print(json.loads(run("new", "profile", "list", "--json"))["profiles"][0]["key"])
+"""
+"""Backs up records to a drive that is mounted read-only, and restores them in another home."""
 _TRANSACTION = [
     "2a4464a6be20b9d0a7e9714e68b4b380c63c96ec61aae791686c91bc6c216f22",
     "bc1qe5k8nyv4a3l4evgufa4tza2y04mfgrhdmpqlaq",
@@ -104,18 +124,20 @@ def start_words(iso: Path, folder: Path) -> list[str]:
     return [*kernel, "-initrd", str(whole), "-serial", line]
 
 
-def look_inside(iso: Path, folder: Path, *, has_kvm: bool) -> None:
+def look_inside(iso: Path, folder: Path, drive: Path, *, has_kvm: bool) -> None:
     """Boot the live system and check its security guarantees.
+
+    ``drive`` is the image of an empty drive with the label RECORDS.
 
     Raises:
         SetUpError: If it has a network interface, a network socket or an unexpected mount,
-            the I2C HID driver does not load, or a transaction cannot be read.
+            the I2C HID driver does not load, a transaction cannot be read, or a backup fails.
     """
     with switched_on(folder, start_words(iso, folder), has_kvm=has_kvm) as machine:
         machine.wait_for_change("first-page")
         machine.press("ret")
         machine.wait_for_change("window")
-        results = _look(machine, folder)
+        results = _look(machine, folder, drive)
         switch_off_with_key_in_memory(machine)
     for what, output in results.items():
         print(f"{what}:\n  " + output.replace("\n", "\n  "), flush=True)
@@ -126,16 +148,19 @@ def look_inside(iso: Path, folder: Path, *, has_kvm: bool) -> None:
         (not results["sockets"], "there is a network socket"),
         ("i2c_hid_acpi" in results["modules"].split(), "the I2C HID driver does not load"),
         (results["transaction"].split() == _TRANSACTION, "a transaction cannot be read"),
+        (results["backup"] == "0x220e", "records cannot be backed up and restored"),
         (mounted <= allowed, f"unexpected file systems are mounted: {mounted - allowed}"),
     ):
         if not holds:
             raise SetUpError(f"In the live system, {broken}.", "Fix the problem and try again.")
 
 
-def _look(machine: VirtualMachine, folder: Path) -> dict[str, str]:
+def _look(machine: VirtualMachine, folder: Path, drive: Path) -> dict[str, str]:
     with socket.socket(socket.AF_UNIX) as line:
-        line.settimeout(120)
+        line.settimeout(300)
         line.connect(str(folder / "console"))
         console = Console(line)
         time.sleep(1)  # wait for the window's processes to start
-        return {what: console.tell(code) for what, code in _QUESTIONS.items()}
+        results = {what: console.tell(code) for what, code in _QUESTIONS.items()}
+        machine.put_in(drive)  # only now, because the mounts are checked without a drive
+        return {**results, "backup": console.tell(_BACKUP)}

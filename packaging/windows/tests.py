@@ -30,7 +30,7 @@ BRIEF = (
 """The short selection of tests that fits within the gate's time limit."""
 _COMMANDS = (
     *("answers", "card_sign", "code_command", "command_line", "inspect_command"),
-    *("keys_command", "sheets"),
+    *("backup_command", "keys_command", "sheets"),
 )
 CORE = (
     *(path for path in BRIEF if not path.startswith("tests/coins/")),
@@ -38,6 +38,7 @@ CORE = (
         "tests/codes",
         "tests/coins",
         "tests/flows/approving",
+        "tests/flows/backup",
         "tests/incoming",
         "tests/payloads",
     ),

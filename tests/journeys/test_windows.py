@@ -15,7 +15,9 @@ import pytest
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import padding, utils
 
+from tests.flows.backup.homes import ODD_NAMES, records_in
 from tests.headless.console import ROOT, SAMPLE, Ended, child
+from tests.journeys.test_released_approver import unpack
 from tests.keys.stand_ins import PASSPHRASE
 
 PYTHON, SCREEN = (os.environ.get(f"WINDOWS_{name}", "") for name in ("PYTHON", "SCREEN"))
@@ -100,6 +102,32 @@ def test_keys_backups_and_journal_are_portable_between_windows_and_linux(tmp_pat
     assert first(home, "journal", "verify").code == 0
     for path in home.rglob("*"):
         assert path.is_dir() or b"\r" not in path.read_bytes(), path
+
+
+def test_records_move_from_linux_to_windows_and_back(tmp_path):
+    first, windows, last = (tmp_path / name for name in ("first", "windows", "last"))
+    unpack("team/user2/home", first)
+    for name in ODD_NAMES:
+        (first / "data" / name).write_text(name, errors="backslashreplace")
+    (drive := tmp_path / "drive").mkdir()
+    create, typed = ("backup", "create", "--json", "--out", drive), ("--recovery-code-fd", 0)
+    made = on_linux(first, *create).json
+    code = [made["recovery_code"]]
+
+    there = on_windows(windows, "backup", "restore", Path(made["file"]), *typed, typed=code)
+    assert there.code == 0, there.err
+    assert on_windows(windows, "profile", "set", "0x99", "--purpose", "payments").code == 0
+    assert on_windows(windows, *create).json["recovery_code"] is None
+    (again,) = set(drive.iterdir()) - {Path(made["file"])}
+    back = on_linux(last, "backup", "restore", again, *typed, typed=code)
+
+    assert back.code == 0, back.err
+    before, after = records_in(first), records_in(last)
+    assert len(before) > len(ODD_NAMES)
+    assert before.items() <= after.items()
+    for command in (("journal", "pending", "--json"), ("profile", "list", "--json")):
+        assert on_linux(last, *command).json == on_windows(windows, *command).json
+    assert on_linux(last, "journal", "verify").code == 0
 
 
 SETTINGS = """

@@ -28,7 +28,12 @@ from approver_gui.flows.approving.replies import ReplyStore
 from approver_gui.flows.approving.request_list import ListedRequest, NextStep, registration_name
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.flows.draft_titles import payload_title
-from approver_gui.flows.exchange.operation_names import folder_id, labelled_id, operation_id
+from approver_gui.flows.exchange.operation_names import (
+    folder_id,
+    labelled_id,
+    operation_id,
+    recorded_path,
+)
 from approver_gui.incoming.text import moment
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.store import KeyInfo
@@ -556,7 +561,7 @@ def _is_listed_alone(entry: Entry) -> bool:
 def _recorded_id(entry: Entry) -> str:
     if label := entry.text("operation_id") or operation_id(entry.text("review_request")):
         return label
-    return labelled_id(Path(entry.text("file"))) if "file" in entry.facts else ""
+    return labelled_id(recorded_path(entry.text("file"))) if "file" in entry.facts else ""
 
 
 def _base_row(key: tuple[str, str], operation: _ListedOperation) -> InboxRow:
@@ -580,7 +585,7 @@ def _base_row(key: tuple[str, str], operation: _ListedOperation) -> InboxRow:
         )
         if file.content or not fact("operation"):
             return row
-    name: Sentence | str = as_title(fact("operation")) or Path(fact("file")).name
+    name: Sentence | str = as_title(fact("operation")) or recorded_path(fact("file")).name
     if payload := fact("payload_name"):
         name = payload_title(payload, None)
     elif fact("kind") and fact("username"):

@@ -8,6 +8,7 @@ accepts no entry, so repeating the restore completes it.
 """
 
 import hashlib
+import json
 import os
 import re
 import shutil
@@ -35,12 +36,14 @@ from approver_gui.journal.writer import unfinished_restore
 from approver_gui.keys import roster
 from approver_gui.settings import AppFolders
 from approver_gui.signing.files import replace_file
+from approver_gui.system import IS_WINDOWS
 from approver_gui.text import Sentence, say, utc
 
 _STAGE = f"{files.TEMPORARY_PREFIX}restore{files.TEMPORARY_SUFFIX}"
-_CONFIG = "config/backup.json"
+_CONFIG, _CLUSTERS = "config/backup.json", "data/clusters.json"
+_EMBEDDED = re.compile(rb'"embedded:(?:[^"\\]|\\.)*/setups/([\w./ -]+)"')
 _KEPT_FOLDER = re.compile(rb"before-restore-[0-9TZ-]{16,24}")
-_ROSTER = re.compile(r"data/(roster|rosters/[^/.]+|executor/roster)\.json")
+_ROSTER = re.compile(r"data/(rosters/[^/.]+|executor/roster)\.json")
 _STAYS = re.compile(
     r"state/before-restore-|data/(signatures/|rosters/earlier/|executor/.*\.receipt\.json)"
 )
@@ -76,7 +79,6 @@ def restore_backup(places: AppFolders, now: datetime, opened: OpenedBackup) -> R
             with writing(places.state):
                 for stage in stages:
                     shutil.rmtree(stage, ignore_errors=True)
-                    files.make_private_folder(stage)
                 restore.stage()
                 marker = restore.kept.encode()
                 files.write_atomically(places.restore_marker, marker, replace=True)
@@ -135,7 +137,7 @@ class _Restore:
             if not entry.is_file(follow_symlinks=False):
                 if new or local_name(name) in folders:
                     raise _in_the_way(path)
-            elif new and name != JOURNAL and _digest(path) == _hash(self._opened.chunks(new)):
+            elif new and name != JOURNAL and _digest(path) == _hash(self._chunks(new)):
                 del wanted[local_name(name)]
             elif new or not _STAYS.match(name):
                 self._obsolete += [] if new else [path]
@@ -146,11 +148,23 @@ class _Restore:
                 if name == JOURNAL:
                     link = {"archived": f"{self.kept}/{name}", "sha256": _digest(original)}
         for name in sorted({*wanted.values()} - {JOURNAL}):
-            self._add(name, self._opened.chunks(name))
+            self._add(name, self._chunks(name))
         self._record(self._add(JOURNAL, self._opened.chunks(JOURNAL)), link)
         for path, _name in self._moves:  # This is much faster than syncing after each write.
             with path.open("ab") as file:
                 os.fsync(file.fileno())
+
+    def _chunks(self, name: str) -> Iterable[bytes]:
+        """Return a file's content, with the new paths of the embedded clusters in the home."""
+
+        def moved(connection: re.Match[bytes]) -> bytes:
+            file = f"data/setups/{connection[1].decode()}"
+            if IS_WINDOWS or file not in self._opened.names:
+                return connection[0]
+            return json.dumps(f"embedded:{path_of(file, self._places).absolute()}").encode()
+
+        chunks = self._opened.chunks(name)
+        return [_EMBEDDED.sub(moved, b"".join(chunks))] if name == _CLUSTERS else chunks
 
     def _record(self, journal: Path, link: dict[str, Fact]) -> None:
         backup = self._opened.backup
@@ -165,7 +179,9 @@ class _Restore:
     def _add(self, name: str, chunks: Iterable[bytes]) -> Path:
         if (target := path_of(name, self._places)).is_dir():
             raise _in_the_way(target)
-        path = path_of(f"{name.partition('/')[0]}/{_STAGE}/{len(self._moves)}", self._places)
+        # The real name is used, so that a file system refuses it now if it ever will.
+        path = path_of(name.replace("/", f"/{_STAGE}/", 1), self._places)
+        files.make_private_folder(path.parent)
         flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | files.BINARY
         with os.fdopen(os.open(path, flags, files.PRIVATE), "wb") as file:
             file.writelines(chunks)
@@ -214,12 +230,13 @@ def _in_the_way(path: Path) -> FileAccessError:
 
 
 def _policies(opened: OpenedBackup) -> Iterator[tuple[str, int]]:
-    for name in sorted(filter(_ROSTER.fullmatch, opened.names)):
+    names = sorted(filter(_ROSTER.fullmatch, opened.names))
+    for name in names or {"data/roster.json"}.intersection(opened.names):  # before any cluster
         with suppress(ApproverError):  # A damaged roster is refused whenever it is used.
             stored = roster.parse(b"".join(opened.chunks(name)))
             if isinstance(stored, roster.Roster):
                 cluster = stored.steps[-1].change.cluster.name if stored.steps else ""
-                yield cluster or Path(name).stem, stored.policy_number
+                yield cluster or Path(name).name, stored.policy_number
 
 
 def _notes(

@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import ClassVar
 
-from approver_gui.flows.exchange.operation_names import folder_id, operation_id
+from approver_gui.flows.exchange.operation_names import folder_id, operation_id, recorded_path
 from approver_gui.flows.exchange.places import Destination
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.tokens.content import RejectionScope
@@ -345,7 +345,7 @@ class CoordinatorIndex:
 
     def _add_copy(self, entry: Entry) -> None:
         """Note that a request, token or receipt was written to a folder."""
-        ceremony_id, folder = entry.text("ceremony"), Path(entry.text("file")).parent
+        ceremony_id, folder = entry.text("ceremony"), recorded_path(entry.text("file")).parent
         op_id = operation_id(entry.text("review_request")) or self.operation_id_of(ceremony_id)
         is_receipt, is_flat = entry.act == Act.RECEIPT_SAVED, not folder_id(folder.name)
         if not op_id or (is_receipt and is_flat):

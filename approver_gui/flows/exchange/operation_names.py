@@ -49,6 +49,11 @@ def folder_id(name: str) -> str:
     return match[1].lower() if match else ""
 
 
+def recorded_path(text: str) -> Path:
+    """Parse a path from the journal, which may have been restored from Windows."""
+    return Path(text if text.startswith("/") else text.replace("\\", "/"))
+
+
 def labelled_id(path: Path) -> str:
     """Return the ID in a file's name, otherwise the one in its folder's name, or ""."""
     match = _FILE.fullmatch(path.name)

@@ -10,10 +10,11 @@ import os
 import re
 import shlex
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.files import PRIVATE, locked, make_private_folder, write_atomically
 from approver_gui.flows.cluster_connection import Embedded
 from approver_gui.flows.files import read_file, writing
@@ -45,6 +46,14 @@ class PlanStore:
     def load_for(self, target: SetupTarget) -> SetupPlan | None:
         """Return the last plan that was saved for a cluster, or None if there is none."""
         file = self._file_for(target)
+        if file and isinstance(target.connection, Embedded) and not file.exists():
+            # The name is derived from the cluster's path, which a restore can change.
+            for other in sorted(self._folder.glob("embedded-*.toml")):
+                with suppress(FileAccessError, RefusedError):
+                    if (
+                        plan := self._read(other)
+                    ) and plan.target.connection == target.connection:
+                        return plan
         return self._read(file) if file else None
 
     def save(self, plan: SetupPlan) -> None:

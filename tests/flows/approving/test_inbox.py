@@ -292,6 +292,13 @@ def test_receipt_from_before_a_request_does_not_end_its_acceptance(approver):
     assert approver.acts()[-1] == "receipt_noted"
 
 
+def test_entry_restored_from_windows_is_listed_with_its_file_name_and_id(approver):
+    file = "E:\\key-usage-pay-b055a37e\\token.json"
+    approver.journal.record(Act.TOKEN_REJECTED, file=file, digests=("a" * 64,), service="user")
+    (row,) = approver.inbox().rows
+    assert (str(row.name), row.operation_id) == ("token.json", "b055a37e")
+
+
 def test_entries_of_version_0_3_0_start_no_reminder(approver):
     record = approver.journal.record
     record(Act.TOKEN_REJECTED, file="/media/a.json", digests=("a" * 64,), service="key-usage")

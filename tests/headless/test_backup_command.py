@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the output and exit codes of ``backup``."""
+
+import io
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, files_in
+from tests.headless.codes import DONE, FILE, LOCKED, REFUSED
+from tests.headless.console import Console, child, everything_below, piped
+from tests.keys.stand_ins import PASSPHRASE
+
+
+@pytest.fixture
+def create(keyed, tmp_path):
+    (drive := tmp_path / "drive").mkdir()
+    return lambda *options, **more: keyed.run(
+        "backup", "create", "--out", drive, *options, **more
+    )
+
+
+@pytest.fixture
+def new(tmp_path):
+    return Console(tmp_path / "new")
+
+
+def with_code(console, act, file, code, *options):
+    with piped(code) as descriptor:
+        return console.run("backup", act, file, "--recovery-code-fd", descriptor, *options)
+
+
+def test_code_is_shown_once_and_opens_later_backups_until_it_is_replaced(create, new):
+    (code,) = re.findall(r"(?:\w{5}-){5}\w{5}", create().out)
+    second, third = create("--json").json, create("--json", "--new-code").json
+
+    assert second["recovery_code"] is None
+    verified = with_code(new, "verify", second["file"], code, "--json").json
+    assert verified.items() <= second.items()
+    assert {"made_at", "last_seal", "holds", "files"} <= verified.keys()
+    assert with_code(new, "verify", third["file"], code).code == LOCKED
+    assert with_code(new, "verify", third["file"], third["recovery_code"]).code == DONE
+    assert not new.home.exists()
+
+
+def test_closed_output_leaves_neither_a_backup_nor_a_code(create, keyed, tmp_path):
+    class Closed(io.StringIO):
+        def flush(self):
+            raise BrokenPipeError
+
+    assert create(out=Closed()).code != DONE
+    assert not list((tmp_path / "drive").iterdir())
+    assert not keyed.places.backup_config_file.exists()
+
+
+def test_create_refuses_no_records_the_home_and_a_missing_folder(keyed, new, tmp_path):
+    tried = ((new, tmp_path), (keyed, keyed.places.data), (keyed, tmp_path / "missing"))
+    codes = [console.run("backup", "create", "--out", out).code for console, out in tried]
+    assert codes == [REFUSED, REFUSED, FILE]
+
+
+def test_broken_journal_is_copied_and_restored_with_a_warning(create, keyed, new):
+    path = keyed.places.journal_file
+    path.write_bytes(path.read_bytes().replace(b"mine", b"ours"))
+    made = create("--json")
+    file, code = made.json["file"], made.json["recovery_code"]
+    assert (made.code, made.json["holds"]) == (FILE, False)
+    assert with_code(new, "verify", file, code).code == FILE
+    assert "damaged or was changed" in with_code(new, "restore", file, code).out
+    assert new.places.journal_file.read_bytes() == path.read_bytes()
+
+
+def test_wrong_code_and_damaged_file_change_nothing(create, keyed):
+    made = create("--json").json
+    file, before = Path(made["file"]), everything_below(keyed.home)
+    wrong = with_code(keyed, "restore", file, OTHER_CODE.reveal(), "--json")
+    file.write_bytes(file.read_bytes()[:-1])
+    damaged = with_code(keyed, "restore", file, made["recovery_code"], "--json")
+    assert [ended.json["exit_code"] for ended in (wrong, damaged)] == [LOCKED, FILE]
+    assert everything_below(keyed.home) == before
+
+
+@pytest.mark.linux_only("it limits the size of files")
+def test_write_error_changes_nothing(tmp_path, dice):
+    old, new = RecordsHome(tmp_path / "old"), RecordsHome(tmp_path / "new")
+    old.decide()
+    old.write("data/a", "state/large", content=dice.randbytes(50_000).hex())
+    new.write("data/a")
+    file = old.back_up().file
+    before = files_in(tmp_path)
+    limited = {"through": ("prlimit", "--fsize=20000"), "home": tmp_path}
+    limited["environ"] = {"PYTHONDONTWRITEBYTECODE": "1"}  # The limit would truncate the cache.
+    for home, *argv in (
+        (old, "create", "--out", old.drive),
+        (new, "restore", file, "--recovery-code-fd", 0),
+    ):
+        ended = child("--home", home.folder, "backup", *argv, data=CODE.reveal(), **limited)
+        assert (ended.code, "Nothing was changed" in ended.err) == (FILE, True), ended.err
+    assert files_in(tmp_path) == before
+
+
+def test_restored_approver_still_refuses_what_she_rejected(create, keyed, new, laid, tmp_path):
+    whom = ("--key", "mine", "--as", "user1", "--out", tmp_path / "rejected.json")
+    assert (
+        keyed.run("reject", laid, "--reason", "Forged", *whom, typed=[PASSPHRASE]).code == DONE
+    )
+    made, verdicts = create("--json").json, keyed.run("inspect", laid, "--json").json["checks"]
+    assert new.run("inspect", laid, "--json").json["checks"] != verdicts
+
+    restored = with_code(new, "restore", made["file"], made["recovery_code"], "--json")
+
+    assert made["made_at"] in restored.json["note"]
+    assert new.run("inspect", laid, "--json").json["checks"] == verdicts
+    assert "Forged" in str(verdicts)
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["keys list", "journal verify", "inspect a", "backup create --out a", "profile list"]
+    + [
+        pytest.param(command, marks=pytest.mark.linux_only("it is a coordinator's command"))
+        for command in (
+            "executor serve --coordinator carol",
+            "report 0123",
+            "roster policy show",
+        )
+    ],
+)
+def test_commands_refuse_to_start_until_the_restore_is_repeated(create, keyed, command):
+    made = create("--json").json
+    keyed.places.restore_marker.touch()
+    refused = keyed.run(*command.split())
+    assert (refused.code, "A restore is unfinished" in refused.err) == (FILE, True)
+    for act in ("verify", "restore"):
+        assert with_code(keyed, act, made["file"], made["recovery_code"]).code == DONE
+    assert keyed.run("journal", "verify").code == DONE

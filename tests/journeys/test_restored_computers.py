@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A coordinator, a set-up and an executor continue on a new computer after a restore."""
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.cluster_identity import KnownClusters
+from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.journal import Act
+from approver_gui.settings import AppFolders
+from tests.flows.backup.homes import RecordsHome
+from tests.flows.executor.harness import USERS
+from tests.headless.codes import CLUSTER, DONE, REFUSED
+from tests.journeys.setup_driver import journey
+from tests.journeys.test_executor_commands import Coordinator, checks, initialised
+from tests.journeys.test_released_approver import NEXT_DAY
+from tests.journeys.test_released_coordinator import Site, execute_again, moved
+
+__all__ = ["journey"]
+pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
+
+
+def replace_computer(old: Path, new: Path):
+    """Back up a home, lose it, and restore it in another folder or the same one."""
+    file = RecordsHome(old).back_up().file
+    shutil.rmtree(old)
+    return RecordsHome(new).restore(file)
+
+
+@pytest.mark.parametrize(("end", "code"), [("standing", REFUSED), ("approved", DONE)])
+def test_restored_coordinator_keeps_the_roster_policy_and_rejections(tmp_path, end, code):
+    team = Site(moved("team", tmp_path / "team"))
+    old, team.home = team.home, tmp_path / "new"
+
+    restored = replace_computer(old, team.home)
+
+    assert [number for _cluster, number in restored.policies] == [1]
+    assert "policy number 1. Confirm with the approvers" in " ".join(map(str, restored.notes))
+    assert team.run("roster", "policy", "show", "--json").json["number"] == 1
+    ended = execute_again(team, f"payment-request-{end}")
+    assert ended.code == code, ended.err
+    assert bool(ended.json["rejections"]) == (code == REFUSED)
+
+
+def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(journey, tmp_path):
+    old = moved("setup", tmp_path / "lost") / "coordinator/home"
+    new = journey.coordinator.folder / "home"
+    places = AppFolders.under(new)
+
+    replace_computer(old, new)
+
+    target = PlanStore(places).load().target
+    assert target.connection.state_file == next(new.rglob("rehearsal.cluster"))
+    assert PlanStore(places).load_for(target).target == target
+    assert KnownClusters(places.clusters_file).expected(target.connection)
+    journey.clock.now, journey.users = NEXT_DAY, ["user1", "user2", "user3"]
+    journey.known_passwords = dict.fromkeys(["admin", *journey.users], "lamp-Orbit-9 cactus")
+    journey.open()
+    journey.finish()
+    assert journey.events()["cluster_created"] == 1
+    assert journey.policy().requires_sheet
+
+
+def test_folder_recorded_with_backslashes_is_recognised(tmp_path):
+    journal, name = RecordsHome(tmp_path / "home").journal, "key-usage-pay-b055a37e"
+    file = f"E:\\{name}\\b055a37e.request.json"
+    journal.record(Act.REVIEW_HANDED_OUT, review_request="b055a37e" * 8, file=file)
+    assert index_of(journal).folder_of("b055a37e").name == name
+
+
+def test_restored_executor_locks_everyone_again_and_keeps_its_rejections(tmp_path):
+    with initialised(tmp_path) as host:
+        assert Coordinator(host).sign(by=(), rejected_by=["user3"]).code == CLUSTER
+
+        restored = replace_computer(host.home, host.home)
+
+        assert "run executor init" in str(restored.notes[-1])
+        for name in USERS:
+            host.reset_password(name)
+        ended = host.init("--roster", host.folder.keeper.path)
+        assert ended.code == DONE, ended.err
+        assert not any(map(host.can_log_in, USERS))
+        other = Coordinator(host, "other")
+        assert (other.sign().code, checks(host)) == (CLUSTER, ["E4", "E4"])
+        assert other.sign(by=("user1", "user3")).code == DONE
