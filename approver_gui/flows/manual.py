@@ -6,18 +6,20 @@ of an English heading (``setup#plan-files``). A translation has the same heading
 order, so its section is found by position.
 """
 
+import math
 import re
 import unicodedata
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cache, cached_property
+from functools import cache, cached_property, lru_cache
 from pathlib import Path
 
 from approver_gui.text import Sentence, say
 from approver_gui.translations import resources
 
 GUIDE_GROUPS: Sequence[tuple[Sentence, Sequence[str]]] = (
+    (say("Everyone"), ("tasks",)),
     (say("Approvers"), ("approver", "install", "cards", "journal", "live")),
     (
         say("Coordinators"),
@@ -43,6 +45,21 @@ _HEADING = re.compile(r"(#{1,6}) +(.+)")
 _CHECK_DEFINITION = re.compile(rf"(?:#+ |\| *\**)({_CHECK_ID})\**(?::| *\|)")
 _LINK = re.compile(r"(?:(?P<guide>[a-z-]+)(?P<german>\.de)?\.md)?(?:#(?P<slug>.+))?")
 _PICTURE = re.compile(r"pictures/(?:en|de)/[a-z0-9-]+\.png")
+_STEMS = {
+    "en": re.compile(
+        r"(.{3,}?)(?:(?<=([bgmnpt]))\2(?=ed|ing))?(?:ing|ed|al|e|y|ie|ied|ying)?s?"
+    ),
+    "de": re.compile(r"(.{3,}?)(?:er)?(?:ung|end|e?t){0,2}(?:e[mnrs]?|e?ns?|s)?"),
+}
+_PARTICIPLE = re.compile(r"^(|ab|an|auf|aus|ein|um|hinzu|zuruck|wiederher)ge(?=.{3,}(?:t|en))")
+_SAME_STEM, _SYNONYM, _PART = 0.9, 0.8, 0.4
+"""The weight of a word in a guide that is not the typed word itself, which has 1."""
+_K1, _B, _HEADING_WEIGHT = 1.2, 0.5, 1.2
+"""The two constants of the BM25 ranking, and the score that a match in a heading adds."""
+_EXACT, _PHRASE = 3, 1.4
+"""The factors for an option or a whole heading, and for other text, that occurs as typed."""
+_GUIDE_FACTORS = {"tasks": 1.4, **dict.fromkeys(GUIDES_WITH_CHECKLIST, 1.2), "commands": 0.8}
+"""Everyday questions are more often about a task than about a command."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -204,30 +221,35 @@ class Manual:
         return next((own[1] for other, own in pairs if other[0] == slug), None)
 
     def search(self, query: str) -> list[HelpResult]:
-        """Return the sections that contain every word of the query, best first."""
-        terms = _terms(query)
-        check = self.locate(query.strip().upper())
-        scored = []
-        for section in self.sections if terms else ():
-            if check and section is self.section(check):
-                scored.append((float("inf"), section, check))
-            elif score := _score(section, terms):
-                scored.append((score, section, section.location))
-        scored.sort(key=lambda entry: -entry[0])
-        return [
-            HelpResult(section, location, _excerpt(section, terms))
-            for _score, section, location in scored
-        ]
+        """Return the sections that match a query, best first."""
+        terms = _terms(query, self._language)
+        results: dict[HelpLocation, HelpResult] = {}
+        for passage, term in _index(self._language).rank(query, terms):
+            if (section := passage.section).location not in results:
+                excerpt = _excerpt(passage.text, term)
+                results[section.location] = HelpResult(section, passage.location, excerpt)
+        if len(terms) == 1 and (check := self.locate(terms[0].word.upper())):
+            section = self.section(check)
+            results.pop(section.location, None)
+            first = HelpResult(section, check, _excerpt(section.text, terms[0]))
+            return [first, *results.values()]
+        return list(results.values())
 
 
 # --- Searching ---
 
 
-def match_spans(text: str, query: str) -> Iterator[tuple[int, int]]:
-    """Yield the start and end of each match of the query's words in a text, in order."""
-    if terms := _terms(query):
-        pattern = "|".join(term.pattern for term in terms)
-        yield from (match.span() for match in re.finditer(pattern, _fold(text)))
+def match_spans(text: str, query: str, language: str = "en") -> Iterator[tuple[int, int]]:
+    """Yield the start and end of each match of the query's words or synonyms, in order."""
+    if terms := _terms(query, language):
+        yield from _spans(text, terms)
+
+
+def _spans(text: str, terms: Sequence["_Term"]) -> Iterator[tuple[int, int]]:
+    for match in re.finditer(r"\w+", _fold(text)):
+        if term := next((term for term in terms if term.weight(match[0])), None):
+            at = match.start() + match[0].find(term.word)
+            yield (at, at + len(term.word)) if term.word in match[0] else match.span()
 
 
 def _fold(text: str) -> str:
@@ -236,40 +258,161 @@ def _fold(text: str) -> str:
     return plain.lower()
 
 
-def _terms(query: str) -> list[re.Pattern[str]]:
-    """Return a pattern for each word. A check ID matches only a whole word: S1 is not S10."""
-    terms = []
-    for word in dict.fromkeys(re.findall(r"\w+", _fold(unicodedata.normalize("NFC", query)))):
-        pattern = re.sub("ss|\u00df", "(?:ss|\u00df)", word)
-        if re.fullmatch(_CHECK_ID, word.upper()):
-            pattern = rf"\b{pattern}\b"
-        elif len(word) < MIN_INFIX:
-            pattern = rf"\b{pattern}"
-        terms.append(re.compile(pattern))
-    return terms
+@lru_cache(maxsize=20_000)
+def _forms(word: str, language: str) -> tuple[str, str]:
+    """Return the uniform spelling of a folded word, and its stem."""
+    stem = word = word.replace("\u00df", "ss")
+    if language == "de":
+        word = re.sub(r"(?<=[ao])e|(?<=[^aeq]u)e|(?<=^u)e", "", word)  # typed umlauts
+        stem = _PARTICIPLE.sub(r"\1", word)
+    match = _STEMS["de" if language == "de" else "en"].fullmatch(stem)
+    return word, match[1] if match else stem
 
 
-def _score(section: HelpSection, terms: Sequence[re.Pattern[str]]) -> float:
-    """Rate a section, or return 0 if it lacks a term.
+@cache
+def _word_lists(language: str) -> tuple[set[str], dict[str, set[str]]]:
+    """Return the filler words, and the stems of the synonyms for each stem."""
+    fillers: set[str] = set()
+    synonyms: dict[str, set[str]] = {}
+    path = resources() / "search" / ("de.txt" if language == "de" else "en.txt")
+    for line in re.findall(r"(?m)^\w.*", _fold(path.read_text("utf-8"))):
+        own, colon, _others = line.partition(":")
+        forms = [_forms(word, language) for word in re.findall(r"\w+", line)]
+        if not colon:
+            fillers.update(word for word, _stem in forms)
+        for _word, stem in forms if colon else ():
+            synonyms.setdefault(stem, set()).update(s for _w, s in forms[: len(own.split())])
+    return fillers, synonyms
 
-    A match in the title counts most, then one in a subheading, then the density of matches.
-    """
-    title = _fold(section.title)
-    subheadings = _fold(" ".join(re.findall(r"(?m)^###+ (.+)", section.markdown)))
-    score = 0.0
-    for term in terms:
-        count, in_title = len(term.findall(section.folded_text)), bool(term.search(title))
-        if not (count or in_title):
-            return 0
-        score += 4 * in_title + bool(term.search(subheadings))
-        score += 2 * count / (count + 1 + len(section.text) / 1000)
-    return score
+
+class _Term:
+    """A folded word of a query."""
+
+    def __init__(self, word: str, language: str) -> None:
+        self.word, self._language = word, language
+        self._spelling, self._stem = _forms(word, language)
+        self._synonyms = _word_lists(language)[1].get(self._stem, set())
+        self._is_check = bool(re.fullmatch(_CHECK_ID, word.upper()))
+        is_stem_enough = language == "de" and len(self._stem) > MIN_INFIX
+        self._part = self._stem if is_stem_enough else self._spelling
+
+    def weight(self, word: str) -> float:
+        """Rate a folded word of a guide from 0 to 1. Check IDs match exactly: S1 is not S10."""
+        spelling, stem = _forms(word, self._language)
+        if spelling == self._spelling or self._is_check:
+            return spelling == self._spelling
+        if stem == self._stem:
+            return _SAME_STEM
+        if stem in self._synonyms:
+            return _SYNONYM
+        at = spelling.find(self._part)
+        return _PART * (at == 0 or (at > 0 and len(self._part) >= MIN_INFIX))
 
 
-def _excerpt(section: HelpSection, terms: Sequence[re.Pattern[str]]) -> str:
-    text = section.text
-    matches = (term.search(section.folded_text) for term in terms)
-    first = min((match.start() for match in matches if match), default=0)
+@lru_cache(maxsize=8)
+def _terms(query: str, language: str) -> tuple[_Term, ...]:
+    """Return a query's words. Fillers count only in an option, or if there are no others."""
+    fillers = _word_lists(language)[0]
+    words = re.findall(r"(--)?(\w+)", _fold(unicodedata.normalize("NFC", query)))
+    kept = [
+        word for dashes, word in words if dashes or _forms(word, language)[0] not in fillers
+    ]
+    split = _index(language).split
+    parts = (part for word in kept or [word for _dashes, word in words] for part in split(word))
+    return tuple(_Term(part, language) for part in dict.fromkeys(parts))
+
+
+@dataclass(frozen=True, slots=True)
+class _Passage:
+    """The text under a heading or subheading, which is ranked on its own."""
+
+    section: HelpSection
+    location: HelpLocation
+    heading: str  # folded
+    text: str
+    folded: str  # the heading and the text
+
+
+class _Index:
+    """The passages of the manual in which each word occurs."""
+
+    def __init__(self, language: str) -> None:
+        self._language = language
+        self._passages: list[_Passage] = []
+        self._counts: dict[str, dict[int, int]] = defaultdict(dict)
+        for section in Manual(language).sections:
+            parts = ["", *re.split(r"(?m)^###+ +(.+)", section.markdown)]
+            for subheading, markdown in zip(parts[::2], parts[1::2], strict=True):
+                location = replace(section.location, anchor=subheading.replace("`", ""))
+                heading, text = _fold(location.anchor or section.title), _plain(markdown)
+                folded = f"{heading} {_fold(text)}"
+                for word, count in Counter(re.findall(r"\w+", folded)).items():
+                    self._counts[word][len(self._passages)] = count
+                self._passages.append(_Passage(section, location, heading, text, folded))
+        self._mean_length = sum(len(p.folded) for p in self._passages) / len(self._passages)
+        self._stems = {_forms(word, language)[1] for word in self._counts}
+        self._stems.update(_word_lists(language)[1])
+        self._scores = lru_cache(maxsize=256)(self._score_word)
+
+    def split(self, word: str) -> Sequence[str]:
+        """Split a compound that the guides do not use into two known words, if possible."""
+        if not (self._is_known(word) or self._scores(word)):
+            for at in range(len(word) - 3, 2, -1):
+                if self._is_known(word[:at]) and self._is_known(word[at:]):
+                    return word[:at], word[at:]
+        return (word,)
+
+    def _is_known(self, word: str) -> bool:
+        return _forms(word, self._language)[1] in self._stems
+
+    def _score_word(self, typed: str) -> dict[int, float]:
+        """Return the BM25 score of a word for each passage that matches it."""
+        term = _Term(typed, self._language)
+        counts: dict[int, float] = defaultdict(float)
+        best: dict[int, float] = defaultdict(float)
+        for word, places in self._counts.items():
+            for at, count in places.items() if (weight := term.weight(word)) else ():
+                counts[at] += weight * count
+                best[at] = max(best[at], weight)
+        rarity = math.log((len(self._passages) + 1) / (sum(best.values()) + 0.5))
+        scores = {}
+        for at, hits in counts.items():
+            passage = self._passages[at]
+            length = 1 - _B + _B * len(passage.folded) / self._mean_length
+            heading = max(map(term.weight, re.findall(r"\w+", passage.heading)), default=0)
+            in_text = best[at] * hits * (_K1 + 1) / (hits + _K1 * length)
+            scores[at] = rarity * (in_text + _HEADING_WEIGHT * heading)
+        return scores
+
+    def rank(self, query: str, terms: Sequence[_Term]) -> Iterator[tuple[_Passage, _Term]]:
+        """Yield the matching passages, best first, each with the term that matches it best.
+
+        A passage that lacks a term is omitted if it scores less than a quarter of the best one.
+        """
+        phrase = " ".join(_fold(query).split())
+        matches: dict[int, dict[_Term, float]] = defaultdict(dict)
+        for term in terms:
+            for at, score in self._scores(term.word).items():
+                matches[at][term] = score
+        totals = {}
+        for at, scores in matches.items():
+            passage = self._passages[at]
+            totals[at] = sum(scores.values()) * math.sqrt(len(scores))
+            if not phrase.isalnum() and phrase in passage.folded:
+                totals[at] *= _EXACT if "--" in phrase else _PHRASE
+            totals[at] *= _EXACT if phrase == passage.heading else 1
+            totals[at] *= _GUIDE_FACTORS.get(passage.location.guide, 1)
+        least = max(totals.values(), default=0) / 4
+        for at in sorted(totals, key=lambda at: (-totals[at], at)):
+            if totals[at] >= least or len(matches[at]) == len(terms):
+                yield self._passages[at], max(matches[at], key=matches[at].__getitem__)
+
+
+_index = cache(_Index)
+
+
+def _excerpt(text: str, term: _Term) -> str:
+    first, _end = next(_spans(text, [term]), (0, 0))
     start = text.rfind(" ", 0, max(first - EXCERPT_BEFORE, 0)) + 1
     end = text.find(" ", max(start + EXCERPT_LENGTH, first))
     before = "\u2026 " if start else ""

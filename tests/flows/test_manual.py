@@ -100,17 +100,46 @@ def test_search_for_a_check_id_puts_its_definition_first(manual):
         assert manual.search(f" {check_id.lower()} ")[0].location == manual.locate(check_id)
 
 
-def test_search_ranks_titles_first_and_requires_every_word():
+def test_search_ranks_titles_first_and_accepts_partial_matches():
     manual = Manual("en")
     results = manual.search("REVOKE certificate")
     assert results[0].section.title == "Revoke a certificate"
     assert len(results) > 1
     for result in results:
-        text = f"{result.section.title} {result.section.text}".lower()
-        assert "revoke" in text
-        assert "certificate" in text
-        assert list(match_spans(result.excerpt, "revoke certificate"))
-    assert manual.search("revoke zzzzqq") == manual.search(" (* ") == []
+        assert list(match_spans(result.section.title + result.excerpt, "revoke certificate"))
+    assert manual.search("revoke zzzzqq certificate")[0].section == results[0].section
+
+
+@pytest.mark.parametrize("query", ["", " (* ", "zzzzqq", "purple banana", "so xyzzy", "T99"])
+def test_search_for_nonsense_finds_nothing(manual, query):
+    assert manual.search(query) == []
+
+
+def test_search_for_a_command_or_option_puts_its_text_first(manual):
+    sections = manual.guides["commands"].sections
+    markdown = "\n".join(section.markdown for section in sections)
+    for command in re.findall(r"(?m)^### (.+ .+)", markdown):
+        assert manual.search(command)[0].location.anchor == command
+    for option in ("--as", "--out", "--new-hsms", "--password-fd"):
+        assert option in manual.search(option)[0].section.markdown
+
+
+@pytest.mark.parametrize(
+    ("english", "german", "topic"),
+    [
+        ("Forgot my passphrase", "Kennwort vergessen", "forgotten-passphrase-or-password"),
+        ("locked out", "ich bin ausgesperrt", "forgotten-passphrase-or-password"),
+        ("my notebook was stolen", "Laptopdiebstahl", "lost-or-stolen-laptop"),
+        ("migrate to a new PC", "auf neuen Rechner uebertragen", "new-laptop"),
+        ("coordinator's PC died", "Koordinatorrechner kaputt", "lost-coordinators-computer"),
+        ("someone left the company", "Kollegin hat gekundigt", "someone-joins-or-leaves"),
+        ("AWS swapped our HSM", "AWS hat unser HSM ausgetauscht", "replaced-hsms"),
+        ("signatures last quarter", "Signaturen letztes Quartal", "an-audit"),
+    ],
+)
+def test_everyday_question_finds_its_task_first(english, german, topic):
+    for manual, query in ((Manual("en"), english), (Manual("de"), german)):
+        assert manual.search(query)[0].location == manual.locate(f"tasks#{topic}")
 
 
 @pytest.mark.parametrize(
@@ -125,3 +154,16 @@ def test_search_ranks_titles_first_and_requires_every_word():
 )
 def test_matches_ignore_case_and_accents(text, query, matches):
     assert [text[start:end] for start, end in match_spans(text, query)] == matches
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "query", "matches"),
+    [
+        ("en", "The key was forgotten", "the forgot", ["forgot"]),
+        ("en", "Stop copying files", "stopped copies", ["Stop", "copying"]),
+        ("de", "Der Schl\u00fcssel", "der Schluessel", ["Schl\u00fcssel"]),
+        ("de", "Sie \u00e4ndern den Rechner", "PC geaendert", ["\u00e4ndern", "Rechner"]),
+    ],
+)
+def test_matches_include_word_forms_and_synonyms_but_no_fillers(language, text, query, matches):
+    assert [text[start:end] for start, end in match_spans(text, query, language)] == matches

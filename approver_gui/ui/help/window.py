@@ -170,7 +170,7 @@ class HelpBrowser(WrappingBrowser):
         self.page = document  # the browser does not own its document
         self._fit_pictures()
 
-    def highlight(self, query: str, anchor: str) -> int | None:
+    def highlight(self, query: str, anchor: str, language: str = "en") -> int | None:
         """Highlight the matches and the anchor, and return the position to scroll to."""
         if self.page is None:
             return None
@@ -182,7 +182,8 @@ class HelpBrowser(WrappingBrowser):
         ][:1]
         for block in blocks if query else ():
             at = block.position()
-            spans += [(at + start, at + end) for start, end in match_spans(block.text(), query)]
+            matches = match_spans(block.text(), query, language)
+            spans += [(at + start, at + end) for start, end in matches]
         selections = []
         for span in spans:
             selection = QTextEdit.ExtraSelection()
@@ -237,7 +238,8 @@ class HelpWindow(PlainDialog):
         self._history: list[_Visit] = []
         super().__init__(tr("Help"), parent, WIDTH, HEIGHT)
         self.setWindowFlag(Qt.WindowType.WindowMaximizeButtonHint)
-        self._manual, self._guide = Manual(language_of(language)), guide
+        self._language = language_of(language)
+        self._manual, self._guide = Manual(self._language), guide
         self._at = -1
         header, self._side = self._build_header(), EdgeFrame("side")
         self.contents = _LocationList(tr("Contents"), self._go)
@@ -370,7 +372,8 @@ class HelpWindow(PlainDialog):
     def _scroll(self) -> None:
         visit = self._history[self._at]
         self.browser.scroll_to(
-            self.browser.highlight(self.search.text(), visit.location.anchor) or 0
+            self.browser.highlight(self.search.text(), visit.location.anchor, self._language)
+            or 0
         )
         if visit.scrolled is not None:
             self.browser.verticalScrollBar().setValue(visit.scrolled)
@@ -439,22 +442,24 @@ class HelpWindow(PlainDialog):
     def _on_query_changed(self, query: str) -> None:
         self._render_results(self._manual.search(query))
         self._fit()
-        self.browser.highlight(query, self._history[self._at].location.anchor)
+        self.browser.highlight(query, self._history[self._at].location.anchor, self._language)
 
     def _render_results(self, results: Sequence[HelpResult]) -> None:
-        scheme, query = colours(), self.search.text()
+        scheme, query, language = colours(), self.search.text(), self._language
         self.results.clear()
         for result in results[:MAX_RESULTS]:
             section = result.section
             markup = (
                 _markup(section.guide_title, scheme.muted, "font-size: small; margin-top: 4px")
-                + _markup(section.title, scheme.text, "font-weight: 600")
-                + _markup(result.excerpt, scheme.muted, "font-size: small", query)
+                + _markup(section.title, scheme.text, "font-weight: 600", query, language)
+                + _markup(result.excerpt, scheme.muted, "font-size: small", query, language)
             )
             text = f"{section.title}, {section.guide_title}: {result.excerpt}"
             self.results.add(text, markup, result.location)
         self.results.setCurrentRow(0)
-        summary = tr("Results: {count}") if results else tr("No section has all these words.")
+        summary = (
+            tr("Results: {count}") if results else tr("No section has any of these words.")
+        )
         if len(results) > MAX_RESULTS:
             summary = tr("Best {shown} of {count}")
         self.count.show_text(summary.format(count=len(results), shown=MAX_RESULTS))
@@ -493,6 +498,8 @@ class HelpWindow(PlainDialog):
             if link and event.type() == QEvent.Type.MouseButtonRelease:
                 link.click()
             return link is not None
+        if watched is self.search and event.type() == QEvent.Type.FocusIn:
+            self._manual.search("")  # builds the index now, so that typing does not wait for it
         if not (watched is self.search and isinstance(event, QKeyEvent)):
             return False
         is_for_results = is_enter(event) or event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down)
@@ -527,11 +534,13 @@ class HelpWindow(PlainDialog):
             self._render()
 
 
-def _markup(text: str, colour: str, style: str = "", query: str = "") -> str:
+def _markup(
+    text: str, colour: str, style: str = "", query: str = "", language: str = "en"
+) -> str:
     """Return a paragraph of rich text in which the matches of a query are highlighted."""
     scheme, parts, done = colours(), [], 0
     mark = f'<span style="background: {scheme.doubt_back}; color: {scheme.text}">'
-    for start, end in match_spans(text, query):
+    for start, end in match_spans(text, query, language) if query else ():
         parts += [html.escape(text[done:start]), mark, html.escape(text[start:end]), "</span>"]
         done = end
     body = "".join(parts) + html.escape(text[done:])

@@ -92,15 +92,23 @@ def test_search_works_by_keyboard_and_highlights_matches(window):
     QTest.keyClick(window.search, Qt.Key.Key_Return)
     assert _shows(window, "root-ca#revoke-a-certificate")
     marked = {s.cursor.selectedText().lower() for s in window.browser.extraSelections()}
-    assert marked == {"revoke", "certificate"}
+    assert {"revoke", "certificate"} <= marked
     QTest.keyClick(window.search, Qt.Key.Key_Down)
     QTest.keyClick(window.search, Qt.Key.Key_Return)
     assert window.section == ENGLISH.search("revoke certificate")[1].section
-    QTest.keyClicks(window.search, " zzzzqq")
-    assert window.count.text() == "No section has all these words."
+    window.search.setText("zzzzqq")
+    assert window.count.text() == "No section has any of these words."
     QTest.keyClick(window.search, Qt.Key.Key_Escape)
     assert window.isVisible()
     assert not window.results.isVisible()
+
+
+def test_search_highlights_the_synonyms_that_it_found(window):
+    window.search.setText("my notebook was nicked")
+    QTest.keyClick(window.search, Qt.Key.Key_Return)
+    assert _shows(window, "tasks#lost-or-stolen-laptop")
+    marked = {s.cursor.selectedText().lower() for s in window.browser.extraSelections()}
+    assert marked == {"laptop", "stolen", "computer"}
 
 
 def test_links_outside_the_guides_are_reported_and_not_followed(window):
