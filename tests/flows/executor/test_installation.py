@@ -82,7 +82,7 @@ def test_init_locks_every_user_and_keeps_only_the_owners_password(host):
     assert set(host.folder.config().locked) == set(USERS)
     assert host.folder.keeper.load().policy == SHEETS
     files = {path.name for path in host.folder.path.iterdir() if path.suffix != ".lock"}
-    assert files == {"executor.json", "roster.json", "password"}
+    assert files == {"executor.json", "rosters", "roster.json", "password"}
     locked = [entry.text("username") for entry in host.journal.find("user_locking_done")]
     assert locked == list(USERS)
 
