@@ -23,7 +23,7 @@ from approver_gui.text import local_time, say
 from approver_gui.ui.controls.dialogs import ask_file
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel, show_error
-from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
+from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.controls.worker import Timer, Worker
 from approver_gui.ui.shell.window import BaseWindow, Greeting, WindowController
@@ -205,7 +205,6 @@ def repeat_restore(places: AppFolders, clock: Callable[[], datetime]) -> Greetin
 
     worker = Worker()
     dialog = RestoreRecordsDialog(places, clock, worker, None, None)
-    apply_style_sheet(dialog)
     bugs: list[BaseException] = []
     worker.crashed.connect(bugs.append)
     worker.crashed.connect(dialog.succeed)

@@ -26,7 +26,7 @@ from approver_gui.ui.controls.layouts import hbox, marked, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.recovery_code import CODE_PX, RecoveryCodeField
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button, set_property
 from approver_gui.ui.controls.worker import Timer, Worker
 from approver_gui.ui.shell.context import WindowContext
@@ -164,6 +164,8 @@ class RestoreRecordsDialog(TaskDialog):
     ) -> None:
         title = tr("Restore your records") if path else tr("A restore is unfinished")
         super().__init__(title, tr("Restore records"), parent)
+        if parent is None:
+            apply_style_sheet(self)  # before the fields exist, because they cache their size
         self._places, self._clock, self._worker = places, clock, worker
         self.restored: RestoredRecords | None = None
         text = tr(

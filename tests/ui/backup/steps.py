@@ -9,7 +9,6 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.journal import Act
 from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
-from approver_gui.ui.controls.theme import apply_style_sheet
 from approver_gui.ui.shell.window import BaseWindow
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.onlooker import BaseDriver
@@ -93,7 +92,6 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     banner.look()
     stage.settle()
     unfinished = RestoreRecordsDialog(stage.places, stage.clock, context.worker, None, None)
-    apply_style_sheet(unfinished)
     unfinished.open()
     yield "backups: unfinished restore", unfinished
     unfinished.reject()
