@@ -134,6 +134,7 @@ def controls(language, qtbot, qapp, tmp_path) -> Controls:
         for name, stage_type in (("approver", Stage), ("coordinator", CoordinatorStage)):
             (tmp_path / name).mkdir()
             stage = stage_type(qtbot, tmp_path / name)
+            stage.context.has_backups = True
             install_translations(qapp, language)
             try:
                 _add_window(existing, stage.open_window().window)

@@ -233,19 +233,25 @@ _CHILD = """
 import sys
 from pathlib import Path
 from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QDialog
 from approver_gui import dependencies, launcher
 from approver_gui.settings import AppFolders
 
 role, home, backup, code = sys.argv[1:]
 
+class Question(QDialog):
+    def reject(self):  # It must be answered.
+        pass
+
 def shown(first):
+    Question(first).open()
+
     def look():
         dialog = QApplication.activeModalWidget()
         if type(dialog).__name__ == "RestoreRecordsDialog":
             dialog.code.setText(code)
             dialog.primary.click()
-        elif dialog:
+        elif dialog and not isinstance(dialog, Question):
             window = dialog.parent()
             print(dialog.windowTitle(), window is not first, window.isVisible())
             dialog.cancel.click()
@@ -271,7 +277,7 @@ def run_python(*arguments: object) -> subprocess.CompletedProcess[str]:
         env={**os.environ, "QT_QPA_PLATFORM": "offscreen"},
         capture_output=True,
         text=True,
-        timeout=60,
+        timeout=30,
         check=False,
     )
 
