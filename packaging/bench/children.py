@@ -547,28 +547,37 @@ def records(folder: Path, action: str) -> None:
 
 
 def automatic(folder: Path) -> None:
-    """Run an automatic backup behind the approver's window, measuring GUI thread stalls."""
+    """Let the approver's window make an automatic backup, measuring GUI thread stalls."""
+    from datetime import timedelta
+
     from approver_gui import dependencies, launcher
-    from approver_gui.flows.backup.creating import back_up_automatically
+    from approver_gui.flows.backup.status import backup_status
+    from approver_gui.journal import Act, Journal
     from approver_gui.settings import AppFolders
 
     places, ports = AppFolders.under(folder / "home"), dependencies.real_ports()
 
     def shown(top: "QWidget") -> None:
-        from approver_gui.ui.controls.worker import Worker, workers_of
+        from approver_gui.ui.backup.banner import BackupBanner
+        from approver_gui.ui.controls.worker import workers_of
         from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
+
+        def is_idle() -> bool:
+            return not any(worker.is_busy for worker in workers)
 
         driver, heart = WindowDriver(offscreen_app(), patience_ms=600_000), Heartbeat()
         driver.wait(lambda: heart.longest_ms > 0, "the first timer tick")
-        driver.wait(lambda: not any(it.is_busy for it in workers_of(top)), "the start-up")
-        journal = dependencies.journal(places, ports)
+        workers, (banner,) = workers_of(top), top.findChildren(BackupBanner)
+        driver.wait(is_idle, "the start-up")
+        earlier = Journal(places.journal_file, lambda: ports.clock() - timedelta(hours=1))
+        earlier.record(Act.PROFILE_CHANGED)
         heart.begin()
-        Worker(top).run(
-            lambda: back_up_automatically(places, journal, ports.clock()),
-            lambda _backup: _end(heart.longest_ms),
-            lambda error: sys.exit(str(error)),
-        )
-        driver.wait(lambda: False, "the backup")
+        banner.look()
+        driver.wait(is_idle, "the backup")
+        stall_ms = heart.longest_ms
+        if backup_status(places).first_unsaved:
+            sys.exit("The window made no backup")
+        _end(stall_ms)
 
     launcher.open_approver((), places, ports, None, shown)
 

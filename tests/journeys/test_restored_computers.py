@@ -14,10 +14,11 @@ from approver_gui.settings import AppFolders
 from tests.flows.backup.homes import RecordsHome
 from tests.flows.executor.harness import USERS
 from tests.headless.codes import CLUSTER, DONE, REFUSED
+from tests.headless.console import piped
 from tests.journeys.setup_driver import journey
 from tests.journeys.test_executor_commands import Coordinator, checks, initialised
 from tests.journeys.test_released_approver import NEXT_DAY
-from tests.journeys.test_released_coordinator import Site, execute_again, moved
+from tests.journeys.test_released_coordinator import OWNERS_PASSWORD, Site, execute_again, moved
 
 __all__ = ["journey"]
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
@@ -34,6 +35,14 @@ def replace_computer(old: Path, new: Path):
 def test_restored_coordinator_keeps_the_roster_policy_and_rejections(tmp_path, end, code):
     team = Site(moved("team", tmp_path / "team"))
     old, team.home = team.home, tmp_path / "new"
+
+    with piped(OWNERS_PASSWORD) as descriptor:  # Connecting first is not a decision.
+        connected = team.run(
+            *("hsm", "public-key", "--connect", f"embedded:{team.folder / 'test.cluster'}"),
+            *("--as", "owner", "--role", "crypto-user", "--password-fd", descriptor),
+            *("--key", "payment-key", "--out", tmp_path / "key.pem"),
+        )
+    assert connected.code == DONE, connected.err
 
     restored = replace_computer(old, team.home)
 
