@@ -384,10 +384,14 @@ class Ledger:
             seen.is_acknowledged = True
         self.closed.update(self.replies_by(approver, operation))
 
-    def due_warning(self, approver: str, token: Handout) -> str:
+    def due_warning(self, approver: str, token: Handout, folder: Location) -> str:
         """Return why an approver must be warned about a token, or "" if there is no reason."""
         for reply in self.rejections_of(token.payload):
-            if reply in self.replies_by(approver) and not self._is_revoked(reply):
+            is_on_drive = reply.is_signed and folder in (
+                at.folder for at in self.copies_of(reply)
+            )
+            is_known = reply.approver == approver and (is_on_drive or not reply.is_forgotten)
+            if is_known and not self._is_revoked(reply):
                 return f"of {reply}"
         for reply in self.replies_by(approver, token.operation):
             if reply.handout.is_token and not reply.rejection:
@@ -459,7 +463,8 @@ class Ledger:
             or any(
                 reply in self.closed
                 or (reply.rejection and (reply.has_left or self._is_revoked(reply)))
-                for reply in self.replies_by(approver, operation)
+                for reply in self.replies  # A forgotten rejection is recognised on a drive.
+                if (reply.approver, reply.handout.operation) == (approver, operation)
             )
         )
 

@@ -465,9 +465,11 @@ class Team:
         reason = f"Objection {len(ledger.replies):03}" * rejects
         reply = Reply(approver, handout, reason, location.folder)
         if front_end is FrontEnd.FLOW:
-            self._check_review(approver, handout, computer.consent_without_page(location.path))
+            self._check_review(
+                approver, handout, location, computer.consent_without_page(location.path)
+            )
         elif front_end is FrontEnd.COMMAND:
-            self._check_review(approver, handout, computer.run_inspect(location.path))
+            self._check_review(approver, handout, location, computer.run_inspect(location.path))
             computer.run_decision(location.path, reason)
         else:
             self._decide_in_window(reply, location, fate)
@@ -485,7 +487,7 @@ class Team:
         is_removed = fate is Fate.UNSAVED and location.place.is_drive
         before_signing = partial(location.place.move_to, "") if is_removed else tuple
         with computer.reviewing(location.path) as checks:
-            self._check_review(reply.approver, reply.handout, checks)
+            self._check_review(reply.approver, reply.handout, location, checks)
             if reply.rejection:
                 reply.is_signed = fate is not Fate.UNSIGNED
                 computer.reject(reply.rejection, before_signing, signs=reply.is_signed)
@@ -509,7 +511,7 @@ class Team:
                 self.look(approver, [location.place])
                 self._begin(f"{approver} opens {handout} in {location}")
                 with self.approvers[approver].reviewing(location.path) as checks:
-                    self._check_review(approver, handout, checks)
+                    self._check_review(approver, handout, location, checks)
 
     def _disturb(self, reply: Reply, files: dict[Location, bytes], fate: Fate) -> None:
         """Remove a saved reply's files, and leave whatever its fate leaves in their place."""
@@ -562,14 +564,18 @@ class Team:
             attempt.command.add_files(files)
         return is_open
 
-    def _check_review(self, approver: str, handout: Handout, checks: ShownChecks) -> None:
+    def _check_review(
+        self, approver: str, handout: Handout, location: Location, checks: ShownChecks
+    ) -> None:
         context = f"{approver} opens {handout}"
         self.require(not checks.stops, Invariant.NO_FALSE_ALARM, f"{context}: {checks.stops}")
         about_hsms = [
             it for it in map(str, checks.warnings.values()) if "HSMs" in it or "EMBED" in it
         ]
         self.require(not about_hsms, Invariant.NO_FALSE_ALARM, f"{context}: {about_hsms}")
-        if handout.is_token and (why := self.ledger.due_warning(approver, handout)):
+        if handout.is_token and (
+            why := self.ledger.due_warning(approver, handout, location.folder)
+        ):
             self.require(
                 checks.warnings.keys() & REPEAT_CHECKS,
                 Invariant.REPEAT_IS_WARNED,

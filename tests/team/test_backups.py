@@ -5,6 +5,7 @@
 """
 
 from contextlib import closing
+from dataclasses import replace
 from functools import partial
 from itertools import compress
 
@@ -16,7 +17,7 @@ from tests.team.backup_team import BackupInvariant, BackupTeam, ExecutorBackupTe
 from tests.team.executor_ledger import HOST, Rules
 from tests.team.ledger import APPROVERS
 from tests.team.random_runs import choices, pick, run_machine, usually
-from tests.team.team import Fate, FrontEnd
+from tests.team.team import Fate, FrontEnd, Invariant
 from tests.team.test_team import (
     BATCH,
     PAYOUT,
@@ -46,10 +47,11 @@ class BackupMachine(TeamMachine):
 
     team_type = BackupTeam
 
-    @initialize(**beginnings, are_late=st.tuples(*[st.booleans()] * 3), is_key_first=usually)
+    @initialize(**beginnings, are_late=st.tuples(*[st.booleans()] * 4), is_key_first=usually)
     def start(self, are_late, is_key_first, **beginning):
         super().start(**beginning)
-        names = beginning["decision"].approver, *self.others()
+        approvers = beginning["decision"].approver, beginning["plan"].quorum[0]
+        names = [*self.others(), *dict.fromkeys(approvers)]
         late = [*compress(names, are_late)]
         for name in names:
             self.team.back_up(name) if name in late else self.move(name, is_key_first)
@@ -131,7 +133,7 @@ class ExecutorBackupMachine(BackupMachine, ExecutorMachine):
 )
 def test_restored_computers_keep_the_invariants(machine, subjects, roles, cases, dice):
     first = cases(dice.choice(subjects), RENT)
-    counts = run_machine(partial(machine, first), cases(RUNS, 1), STEPS, dice)
+    counts = run_machine(partial(machine, first), cases(RUNS, 1), cases(STEPS, 1), dice)
 
     for role in roles:
         assert counts[f"restored current {role}"], counts
@@ -166,6 +168,32 @@ def test_older_backup_is_refused_on_its_computer_and_forgets_on_a_new_one(tmp_pa
 
     assert team.counts[BackupInvariant.DECISIONS_ARE_KEPT.name] == len(names)
     assert (rent.signed, payout.signed) == (set(), {"payout.psbt"})
+
+
+def test_rejection_that_a_backup_lacks_is_recognised_on_the_drive(tmp_path):
+    with closing(BackupTeam(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
+        job, (red, _blue) = team.new_job("north", RENT, has_request=True), team.drives
+        team.send_request(job, FrontEnd.WINDOW, [red])
+        team.back_up("user4")
+        team.reply("user4", *team.ledger.latest(job), rejects=True)
+        team.replace_computer("user4")
+        team.issue_token(job, FrontEnd.WINDOW, [red])
+        team.review("user4", *team.ledger.latest(job))
+
+    assert team.counts[Invariant.REPEAT_IS_WARNED.name] == 1
+
+
+def test_restored_approver_compares_a_new_file_with_her_history(tmp_path):
+    with closing(BackupTeam(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
+        fees = team.new_job("north", replace(RENT, payloads=("fees.csv",)), has_request=False)
+        team.issue_token(fees, FrontEnd.COMMAND, [team.shared])
+        team.reply("user2", *team.ledger.latest(fees), front_end=FrontEnd.FLOW)
+        rent = team.new_job("north", RENT, has_request=True)
+        team.send_request(rent, FrontEnd.COMMAND, [team.shared])
+        team.back_up("user2")
+        team.replace_computer("user2")
+
+    assert team.counts["restored current approver"] == 1
 
 
 def test_restored_approver_saves_her_unsaved_reply_and_misses_a_stored_payload(tmp_path):

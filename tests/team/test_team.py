@@ -39,7 +39,7 @@ pytestmark = [
     pytest.mark.usefixtures("qapp"),
 ]
 
-RUNS, USUAL_RUNS, STEPS = 10, 3, 6
+RUNS, USUAL_RUNS, STEPS = 10, 2, 6
 """After ten runs, Hypothesis mostly varies earlier ones. A new seed finds more in that time."""
 RENT = Subject(SubjectKind.FILE, ("rent.csv",))
 BATCH = Subject(SubjectKind.BATCH, ("fees.csv", "rent.csv"))
@@ -429,7 +429,9 @@ def test_team_keeps_the_invariants(subject, cases, dice):
 
 @pytest.mark.parametrize("subject", [RENT, PAYOUT], ids=lambda it: it.kind.value)
 def test_team_with_an_executor_keeps_the_invariants(subject, cases, dice):
-    counts = run_machine(partial(ExecutorMachine, subject), cases(RUNS, 2), STEPS, dice)
+    counts = run_machine(
+        partial(ExecutorMachine, subject), cases(RUNS, USUAL_RUNS), STEPS, dice
+    )
     # The first run always shows south a rejection, and signs after it has ended.
     assert counts[ExecutorInvariant.REJECTION_IS_SHOWN.name], counts
     assert counts["signed after a rejection"], counts

@@ -20,6 +20,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.payload import of_data
 from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.ceremony.transactions import transaction_operations
@@ -394,8 +395,13 @@ class CoordinatorComputer:
             "its policy": self.home.run("roster", "policy", "show", "--json"),
             "the unsaved signatures": made.waiting(),
         }
-        requests = past_requests(index_of(recognition.journal).records)
-        for past in *ceremonies.ceremonies, *requests:
+        records, store = (
+            index_of(recognition.journal).records,
+            RejectionStore(recognition.journal),
+        )
+        for rejection in (it for record in records for it in record.rejections):
+            verdicts[f"the file of rejection {rejection.id}"] = store.file(rejection).data
+        for past in *ceremonies.ceremonies, *past_requests(records):
             report = self.home.run("report", past.id, "--json")
             verdicts[f"the evidence of {past.id}"] = report, made.receipt(past.id)
         self.poll()
