@@ -99,6 +99,7 @@ class ClusterRecognition:
         self._unproven: ClusterIdentity | None = None  # reported, but not yet compared
         self._is_replaced = self._is_other = False  # what the user stated about a connection
         self._given: Roster | None = None
+        self.is_first_meeting = False  # whether ``met`` last added the cluster to the list
         self._foreign: tuple[str, ...] = ()  # HSMs with another key, until that is recorded
 
     @cached_property
@@ -161,7 +162,7 @@ class ClusterRecognition:
         ``has_login``, the result is provisional until :meth:`compare` is called after a login.
         Raises OtherClusterError if the cluster is not the expected one.
         """
-        connection = self._connection
+        connection, self.is_first_meeting = self._connection, False
         marks = replace(identity_of(connection, survey.hsms), users=_names(survey.users))
         if not marks.cluster_id:
             marks = replace(marks, cluster_id=cluster_id)
@@ -235,6 +236,7 @@ class ClusterRecognition:
             raise
 
     def _record_new(self, cluster: KnownCluster) -> None:
+        self.is_first_meeting = True
         self.journal.record(
             Act.CLUSTER_MET, name=cluster.name, hsms=tuple(sorted(cluster.hsms))
         )

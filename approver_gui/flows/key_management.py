@@ -9,7 +9,7 @@ from datetime import datetime
 from enum import Enum, auto
 from pathlib import Path
 
-from approver_gui.errors import JournalError, KeyStoreError, RefusedError
+from approver_gui.errors import FileAccessError, JournalError, KeyStoreError, RefusedError
 from approver_gui.flows import files
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import records_of
@@ -17,6 +17,7 @@ from approver_gui.journal import Act, Fact, Journal, Task, TaskOutcome, act_of, 
 from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
 from approver_gui.keys.pem import private_block
+from approver_gui.keys.records_cipher import MAGIC
 from approver_gui.keys.sealed import (
     GROUP_CHARACTERS,
     MAX_NAME_CHARACTERS,
@@ -69,7 +70,16 @@ def inspect_key(path: Path) -> GivenKey:
 
 def inspect_backup(path: Path, purpose: KeyPurpose = APPROVER) -> GivenBackup:
     """Read the metadata of a key backup without decrypting it."""
-    header = read_backup(files.read_file(path, MAX_KEY_FILE_BYTES), purpose).header
+    try:
+        header = read_backup(files.read_file(path, MAX_KEY_FILE_BYTES), purpose).header
+    except (FileAccessError, KeyStoreError) as error:
+        if path.is_file() and next(files.read_in_pieces(path, len(MAGIC)), b"") == MAGIC:
+            raise type(error)(
+                say("This is not a key backup"),
+                say("{path} is a backup of records.").put(path=str(path)),
+                say("Restore it with approver-gui backup restore."),
+            ) from error
+        raise
     return GivenBackup(path, header.name, header.public.fingerprint(), header.made_at)
 
 
@@ -236,7 +246,8 @@ class KeyManager:
                     "A key backup contains only the key. This computer does not have your"
                     " earlier rejections, approvals, accepted requests, key profiles, baselines"
                     " or the policy that you last saw, so the checks cannot use them. Restore"
-                    " the backup of your records before you decide on anything."
+                    " the backup of your records before you decide on anything. After a new"
+                    " decision, the restore is refused, because it would undo that decision."
                 )
         return None
 

@@ -135,6 +135,20 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
         ("someone left the company", "Kollegin hat gekundigt", "someone-joins-or-leaves"),
         ("AWS swapped our HSM", "AWS hat unser HSM ausgetauscht", "replaced-hsms"),
         ("signatures last quarter", "Signaturen letztes Quartal", "an-audit"),
+        (
+            "who approved this payment",
+            "wer hat diese Zahlung genehmigt",
+            "who-approved-a-payment",
+        ),
+        (
+            "lost my recovery code",
+            "Wiederherstellungscode verloren",
+            "backups-and-recovery-codes",
+        ),
+        ("how do I make a backup", "wie mache ich ein Backup", "backups-and-recovery-codes"),
+        ("hard drive died", "Festplatte kaputt", "lost-or-stolen-laptop"),
+        ("approver is on holiday", "Genehmiger ist im Urlaub", "someone-joins-or-leaves"),
+        ("change my passphrase", "meine Passphrase aendern", "change-your-passphrase"),
     ],
 )
 def test_everyday_question_finds_its_task_first(english, german, topic):

@@ -97,6 +97,7 @@ def test_write_error_changes_nothing(tmp_path, dice):
     ):
         ended = child("--home", home.folder, "backup", *argv, data=CODE.reveal(), **limited)
         assert (ended.code, "Nothing was changed" in ended.err) == (FILE, True), ended.err
+    assert "Free some space" in ended.err
     assert files_in(tmp_path) == before
 
 
@@ -135,3 +136,10 @@ def test_commands_refuse_to_start_until_the_restore_is_repeated(create, keyed, c
     for act in ("verify", "restore"):
         assert with_code(keyed, act, made["file"], made["recovery_code"]).code == DONE
     assert keyed.run("journal", "verify").code == DONE
+
+
+def test_keys_restore_names_the_command_for_a_backup_of_records(create, new, tmp_path):
+    (other := tmp_path / "other").write_text("no key")
+    ended = new.run("keys", "restore", create("--json").json["file"])
+    assert "approver-gui backup restore" in ended.err
+    assert ended.code == new.run("keys", "restore", other).code

@@ -175,6 +175,7 @@ def test_backup_can_be_restored_on_another_computer_with_its_recovery_code(keyed
     assert restored.code == DONE, restored.err
     assert "earlier rejections" in restored.err
     assert "backup restore" in restored.err
+    assert "the restore is refused" in restored.err
     assert "rejections" not in restored.out
     mine = keyed.run("keys", "export-public", "mine").out
     assert other.run("keys", "export-public", "mine").out == mine

@@ -81,8 +81,10 @@ def create_backup(
             with suppress(OSError):
                 backup.file.unlink()
             raise
-        chosen = str(backup.file.parent) if remember else config.folder
-        config = replace(config, key=key.hex(), folder=chosen)
+        config = replace(config, key=key.hex())
+        if remember:
+            is_other = not is_on_home_drive(places, folder)
+            config = replace(config, folder=str(backup.file.parent), is_on_other_drive=is_other)
         if backup.holds:
             config = config.covering(backup.made_at, length, backup.last_seal)
         write_atomically(places.backup_config_file, config.dump(), replace=True)
@@ -130,6 +132,14 @@ def require_backup_folder(places: AppFolders, folder: Path) -> None:
 def is_on_home_drive(places: AppFolders, folder: Path) -> bool:
     """Return whether a backup in a folder would be lost together with the records."""
     return bool(_disk(folder)) and _disk(folder) in (_disk(places.data), _disk(places.state))
+
+
+def is_backup_folder_available(places: AppFolders) -> bool:
+    """Return whether the remembered folder exists, and is not just its drive's mount point."""
+    config = BackupConfig.load(places)
+    if not os.path.isdir(config.folder):  # noqa: PTH112  # Path.is_dir raises for a failing drive
+        return False
+    return not (config.is_on_other_drive and is_on_home_drive(places, Path(config.folder)))
 
 
 def _disk(path: Path) -> str:

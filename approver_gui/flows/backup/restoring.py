@@ -7,13 +7,14 @@ first, and the journal last. While that marker exists, nothing else starts and t
 accepts no entry, so repeating the restore completes it.
 """
 
+import errno
 import hashlib
 import json
 import os
 import re
 import shutil
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -38,6 +39,7 @@ from approver_gui.settings import AppFolders
 from approver_gui.signing.files import replace_file
 from approver_gui.system import IS_WINDOWS
 from approver_gui.text import Sentence, say, utc
+from approver_gui.tokens.request_file import LONGEST_REVIEW
 
 _STAGE = f"{files.TEMPORARY_PREFIX}restore{files.TEMPORARY_SUFFIX}"
 _CONFIG, _CLUSTERS = "config/backup.json", "data/clusters.json"
@@ -76,7 +78,7 @@ def restore_backup(places: AppFolders, now: datetime, opened: OpenedBackup) -> R
         _require_no_other_decision(journal, seals)
         restore = _Restore(places, opened, now)
         try:
-            with writing(places.state):
+            with _writing_home(places):
                 for stage in stages:
                     shutil.rmtree(stage, ignore_errors=True)
                 restore.stage()
@@ -91,7 +93,47 @@ def restore_backup(places: AppFolders, now: datetime, opened: OpenedBackup) -> R
                 shutil.rmtree(stage, ignore_errors=True)
     kept, policies = places.state / restore.kept, tuple(_policies(opened))
     result = RestoredRecords(opened.backup, kept if kept.exists() else None, policies, ())
-    return replace(result, notes=tuple(_notes(result, opened, places)))
+    return replace(result, notes=tuple(_notes(result, opened, places, now)))
+
+
+@contextmanager
+def _writing_home(places: AppFolders) -> Iterator[None]:
+    """Like ``writing``, but with a hint that fits a folder that the user cannot choose."""
+    try:
+        with writing(places.state):
+            yield
+    except FileAccessError as error:
+        if getattr(error.__cause__, "errno", 0) not in (
+            errno.ENOSPC,
+            errno.EDQUOT,
+            errno.EFBIG,
+        ):
+            raise
+        hint = say("Free some space on that drive and restore again. Nothing was changed.")
+        raise FileAccessError(say("Cannot restore the records"), error.detail, hint) from error
+
+
+def _count_lost_requests(places: AppFolders, now: datetime) -> int:
+    """Count the requests that are open according to the journal, but are not stored."""
+    acts = (
+        Act.REVIEW_REQUESTED,
+        Act.REVIEW_WITHDRAWN,
+        Act.OPERATION_FIXED,
+        Act.EXECUTION_BEGUN,
+    )
+    closed = {path.stem for path in places.data.glob("open-requests/*/*.json")}
+    executed, count = set[str](), 0
+    for entry in Journal(places.journal_file, lambda: now).find_latest_first(*acts):
+        request = entry.text("review_request")
+        if entry.at < now - LONGEST_REVIEW:
+            break
+        if entry.act == Act.REVIEW_REQUESTED:
+            count += request not in closed and entry.text("open_until") > utc(now)
+        elif entry.act == Act.EXECUTION_BEGUN:
+            executed.add(entry.text("ceremony"))
+        elif entry.act == Act.REVIEW_WITHDRAWN or any(map(entry.seal.startswith, executed)):
+            closed.add(request)
+    return count
 
 
 def _require_no_other_decision(journal: Journal, seals: set[bytes]) -> None:
@@ -104,8 +146,9 @@ def _require_no_other_decision(journal: Journal, seals: set[bytes]) -> None:
             " {number} of {time}. Nothing was changed."
         )
         hint = say(
-            "Use a later backup. To give up these decisions, close Approver GUI, rename the"
-            " folder {folder} and restore again."
+            "Use a backup that has them, if there is one. Otherwise, either continue without"
+            " restoring, or give them up: close Approver GUI, rename the folder {folder},"
+            " restore, and repeat any rejections."
         )
         raise RefusedError(
             say("Restoring would undo decisions"),
@@ -240,7 +283,7 @@ def _policies(opened: OpenedBackup) -> Iterator[tuple[str, int]]:
 
 
 def _notes(
-    result: RestoredRecords, opened: OpenedBackup, places: AppFolders
+    result: RestoredRecords, opened: OpenedBackup, places: AppFolders, now: datetime
 ) -> Iterator[Sentence]:
     yield say("Decisions after {time} are missing.").put(time=result.backup.made_at)
     yield say("Stop using the old computer, because two journals cannot be merged.")
@@ -256,7 +299,14 @@ def _notes(
                 "The roster of {cluster} has no numbered approval policy. Confirm with the"
                 " approvers that none was adopted since."
             )
-        yield message.put(cluster=cluster, number=number)
+        name = (
+            say("your cluster") if cluster == "roster.json" else cluster.removesuffix(".json")
+        )
+        yield message.put(cluster=name, number=number)
+    if count := _count_lost_requests(places, now):
+        yield say(
+            "Open requests are not restored. Number to create and send again: {count}."
+        ).put(count=count)
     is_executor = "data/executor/roster.json" in opened.names
     if is_executor and not (places.executor_folder / "executor.json").exists():
         yield say(

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """When a window backs up automatically, and when it warns about missing backups."""
 
-import os
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -23,6 +22,7 @@ class BackupOutlook:
     is_automatic: bool
     failure: tuple[Sentence, ...] = ()  # why the due backup was not made
     overdue_since: datetime | None = None
+    has_code: bool = False
 
 
 class BackupSchedule:
@@ -51,9 +51,9 @@ class BackupSchedule:
             return BackupOutlook(False, (error.detail, error.hint))
         if status.first_unsaved is None:
             self._attempt, self._failure = None, ()
-            return BackupOutlook(folder is not None)
+            return BackupOutlook(folder is not None, has_code=status.has_code)
         since = status.first_unsaved.at if status.is_overdue(self._clock()) else None
-        return BackupOutlook(folder is not None, self._failure, since)
+        return BackupOutlook(folder is not None, self._failure, since, status.has_code)
 
     def _has_passed(self, delay: timedelta, start: datetime | None) -> bool:
         """Return whether a delay has passed, or the clock was set back."""
@@ -62,7 +62,7 @@ class BackupSchedule:
     def _back_up(self, folder: Path, seal: str, *, is_closing: bool) -> None:
         from approver_gui.flows.backup import archive, creating  # noqa: PLC0415  # slow to load
 
-        if not os.path.isdir(folder):  # noqa: PTH112  # Path.is_dir raises for a failing drive
+        if not creating.is_backup_folder_available(self._places):
             message = say(
                 "The backup folder {folder} is not available. Connect its drive, and the backup"
                 " is made automatically."

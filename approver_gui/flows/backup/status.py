@@ -30,6 +30,7 @@ class BackupConfig:
 
     key: str = field(default="", repr=False)  # derived from the recovery code, in hex
     folder: str = ""  # for automatic backups
+    is_on_other_drive: bool = False  # when the folder was chosen
     made_at: str = ""  # of the last backup with an intact journal, in ISO 8601
     length: int = 0  # of the journal in that backup, up to the end of its last entry
     seal: str = ""

@@ -13,7 +13,9 @@ from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
 from enum import StrEnum
+from functools import partial
 from pathlib import Path
 from tempfile import mkstemp
 
@@ -32,6 +34,7 @@ from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.flows.cluster_identity import KnownCluster
 from approver_gui.flows.exchange.operation_names import operation_id
 from approver_gui.flows.files import changing, read_file, read_in_pieces, writing
+from approver_gui.journal import Act, Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
 from approver_gui.tokens import request_file
@@ -105,12 +108,12 @@ def cluster_folder_name(cluster: KnownCluster | None) -> str:
 class RequestStore:
     """The stored requests. Several processes may share the folder."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
+    def __init__(self, folder: Path, journal_file: Path | None = None) -> None:
+        self.folder, self._journal_file = folder, journal_file
 
     @classmethod
     def of(cls, places: AppFolders) -> "RequestStore":
-        return cls(places.clusters_file.with_name("open-requests"))
+        return cls(places.clusters_file.with_name("open-requests"), places.journal_file)
 
     def open_requests(self, cluster: KnownCluster | None) -> RequestListing:
         """List the requests that are neither executed nor withdrawn, even if expired."""
@@ -134,11 +137,28 @@ class RequestStore:
         """Return a request's current record. Raises RefusedError if there is none."""
         if stored := self.get(request):
             return stored
+        if self._precedes_restore(request):
+            raise RefusedError(
+                say("The request was not restored"),
+                say(
+                    "It was created before the records were restored, and a backup contains no"
+                    " requests. It cannot be executed here and need not be withdrawn."
+                ),
+                say("Create it again, unless the old computer has already executed it."),
+            )
         raise RefusedError(
             say("Unknown request"),
             say("This request was not created on this computer, or it has been altered."),
             say("Use the computer and account that created it, or create a new request."),
         )
+
+    def _precedes_restore(self, request: ReviewRequest) -> bool:
+        if self._journal_file is None:
+            return False
+        journal = Journal(self._journal_file, partial(datetime.now, UTC))
+        created = journal.find(Act.REVIEW_REQUESTED, review_request=request.digest.hex())
+        restores = journal.find(Act.RECORDS_RESTORED) if created else ()
+        return any(created[0].number < restore.number for restore in restores)
 
     def add(self, stored: StoredRequest, payload: FileSource | None) -> None:
         path = self._path(stored)

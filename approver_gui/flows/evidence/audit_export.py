@@ -198,7 +198,10 @@ class _ExportWriter:
             yield from [_NO_RECEIPT] if row.needs_receipt else []
             return
         cells["receipt"] = self._put(f"receipts/{row.subject.id}{ENDING}", receipt)
-        past, current = self._rosters.of_ceremony(row.subject.id), b""
+        parsed = None
+        with suppress(ApproverError):  # ``_check`` reports it.
+            parsed = receipt_file.parse(receipt)
+        past, current = self._rosters.of_ceremony(row.subject.id, parsed), b""
         if past:
             with suppress(FileAccessError):
                 current = read_file(past.current_file, rosters.MAX_FILE_BYTES)
@@ -211,6 +214,9 @@ class _ExportWriter:
                 yield _NO_ROSTER
                 return
             yield past.words()
+        elif not past.is_recorded:
+            yield past.words()
+        cells["needed"] = str(_needed(row, past.roster) or "")
         cells["roster"] = self._put(f"rosters/{sha256(roster).hexdigest()}.json", roster)
         if verdict is Verdict.STOP:
             yield words
@@ -241,6 +247,7 @@ class _ExportWriter:
             (say("Journal"), row.journal_file.name),
             (say("Receipt"), cells.get("receipt", "")),
             (say("Roster"), cells.get("roster", "")),
+            (say("Required approvals (--need)"), cells.get("needed", "")),
             *((say("Warning"), note) for note in (*journals.damage, *notes)),
         )
         report = report_of(row.subject, context)
@@ -252,6 +259,10 @@ class _ExportWriter:
 
 def _plain(untrusted: str) -> str:
     return safe_text(untrusted, MAX_LINE_BYTES)
+
+
+def _needed(row: PeriodRow, roster: rosters.Roster | None) -> int:
+    return max(row.entries[0].amount("needed"), (roster and roster.policy.needed) or 0)
 
 
 def _check(row: PeriodRow, receipt_data: bytes, roster_data: bytes) -> tuple[Verdict, Sentence]:
@@ -272,8 +283,7 @@ def _check(row: PeriodRow, receipt_data: bytes, roster_data: bytes) -> tuple[Ver
         if entry.act == Act.TOKEN_ISSUED
     ):
         return Verdict.STOP, say("The receipt belongs to another ceremony.")
-    need = max(row.entries[0].amount("needed"), roster.policy.needed or 0)
-    checked = check_receipt(receipt, roster, need=need or None)
+    checked = check_receipt(receipt, roster, need=_needed(row, roster) or None)
     problems = [it.words for it in checked.findings if it.verdict is not Verdict.GOOD]
     words = reduce(lambda a, b: _JOINED.put(first=a, second=b), problems or [checked.words()])
     return checked.verdict if checked.is_approved else Verdict.STOP, words
@@ -308,9 +318,9 @@ def _instructions(period: ExportPeriod, notes: list[Sentence], translate: Transl
         ),
         say(
             "3. The signed files are not included. To compare one, use the receipt and roster"
-            " from its row:"
+            " from its row, and the number of required approvals from its report:"
         ),
-        "approver-gui receipt verify RECEIPT --roster ROSTER --payload FILE",
+        "approver-gui receipt verify RECEIPT --roster ROSTER --need NUMBER --payload FILE",
         say(
             "A receipt proves who approved an operation, and that the key signed the approved"
             " file. Times, totals and operations without a receipt rest on the journal."

@@ -5,9 +5,10 @@ An earlier roster is used only for the exact sheet that the journal records. Peo
 left could otherwise approve a new sheet for an old token.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cached_property, partial
 from hashlib import sha256
@@ -17,11 +18,13 @@ from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster_identity import KnownClusters
 from approver_gui.flows.cluster_selection import CLUSTER
 from approver_gui.flows.files import read_file
+from approver_gui.flows.receipt import check_receipt
 from approver_gui.flows.receipt_file import ReceiptFile
 from approver_gui.flows.roster_keeper import earlier_rosters_folder
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterError, parse
 from approver_gui.settings import AppFolders
+from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 
 _CHANGES = (Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
@@ -40,6 +43,12 @@ class PastRoster:
     current_file: Path  # the same cluster's roster today, which need not exist
     roster: Roster | None = None
     data: bytes = b""
+    is_recorded: bool = True  # False if it was chosen only because it verifies the receipt
+
+    @property
+    def file(self) -> Path:
+        kept = earlier_rosters_folder(self.current_file) / f"{self.digest}.json"
+        return kept if kept.exists() else self.current_file
 
     @property
     def digest(self) -> str:
@@ -52,6 +61,11 @@ class PastRoster:
                 " current one was used. If the approvers or the policy have changed since, a"
                 " genuine receipt can fail."
             )
+        if not self.is_recorded:
+            return say(
+                "The roster that was in effect at the execution was not recorded. The receipt"
+                " verifies with another stored roster of its cluster (SHA-256 {digest})."
+            ).put(digest=self.digest)
         return say(
             "Checked with the roster that was in effect at the execution (SHA-256 {digest})."
         ).put(digest=self.digest)
@@ -63,26 +77,33 @@ class RosterHistory:
     def __init__(self, places: AppFolders) -> None:
         self._places, clock = places, partial(datetime.now, UTC)
         self._journals = [Journal(path, clock) for path in journal_files(places.journal_file)]
+        # ``_executions`` fills these two.
+        self._unrecorded: set[str] = set()  # ceremony IDs
+        self._digests: dict[Path, dict[str, None]] = defaultdict(dict)  # oldest first
 
     def of_receipt(self, receipt: ReceiptFile) -> PastRoster | None:
         """Return a receipt's roster, or None unless its sheet was executed on this computer."""
         sheet = sha256(receipt.sheet.body).hexdigest()
         for issued in self._find(Act.TOKEN_ISSUED, sheet=sheet):
-            return self.of_ceremony(issued.text("ceremony"))
+            return self.of_ceremony(issued.text("ceremony"), receipt)
         return None
 
-    def of_ceremony(self, ceremony_id: str) -> PastRoster | None:
-        """Return a ceremony's roster, or None if its execution never started."""
+    def of_ceremony(
+        self, ceremony_id: str, receipt: ReceiptFile | None = None
+    ) -> PastRoster | None:
+        """Return a ceremony's roster, or None if its execution never started.
+
+        Version 0.3.0 did not record the roster, so ``receipt`` is tried with each stored one.
+        """
         if ceremony_id not in self._executions:
             return None
         current, digest = self._executions[ceremony_id]
-        for path in (earlier_rosters_folder(current) / f"{digest}.json", current):
-            with suppress(FileAccessError, RosterError):
-                data = read_file(path, MAX_FILE_BYTES)
-                is_wanted = digest in (None, sha256(data).hexdigest())
-                if is_wanted and isinstance(roster := parse(data), Roster):
-                    return PastRoster(current, roster, data)
-        return PastRoster(current)
+        past = _stored(current, digest)
+        if receipt and ceremony_id in self._unrecorded and not _verifies(past, receipt):
+            for other in (_stored(current, it) for it in self._digests[current]):
+                if _verifies(other, receipt):
+                    return replace(other, is_recorded=False)
+        return past
 
     def _find(self, *events: str, **facts: str) -> Iterator[Entry]:
         for journal in self._journals:
@@ -106,7 +127,28 @@ class RosterHistory:
             else:
                 given = entry.text("roster_sha256")
                 executions[entry.text("ceremony")] = file, given or latest.get(file)
+                if not (given or latest.get(file)):
+                    self._unrecorded.add(entry.text("ceremony"))
+            digests = map(entry.text, ("old_sha256", "sha256", "roster_sha256"))
+            self._digests[file].update(dict.fromkeys(filter(None, digests)))
         return {
             ceremony_id: (file, digest or first.get(file))
             for ceremony_id, (file, digest) in executions.items()
         }
+
+
+def _stored(current: Path, digest: str | None) -> PastRoster:
+    for path in (earlier_rosters_folder(current) / f"{digest}.json", current):
+        with suppress(FileAccessError, RosterError):
+            data = read_file(path, MAX_FILE_BYTES)
+            is_wanted = digest in (None, sha256(data).hexdigest())
+            if is_wanted and isinstance(roster := parse(data), Roster):
+                return PastRoster(current, roster, data)
+    return PastRoster(current)
+
+
+def _verifies(past: PastRoster, receipt: ReceiptFile) -> bool:
+    if past.roster is None:
+        return False
+    checked = check_receipt(receipt, past.roster)
+    return checked.is_approved and checked.verdict is not Verdict.STOP

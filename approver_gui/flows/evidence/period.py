@@ -180,7 +180,9 @@ class PeriodJournals:
                 self.damage.append(message.put(name=name))
         elif entry.act == Act.RECORDS_RESTORED:
             made_at = entry.text("made_at")
-            if self._period.first <= entry.at.date() and made_at[:10] <= str(self._period.last):
+            first, last = self._period.first, self._period.last
+            has_gap = made_at != f"{entry.at:%Y-%m-%dT%H:%M:%SZ}"
+            if has_gap and first <= entry.at.date() and made_at[:10] <= str(last):
                 message = say(
                     "At {time}, {name} was restored from a backup of {made}. Any operations"
                     " between these times are missing."

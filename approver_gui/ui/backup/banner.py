@@ -121,6 +121,8 @@ class BackupBanner(QWidget):
             messages["offer"] = tr(
                 "Back up your records too, so that a new computer remembers your decisions."
             )
+            if outlook.has_code:
+                messages["offer"] = tr("Choose a folder for automatic backups of your records.")
         return messages
 
     def _dismiss(self) -> None:

@@ -9,9 +9,12 @@ from tempfile import TemporaryDirectory
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
+from approver_gui.flows.backup.schedule import BackupSchedule
 from approver_gui.flows.backup.status import backup_status
 from approver_gui.journal import Act, summarise
+from approver_gui.keys.roster import dump
 from tests.flows.backup.homes import RecordsHome, files_in, records_in
+from tests.flows.cluster_harness import a_roster
 from tests.kill_nine import killed_at_every_step
 from tests.systems import has_mode
 
@@ -57,7 +60,7 @@ def test_later_decision_refuses_the_restore_until_state_is_renamed(old):
     file = old.back_up().file
     old.decide()
     before = files_in(old.folder)
-    with pytest.raises(RefusedError):
+    with pytest.raises(RefusedError, match="continue without restoring"):
         old.restore(file)
     assert files_in(old.folder) == before
     old.places.state.rename(old.folder / "renamed")
@@ -133,3 +136,26 @@ def test_restore_killed_at_every_step_can_be_repeated_and_loses_nothing(in_memor
             assert lasting_files() == expected, run.where
         marked += is_marked
     assert marked > 10
+
+
+def test_notes_do_not_name_an_executors_cluster_after_its_file(old, new):
+    old.write("data/executor/roster.json", content=dump(a_roster()).decode())
+    assert "The roster of your cluster" in " ".join(
+        map(str, new.restore(old.back_up().file).notes)
+    )
+
+
+@pytest.mark.linux_only("/dev/shm is the other drive")
+def test_mount_point_without_its_drive_gets_no_automatic_backup(old, in_memory):
+    old.drive.rmdir()
+    old.drive.symlink_to(in_memory)
+    old.back_up(remember=True)
+    old.decide()
+    schedule = BackupSchedule(old.places, old.journal, lambda: old.now)
+    old.drive.unlink()
+    old.drive.mkdir()
+    assert "is not available" in str(schedule.run(is_closing=True).failure[0])
+    old.drive.rmdir()  # It is empty.
+    old.drive.symlink_to(in_memory)
+    assert not schedule.run(is_closing=True).failure
+    assert len([*in_memory.iterdir()]) == 2

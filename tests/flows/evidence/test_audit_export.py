@@ -2,15 +2,18 @@
 """Tests for exporting a period, verifying the export, and the rosters of old receipts."""
 
 import csv
+import re
 import shutil
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from io import StringIO
 from pathlib import Path
 
 import pytest
 
+from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.review_requests import ReviewRequests
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster_connection import Local
@@ -24,6 +27,7 @@ from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import dump
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
+from tests.flows.backup.homes import RecordsHome
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
 from tests.flows.cluster_harness import a_roster, ecdsa
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
@@ -37,11 +41,12 @@ YEAR = ("--from", "2026-01-01", "--to", "2026-12-31")
 class StoringCoordinator(ReviewHarness):
     """A coordinator that keeps its records in a home, as the program does."""
 
-    def __init__(self, home: Path) -> None:
+    def __init__(self, home: Path, *, has_roster: bool = True) -> None:
         super().__init__(home)
         self.places = AppFolders.under(home)
         self.places.data.mkdir(parents=True)
-        self.places.roster_file.write_bytes(dump(a_roster()))
+        if has_roster:
+            self.places.roster_file.write_bytes(dump(a_roster()))
         recognition = ClusterRecognition(self.places, self.clock)
         recognition.approach(Local())
         self.journal, self.keeper = recognition.journal, recognition.keeper
@@ -113,6 +118,10 @@ def rows_of(folder: Path) -> list[dict[str, str]]:
     return [*csv.DictReader(StringIO((folder / "index.csv").read_text("utf-8-sig")))]
 
 
+def needed_in(report: Path) -> str:
+    return re.search(r"--need\)(?:<[^>]*>|\s)*(\d+)", report.read_text("utf-8"))[1]
+
+
 def update_checksums(folder: Path) -> None:
     files = (path for path in folder.rglob("*.*") if path.is_file())
     (folder / "SHA256SUMS").write_text(
@@ -157,6 +166,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     for row, amount in zip((rows[3], rows[0], rows[2]), (300, 100, 200), strict=True):
         (payload := out.parent / "pay.csv").write_bytes(PAYMENTS % amount)
         values = {"RECEIPT": row["receipt"], "ROSTER": row["roster"], "FILE": payload}
+        values["NUMBER"] = needed_in(Path(row["report"]))
         ended = auditor.run(*(values.get(word, word) for word in single), "--strict")
         assert ended.code == DONE, ended.out + ended.err
         assert row["roster"] in Path(row["report"]).read_text("utf-8")
@@ -254,6 +264,12 @@ def test_receipt_verify_with_the_stored_roster_uses_that_of_the_execution(
     ended = coordinator.run("receipt", "verify", receipt, "--roster", stored)
     assert (ended.code, "in effect at the execution (SHA-256" in ended.err) == (DONE, True)
     assert auditor.run("receipt", "verify", receipt, "--roster", stored).code == REFUSED
+    ended = coordinator.run(
+        "receipt", "verify", receipt, "--roster", shutil.copy(stored, coordinator.home.parent)
+    )
+    kept = ended.err.partition("Try --roster ")[2].strip()
+    assert ended.code == REFUSED
+    assert coordinator.run("receipt", "verify", receipt, "--roster", kept).code == DONE
     shutil.rmtree(stored.with_name("earlier"))
     ended = coordinator.run("receipt", "verify", receipt, "--roster", stored)
     assert (ended.code, "no longer stored" in ended.err) == (REFUSED, True)
@@ -285,6 +301,59 @@ def test_roster_from_the_command_line_is_kept_for_its_execution(tmp_path):
     home.flow.reload_roster()
     ceremony_id = home.sign(1, "user2", "user3")
     assert RosterHistory(home.places).of_ceremony(ceremony_id).data == given.read_bytes()
+
+
+def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, out):
+    home = StoringCoordinator(tmp_path / "home", has_roster=False)
+    (given := tmp_path / "given.json").write_bytes(dump(a_roster()))
+    home.flow.keep = GivenRoster(given, "crypto-user")  # Like 0.3.0, it records no digest.
+    home.flow.reload_roster()
+    home.sign(1, "user1", "user3")
+    home.flow.keep = GivenRoster(
+        given, "crypto-user", archive=home.places.rosters_folder / "earlier"
+    )
+    home.flow.reload_roster()
+    home.sign(2, "user1", "user3")
+    (warning,) = (
+        Console(home.folder).run("report", *YEAR, "--out", out, "--json").json["warnings"]
+    )
+    assert "was not recorded" in warning
+    assert auditor.run("report", "--verify", out).code == DONE
+    row = rows_of(out)[0]
+    (payload := tmp_path / "pay.csv").write_bytes(PAYMENTS % 1)
+    files = out / row["receipt"], "--roster", out / row["roster"], "--payload", payload
+    need = needed_in(out / row["report"])
+    assert auditor.run("receipt", "verify", *files, "--need", need, "--strict").code == DONE
+
+
+@pytest.mark.parametrize("seconds", [0, 1])
+def test_restore_explains_its_open_requests_and_its_gap(tmp_path, out, seconds):
+    home = StoringCoordinator(tmp_path / "home")
+    pending, withdrawn = (home.create(home.payment(amount)) for amount in (1, 2))
+    home.reviews.withdraw([withdrawn])
+    old, new = RecordsHome(home.folder), RecordsHome(tmp_path / "new")
+    old.now = home.clock()
+    new.now = old.now + timedelta(seconds=seconds)
+    assert "send again: 1." in " ".join(map(str, new.restore(old.back_up().file).notes))
+    with pytest.raises(RefusedError, match="before the records were restored"):
+        RequestStore.of(new.places).find(pending.request)
+    ended = Console(new.folder).run("report", *YEAR, "--out", out)
+    assert [row["id"] for row in rows_of(out)] == [withdrawn.id]
+    assert (ended.code, "between these times" in ended.err) == (DONE, bool(seconds))
+
+
+def test_first_meeting_with_a_given_roster_mentions_the_missing_rejections_once(tmp_path):
+    home, notices = StoringCoordinator(tmp_path / "home"), []
+    home.flow.close()
+    for _ in range(2):
+        recognition = ClusterRecognition(AppFolders.under(tmp_path / "new"), home.clock)
+        recognition.approach(Local())
+        given = GivenRoster(home.places.roster_file, "crypto-user")
+        means = home._connect, recognition.journal, home.clock, given, recognition
+        flow = CoordinateFlow(*means, on_notice=notices.append)
+        flow.open_session()
+        flow.close()
+    assert ["no earlier rejections" in str(notice) for notice in notices] == [True]
 
 
 def test_usual_periods_cross_the_start_of_a_year():

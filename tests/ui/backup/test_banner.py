@@ -155,6 +155,15 @@ def test_reminder_appears_after_seven_days_if_backups_were_never_set_up(stage):
     assert not banner.isVisible()
 
 
+def test_offer_asks_only_for_a_folder_if_there_is_a_code(stage):
+    user = user_of(with_backups(stage))
+    stage.book.record(Act.TOKEN_REJECTED)
+    create_backup(stage.places, stage.book, stage.clock(), stage.stick, new_recovery_code())
+    stage.window.controller.context.backup_offered.emit()
+    stage.settle()
+    user.read("Choose a folder for automatic backups")
+
+
 def test_code_and_folder_can_be_changed(computer):
     user, other = computer.user, computer.stage.stick / "other"
     other.mkdir()
