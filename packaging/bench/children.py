@@ -558,6 +558,8 @@ def automatic(folder: Path) -> None:
     places, ports = AppFolders.under(folder / "home"), dependencies.real_ports()
 
     def shown(top: "QWidget") -> None:
+        from PySide6.QtCore import QDeadlineTimer
+
         from approver_gui.ui.backup.banner import BackupBanner
         from approver_gui.ui.controls.worker import workers_of
         from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
@@ -568,6 +570,7 @@ def automatic(folder: Path) -> None:
         driver, heart = WindowDriver(offscreen_app(), patience_ms=600_000), Heartbeat()
         driver.wait(lambda: heart.longest_ms > 0, "the first timer tick")
         workers, (banner,) = workers_of(top), top.findChildren(BackupBanner)
+        driver.wait(QDeadlineTimer(3_000).hasExpired, "the pages that are built after start-up")
         driver.wait(is_idle, "the start-up")
         earlier = Journal(places.journal_file, lambda: ports.clock() - timedelta(hours=1))
         earlier.record(Act.PROFILE_CHANGED)
