@@ -30,7 +30,7 @@ from tests.team.computers.backups import (
 from tests.team.executor_ledger import HOST
 from tests.team.executor_team import ExecutorTeam
 from tests.team.ledger import SubjectKind
-from tests.team.places import FileKind, files_in
+from tests.team.places import FileKind, files_in, read_facts
 from tests.team.team import Team
 
 _REFUSED = 3
@@ -52,6 +52,12 @@ class Backup:
     copy: Path  # of the whole home
     decisions: frozenset[object]  # those that the ledger is sure of
     rewind: Callable[[], None]  # makes the ledger forget what the computer learned later
+
+
+def _without_nonce(data: bytes) -> bytes | FileKind:
+    """Return a file's content, or only its kind if a newly issued token makes it random."""
+    facts = read_facts(data)
+    return facts.kind if facts and facts.kind in (FileKind.TOKEN, FileKind.SHEET) else data
 
 
 def _contents(folder: Path) -> dict[Path, bytes | None]:
@@ -186,7 +192,8 @@ class BackupTeam(Team):
                     [it for it in subjects if it.kind is not SubjectKind.SET_UP],
                     [r.rejection for r in ledger.replies if r.rejection and r not in unread],
                 )
-        return {**verdicts, "the files that it saves": added}
+        saved = {at: _without_nonce(data) for at, data in added.items()}
+        return {**verdicts, "the files that it saves": saved}
 
     def _check_restored(self, name: str, expected: Verdicts) -> None:
         actual = self._verdicts(name)
