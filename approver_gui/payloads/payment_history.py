@@ -50,7 +50,7 @@ from approver_gui.payloads.references import ReferenceKind, identifiers, invoice
 from approver_gui.text import Sentence, same_name, say
 
 MAX_PAYEES, MAX_REFERENCES = 50_000, 100_000
-"""The maximum numbers of payments that are stored from one file, and for one key."""
+"""The maximum numbers of payments that are stored from one approval, and for one key."""
 AMOUNTS_KEPT = 6
 """The number of totals stored for each account and currency."""
 HIGH_FACTOR, HIGH_INCREASE, ALWAYS_HIGH_FACTOR = 3, 1000, 10
@@ -189,7 +189,7 @@ def record_payments(
     every = payments_of(traits)
     if is_repeat or not every:
         return history
-    payments = every[-MAX_PAYEES:]
+    payments = every if details and details.is_learned else every[-MAX_PAYEES:]
     accounts, references, unlabelled = {}, {}, {}
     for account, group in _by_account(payments).items():
         key, own = salted_hash(salt, account), set()
@@ -306,6 +306,17 @@ def _invoice_hashes(salt: bytes, account: str, payment: Payment) -> list[tuple[s
 
 
 # --- Comparing ---
+
+
+def standing_runs(runs: Mapping[int, PaymentRun]) -> list[int]:
+    """Return the indices of a payee's latest payee list, and of the runs that followed it.
+
+    A payee list replaces all earlier accounts of its payees. Without one, every run stands.
+    """
+    ranks = {index: (run.rank or (), index) for index, run in runs.items()}
+    lists = [ranks[index] for index, run in runs.items() if run.is_payee_list]
+    latest = max(lists, default=((), -1))
+    return [index for index in runs if ranks[index] >= latest]
 
 
 class OlderPayments:

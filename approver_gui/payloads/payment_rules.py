@@ -39,6 +39,7 @@ from approver_gui.payloads.payment_history import (
     LastAmounts,
     OlderPayments,
     Salted,
+    standing_runs,
 )
 from approver_gui.payloads.payment_runs import (
     NewPayeeLimit,
@@ -352,8 +353,12 @@ class _RunComparison:
         payee.is_known, runs = True, self._runs
         current = [payee.runs[-1]]
         if len(payee.runs) > 1:
-            current += [index for index in payee.runs if index in same_kind][-1:]
-            current += [index for index in payee.runs if runs[index].stored.is_payee_list]
+            listed = [index for index in payee.runs if runs[index].stored.is_payee_list]
+            standing = payee.runs
+            if listed:
+                standing = standing_runs({index: runs[index].stored for index in payee.runs})
+            current = standing[-1:] + [index for index in standing if index in same_kind][-1:]
+            current += [index for index in listed if index in standing]
         for account, payments in payee.paid.accounts.items():
             for index in current:
                 source, run = runs[index]
@@ -364,8 +369,11 @@ class _RunComparison:
                     self._set_state(PayeeState.KNOWN, payments)
                     break
             else:
-                # The history of an older version may be more recent than a baseline.
-                is_learned = all(runs[index].stored.is_learned for index in payee.runs)
+                # The history of an older version may be more recent than a learned run.
+                is_learned = all(
+                    runs[index].stored.is_learned and not runs[index].stored.is_payee_list
+                    for index in payee.runs
+                )
                 state = self._older.state(payments[0].payee) if is_learned else None
                 self._set_state(state or PayeeState.OTHER_ACCOUNT, payments)
         for index in payee.runs:

@@ -13,7 +13,9 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
+from typing import Annotated
 
+from approver_gui.incoming.records import Omitted
 from approver_gui.payloads.comparing import StringMap, salted_hash
 from approver_gui.payloads.preview import ComparableFacts, Payee, Payment
 from approver_gui.text import same_name
@@ -169,6 +171,10 @@ class PaymentRun:
     totals: Mapping[str, StringMap] = field(repr=False)  # by series
     unverified: frozenset[str] = frozenset()
     first_total: str = "0"
+    # Its place among the payee lists and other runs. It is not stored: see ``ranked``.
+    rank: Annotated[tuple[float, ...] | None, Omitted(None)] = field(
+        default=None, compare=False
+    )
 
     @classmethod
     def of(cls, payments: Iterable[Payment], salt: bytes, details: RunDetails) -> "PaymentRun":

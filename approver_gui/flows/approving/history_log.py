@@ -13,6 +13,7 @@ file is rewritten to remove an entry, and whenever it has doubled in size.
 
 import errno
 import json
+import math
 import os
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -114,6 +115,13 @@ class HistoryEntry:
         history = self._body.history
         return key_history.references_of(history) if self.heading.is_rejected else history
 
+    def ranked(self, seconds: float | None = None, position: float = math.inf) -> KeyHistory:
+        """Return the history with a rank for its run, by default that of an approval."""
+        history = self.history
+        rank = self.heading.at.timestamp() if seconds is None else seconds, position
+        runs = tuple(replace(run, rank=rank) for run in history.payments.runs or ())
+        return replace(history, payments=replace(history.payments, runs=runs or None))
+
     @property
     def crl(self) -> ApprovedCrl | None:
         return self._body.crl
@@ -185,12 +193,12 @@ class KeyEntries:
         if entries[: len(known)] != known:
             known, start = [], []
         if len(known) < count:
-            more = (entry.history for entry in entries[len(known) : count])
+            more = (entry.ranked() for entry in entries[len(known) : count])
             self._settled = known, start = (
                 entries[:count],
                 [key_history.combine((*start, *more), salt)],
             )
-        rest = (entry.history for entry in entries[len(known) :])
+        rest = (entry.ranked() for entry in entries[len(known) :])
         return key_history.combine((*start, *rest), salt)
 
 

@@ -11,17 +11,19 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 from typing import Annotated, TypeVar
 
 from approver_gui.files import locked, make_private_folder, read_limited, write_atomically
-from approver_gui.flows.approving.history_log import HistoryLog
+from approver_gui.flows.approving.history_log import HistoryEntry, HistoryLog
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.files import writing
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Between, Form, Text
 from approver_gui.payloads.formats import Purpose
+from approver_gui.payloads.key_history import KeyHistory
 
 PROFILE_FORMAT = "approver-gui/key-profile/1"
 MAX_DECIMALS = 36
@@ -85,6 +87,19 @@ def oldest_first(files: Sequence[_File], day: Callable[[_File], int | None]) -> 
     """Sort the files that have a day. The others keep their positions."""
     dated = iter(sorted(filter(day, files), key=lambda file: day(file) or 0))
     return [next(dated) if day(file) else file for file in files]
+
+
+def ranked_baseline(entries: Sequence[HistoryEntry]) -> list[KeyHistory]:
+    """Return the histories of a baseline's files, which are given in the order of loading.
+
+    A file ranks by the time when it was loaded, or by its payments' day if that is earlier.
+    """
+    histories, loaded = [], 0.0
+    for position, entry in enumerate(entries):
+        loaded, day = max(loaded, entry.heading.at.timestamp()), entry.heading.day
+        paid = (day + 1 - date(1970, 1, 1).toordinal()) * 86400 - 1 if day else loaded
+        histories.append(entry.ranked(min(loaded, paid), position))
+    return histories
 
 
 class ProfileStore:
