@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Finds mistyped IBANs, and account numbers that a spreadsheet has rounded.
+"""Finds mistyped IBANs and routing numbers, and accounts that a spreadsheet has rounded.
 
 Source: ISO 13616 for the check digits, and SWIFT's IBAN Registry (release 101) for lengths.
 """
 
 import re
 from collections.abc import Sequence
+from operator import mul
 from string import ascii_uppercase
 
 from approver_gui.payloads.preview import CheckOutcome, PayloadCheck, Value, about_rows
@@ -31,6 +32,7 @@ _LETTER_AS_CHECK_DIGIT = re.compile(r"[A-Z]{2}(?:[A-Z][0-9]|[0-9][A-Z])")
 _SEPARATORS = re.compile(r"""^[\s="']*IBAN:?|[\s="'.-]+""")
 _FOLLOWING_WORD = re.compile(r"[ /,][(/]? ?[A-Za-z]{3}")  # such as a currency or a BIC
 _LONGEST_WITH_WORDS = 60
+_ROUTING_NUMBER, _ROUTING_WEIGHTS = re.compile("[0-9]{9}"), (3, 7, 1) * 3
 _ROUNDED = re.compile(r"[0-9](?:[.,][0-9]+E\+?|E\+)[0-9]{1,3}", re.IGNORECASE)
 
 
@@ -48,6 +50,24 @@ def has_check_digits(iban: str) -> bool:
         domestic = domestic.translate(_AS_DIGITS)
     country = _AS_DIGITS[ord(iban[0])] + _AS_DIGITS[ord(iban[1])]
     return 98 - int(f"{domestic}{country}00") % 97 == int(iban[2:4])
+
+
+def is_routing_number(text: str) -> bool:
+    """Return whether a text is a US routing number (ABA) with the correct check digit."""
+    if not _ROUTING_NUMBER.fullmatch(text):
+        return False
+    return sum(map(mul, map(int, text), _ROUTING_WEIGHTS)) % 10 == 0
+
+
+def iban_element_fault(account: str) -> Sentence | None:
+    """Like ``account_fault``, for an XML element that may contain nothing but an IBAN."""
+    fault = account_fault(account, is_labelled_iban=True)
+    if fault or (_LENGTHS.get(account[:2]) == len(account) and _IBAN.fullmatch(account)):
+        return fault
+    if has_check_digits(_SEPARATORS.sub("", account[:_LONGEST_WITH_WORDS].upper())):
+        return None
+    message = say("The IBAN element in {place} does not contain an IBAN: {account}.")
+    return message.put(account=account or "-")
 
 
 def account_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:

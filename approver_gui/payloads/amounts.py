@@ -155,6 +155,12 @@ def common_currency(first: str, second: str) -> str | None:
     return None
 
 
+def has_minor_unit(currency: str) -> bool:
+    """Return whether ``minor_places`` is the limit for a currency, as it is for bank money."""
+    is_known = currency in _CODES or currency in _SHARED_SYMBOLS
+    return is_known and currency not in ("BTC", "ETH", "USDC", "USDT")
+
+
 def minor_places(currency: str) -> int:
     """Return the number of decimal places of a currency's minor unit (ISO 4217)."""
     if _NO_MINOR_UNIT.fullmatch(currency):

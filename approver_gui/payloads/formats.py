@@ -4,6 +4,7 @@
 A reader imports its module only if the payload may have its format, which keeps start-up fast.
 """
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from enum import StrEnum
@@ -19,6 +20,10 @@ PEM_START = "-----BEGIN "
 PAYMENTS, CERTIFICATES, OPAQUE = "payments", "certificates", "opaque"
 """The families that have several kinds. The history stores them, so they must never change."""
 
+_NACHA_START = re.compile(
+    rf"(?:[^\r\n]{{0,200}}+[\r\n]){{0,5}}?(?={fixed_width.NACHA_HEADER.pattern})"
+)
+"""The lines before a NACHA file header, if any."""
 _MAGIC: tuple[tuple[bytes, Sentence], ...] = (
     (b"%PDF-", say("PDF document")),
     (b"\xed\xab\xee\xdb", say("RPM package")),
@@ -143,11 +148,12 @@ def _signed_data(source: RawPayload) -> PayloadPreview | None:
 
 
 def _nacha(source: RawPayload) -> PayloadPreview | None:
-    if not fixed_width.NACHA_HEADER.match(source.whole_text):
+    start = _NACHA_START.match(source.whole_text)
+    if not start:
         return None
     from approver_gui.payloads.nacha import read_nacha
 
-    return read_nacha(source.text)
+    return read_nacha(source.text[start.end() :], start[0].strip())
 
 
 def _xml(source: RawPayload) -> PayloadPreview | None:

@@ -14,7 +14,12 @@ from functools import lru_cache
 from itertools import compress
 
 from approver_gui.payloads import amounts
-from approver_gui.payloads.account_checks import account_fault, failed_account
+from approver_gui.payloads.account_checks import (
+    account_fault,
+    failed_account,
+    iban_element_fault,
+)
+from approver_gui.payloads.bank_rules import check_elements
 from approver_gui.payloads.payments import (
     UNREADABLE_AMOUNT,
     format_sums,
@@ -206,7 +211,11 @@ def read_order(
         ),
         traits=_traits(blocks, payments, is_debit=is_debit),
         doubts=tuple(doubts),
-        checks=(*_check_totals(totals, payments, rows), *_check_accounts(blocks, rows)),
+        checks=(
+            *_check_totals(totals, payments, rows),
+            *_check_accounts(blocks, rows),
+            *_check_bank_rules(blocks, rows, payments),
+        ),
         looks_like_payments=True,
         has_unread_payments=bool(uncounted),
     )
@@ -427,20 +436,39 @@ def _check_totals(
     return (*results, *skipped) if failures else skipped
 
 
+def _check_bank_rules(
+    blocks: Sequence[_Block], rows: Sequence[_Row], payments: Sequence[Payment]
+) -> Iterator[PayloadCheck]:
+    def place(at: int) -> Sentence:
+        is_debit = payments[at].is_debit
+        template = say("direct debit {number}") if is_debit else say("payment {number}")
+        return template.put(number=at + 1)
+
+    numbers = [number for number, block in enumerate(blocks, 1) if block.payments]
+    yield from check_elements(
+        [(block.record.fields, block.payments[0]) for block in blocks if block.payments],
+        lambda at: say("payment block {number}").put(number=numbers[at]),
+        are_blocks=True,
+    )
+    yield from check_elements([(rows[it.number - 1][0].fields, it) for it in payments], place)
+
+
+def _account_fault(record: FieldRecord, paths: Sequence[str]) -> Sentence | None:
+    if paths[0] in record.fields:
+        return iban_element_fault(record.get(*paths))
+    return account_fault(record.get(*paths), is_labelled_iban=False)
+
+
 def _check_accounts(blocks: Sequence[_Block], rows: Sequence[_Row]) -> Iterator[PayloadCheck]:
     """Yield a failed check for each account that cannot be correct."""
     for number, block in enumerate(blocks, 1):
         record, scheme = block.record, block.scheme
-        is_labelled = scheme.own_accounts[0] in record.fields
-        if fault := account_fault(
-            record.get(*scheme.own_accounts), is_labelled_iban=is_labelled
-        ):
+        if fault := _account_fault(record, scheme.own_accounts):
             place = say("payment block {number}").put(number=number)
             yield failed_account(fault, place, record.get(scheme.owner), ())
         template = say("direct debit {number}") if scheme.is_debit else say("payment {number}")
         for payment in block.payments:
-            is_labelled = scheme.accounts[0] in rows[payment.number - 1][0].fields
-            if fault := account_fault(payment.payee.account, is_labelled_iban=is_labelled):
+            if fault := _account_fault(rows[payment.number - 1][0], scheme.accounts):
                 place = template.put(number=payment.number)
                 yield failed_account(fault, place, payment.payee.name, [payment.number])
 

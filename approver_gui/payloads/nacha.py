@@ -15,10 +15,12 @@ from decimal import Decimal
 
 from approver_gui.payloads import amounts
 from approver_gui.payloads import nacha_records as ach
+from approver_gui.payloads.account_checks import is_routing_number
 from approver_gui.payloads.nacha_records import AchBatch, AchEntry, AchFile
 from approver_gui.payloads.payment_lists import distinct_payees
 from approver_gui.payloads.payments import format_sums, summarise, sums_by_currency
 from approver_gui.payloads.preview import (
+    CheckOutcome,
     ComparableFacts,
     Item,
     Payee,
@@ -26,6 +28,7 @@ from approver_gui.payloads.preview import (
     PayloadPreview,
     Payment,
     PreviewSection,
+    UnreadablePayloadError,
     Value,
     about_rows,
     check_results,
@@ -39,7 +42,6 @@ from approver_gui.text import Sentence, same_name, say
 _CURRENCY = "USD"
 _RECORDS_PER_BLOCK = 10
 _HASH_MODULUS = 10**10
-_ROUTING_WEIGHTS = (3, 7, 1) * 3
 _EXCLUDES_DEBITS = {"220": True, "225": False}
 """The service classes for only credits and only debits."""
 _OFFSET = re.compile(r"\bOFF-?SET\b", re.IGNORECASE)
@@ -49,12 +51,13 @@ _IN_BATCH = say("Batch {number}: {what}")
 _Payments = Mapping[AchEntry, Payment]
 
 
-def read_nacha(text: str) -> PayloadPreview:
-    """Preview a text that begins with a NACHA file header.
+def read_nacha(text: str, preamble: str = "") -> PayloadPreview:
+    """Preview a text that begins with a NACHA file header, and any lines that precede it.
 
     Raises:
         UnreadablePayloadError: A record is malformed, missing or out of order.
     """
+    transmission = _check_preamble(preamble)
     file = ach.parse(text)
     offsets, own_accounts = _find_offsets(file)
     paid: dict[AchEntry, Payment] = {}
@@ -91,6 +94,7 @@ def read_nacha(text: str) -> PayloadPreview:
         traits=_traits(file, payments),
         doubts=tuple(_ambiguities(file, paid, text)),
         checks=(
+            *transmission,
             *_check_unread(file),
             *check_results(
                 "totals",
@@ -106,7 +110,7 @@ def read_nacha(text: str) -> PayloadPreview:
         looks_like_payments=True,
         has_unread_payments=bool(unread),
     )
-    root = FieldRecord()
+    root = FieldRecord("", [("Line 1", preamble)] if preamble else [])
     root.children += (file.header, file.control)
     for batch in file.batches:
         root.children += (batch.header, *(it.record for it in batch.entries), batch.control)
@@ -314,6 +318,19 @@ def _notes(
 # --- Checks ---
 
 
+def _check_preamble(line: str) -> tuple[PayloadCheck, ...]:
+    """Name a bank's transmission line. More than one line, or a record, is not accepted."""
+    if not line:
+        return ()
+    if line[0].isdigit() or len(line.splitlines()) > 1:
+        raise UnreadablePayloadError("NACHA", say("other lines precede the file header"))
+    message = say(
+        "The first line is not a NACHA record: {line}. Some banks require such a transmission"
+        " line, and others reject it."
+    ).put(line=line)
+    return (PayloadCheck("bank rules", CheckOutcome.FAILED, message, is_note=True),)
+
+
 def _check_unread(file: AchFile) -> Iterator[PayloadCheck]:
     message = say(
         "Some payments were not checked and are not included in the total: batch {number}"
@@ -375,8 +392,7 @@ def _about(message: Sentence, label: Sentence, entry: AchEntry, paid: _Payments)
 def _wrong_routing_numbers(file: AchFile, paid: _Payments) -> Iterator[Sentence]:
     message = say("The routing number {routing} of {name} has a wrong check digit.")
     for entry in (entry for batch in file.batches for entry in batch.entries):
-        digits = zip(map(int, entry.routing), _ROUTING_WEIGHTS, strict=True)
-        if sum(digit * weight for digit, weight in digits) % 10:
+        if not is_routing_number(entry.routing):
             finding = message.put(routing=entry.routing)
             yield _about(finding, say("Invalid routing number"), entry, paid)
 

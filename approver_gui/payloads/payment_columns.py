@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from itertools import islice, pairwise
 
 from approver_gui.payloads import amounts, headings
-from approver_gui.payloads.account_checks import has_check_digits, is_rounded
+from approver_gui.payloads.account_checks import has_check_digits, is_rounded, is_routing_number
 from approver_gui.payloads.headings import AmountRank, ColumnHeading, ColumnRole
 
 Row = Sequence[str]
@@ -40,7 +40,7 @@ _ACCOUNT_DIGITS = 6
 
 Ledger account numbers usually have fewer.
 """
-_LONGEST_WHOLE_AMOUNT, _ABA_DIGITS = 7, 9
+_LONGEST_WHOLE_AMOUNT = 7
 
 
 def plain_account(cell: str) -> str:
@@ -410,11 +410,8 @@ def _counts_up(sample: Sequence[str]) -> bool:
 
 def _is_bank_code(cell: str) -> bool:
     """Return whether a cell is a BIC, a British sort code or a US routing number."""
-    if len(cell) == _ABA_DIGITS and cell.isascii() and cell.isdigit():
-        return (
-            sum(int(d) * weight for d, weight in zip(cell, (3, 7, 1) * 3, strict=True)) % 10
-            == 0
-        )
+    if is_routing_number(cell):
+        return True
     if _BIC.fullmatch(cell):  # Unlike a name in capitals, a BIC has a country code.
         return bool(re.match("AT|BE|CH|DE|DK|ES|FI|FR|GB|IE|IT|LU|NL|NO|PL|PT|SE|US", cell[4:]))
     return bool(_SORT_CODE.fullmatch(cell))

@@ -10,6 +10,7 @@ from typing import NamedTuple, assert_never
 from approver_gui.payloads import amounts
 from approver_gui.payloads.account_checks import account_fault, failed_account
 from approver_gui.payloads.amounts import ColumnAmounts, Problem
+from approver_gui.payloads.bank_rules import check_table
 from approver_gui.payloads.headings import AmountRank, ColumnRole
 from approver_gui.payloads.payment_columns import (
     Columns,
@@ -101,6 +102,10 @@ class ListReading:
             self.payments = [self._payment(at, first_number) for at in range(len(table.rows))]
             self._check_payees()
         self.invalid_accounts = [*self._check_accounts()] if columns.accounts else []
+        if columns.accounts:
+            self.invalid_accounts += check_table(
+                columns, table.rows, self.payments, table.place
+            )
 
     def sums(self, index: int) -> Sums:
         """Return a column's total in each currency, or no totals if a cell is unreadable."""

@@ -61,6 +61,7 @@ class PayloadCheck:
     name: str  # such as "totals". The history stores it, so it must never change.
     outcome: CheckOutcome
     words: Sentence  # the whole result, such as "Totals were not checked: row 7 ..."
+    is_note: bool = False  # whether a failure is only a note instead of a warning
 
 
 class RowMark(NamedTuple):
@@ -323,6 +324,11 @@ class PayloadPreview:
     transaction: TransactionFacts | None = None
     # whether content that is compared with the history was decoded from base64 or hex
     has_decoded_values: bool = False
+
+    @property
+    def bank_notes(self) -> tuple[Sentence, ...]:
+        """The notes about details that a bank may reject."""
+        return tuple(check.words for check in self.checks if check.is_note)
 
     @property
     def unchecked(self) -> tuple[PayloadCheck, ...]:

@@ -180,14 +180,17 @@ def _checked(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
     """Check the whole content, add the raw content, and turn failed checks into warnings."""
     checks = [*preview.checks]
     if preview.traits.payments:
+        from approver_gui.payloads.bank_rules import check_decimals
+
         checks += payments.check_duplicates(preview.traits.payments)
+        checks += check_decimals(preview.traits.payments)
     if preview.is_understood:
         checks += _check_text(preview)
     calm = {
         CheckOutcome.PASSED,
         *([] if preview.looks_like_payments else [CheckOutcome.NOT_CHECKED]),
     }
-    failed = (check.words for check in checks if check.outcome not in calm)
+    failed = (check.words for check in checks if not (check.outcome in calm or check.is_note))
     return replace(
         preview,
         doubts=capped(dict.fromkeys((*preview.doubts, *failed))),

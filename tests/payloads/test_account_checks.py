@@ -81,11 +81,19 @@ def test_invalid_own_account_is_reported_once(build):
     "account",
     [
         *(GOOD, "NO9386011117947", "gb29 nwbk 6016 1331 9268 19", "CH93-0076-2011-6238-5295-7"),
-        *("IBAN BE68 5390 0754 7034", "US12345678901234567", "400112345678", "12E45678"),
+        *("IBAN BE68 5390 0754 7034", "DZ580002100001113000000570"),
     ],
 )
-def test_valid_iban_or_account_of_another_kind_is_no_warning(build, account):
+def test_valid_iban_is_no_warning(build, account):
     assert warnings(build(account)) == []
+
+
+@pytest.mark.parametrize("account", ["US12345678901234567", "400112345678", "12E45678", "IBAN"])
+def test_account_of_another_kind_is_a_warning_only_in_an_iban_element(account):
+    assert warnings(as_csv(account)) == warnings(as_json(account)) == []
+    for data in (as_xml(account), as_debits(account), as_xml(GOOD, own=account)):
+        (warning,) = warnings(data)
+        assert f"does not contain an IBAN: {account}" in warning
 
 
 @pytest.mark.parametrize(

@@ -165,7 +165,6 @@ def test_inconsistent_file_raises_warning(data, warning):
         "shifted fields": joined(PAYROLL).replace(b"4001 ", b"4001"),
         "signed amount": changed(PAYROLL, 2, 29, "-"),
         "no header": joined(PAYROLL[1:], ""),
-        "transmission header": b"$$ADD ID=ROWAN BID='ACH'\n" + joined(PAYROLL),
         "no-break spaces": joined(PAYROLL, "").replace(b" ", "\u00a0".encode()),
         "EBCDIC": joined(PAYROLL, "").decode().encode("cp037"),
     },

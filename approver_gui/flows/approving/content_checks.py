@@ -65,7 +65,7 @@ def check_payload(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     yield from check_draft_payload(enclosed)
     preview = enclosed.picture
     ran_before = enclosed.compared.earlier_checks if enclosed.compared else frozenset()
-    warnings, notes = list(preview.doubts), list[Sentence]()
+    warnings, notes = list(preview.doubts), list(preview.bank_notes)
     if not _matches_extension(payload, preview):
         message = say(
             "The file is named {name}, but its content is of a different type: {kind}."

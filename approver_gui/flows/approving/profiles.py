@@ -59,7 +59,7 @@ class BaselineFile:
     @property
     def warnings(self) -> tuple[Sentence, ...]:
         """The reader's warnings, which include mistyped IBANs."""
-        return self.preview.doubts
+        return (*self.preview.doubts, *self.preview.bank_notes)
 
 
 def read_baseline_files(paths: Iterable[Path]) -> tuple[BaselineFile, ...]:

@@ -260,7 +260,7 @@ class ContentView(Surface):
         )
         to_accept = marks_by_payment(finding.words for finding in self.row_warnings)
         marks = to_accept | marks_by_payment((*preview.doubts, *compared.doubts))
-        notes = marks_by_payment(compared.notes)
+        notes = marks_by_payment((*preview.bank_notes, *compared.notes))
         stops = marks_by_payment(f.words for f in warnings if f.verdict is Verdict.STOP)
         last_amounts = None if entries.is_transaction else compared.last_amounts
         flags = RowFlags(marks, notes, frozenset(to_accept), last_amounts, stops)

@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that the commands show the notes about details that a bank may reject."""
+
+import pytest
+
+from tests.payloads.ach_files import ach_file, batch, entry
+from tests.payloads.test_bank_rules import CHASE, TRANSMISSION, routed_payees
+
+
+@pytest.mark.parametrize(
+    ("data", "words"),
+    [
+        (routed_payees(CHASE, "26009593"), "dropped its leading zero"),
+        (f"{TRANSMISSION}\n".encode() + ach_file(batch(entry("ACME", 1000))), TRANSMISSION),
+    ],
+)
+def test_learn_shows_the_notes_of_a_file(console, tmp_path, data, words):
+    (path := tmp_path / "payees.txt").write_bytes(data)
+    ended = console.run("profile", "learn", "0x220e", "--yes", path)
+    assert (ended.code, words in " ".join(ended.out.split())) == (0, True)
