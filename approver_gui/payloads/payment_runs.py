@@ -26,6 +26,9 @@ LEGAL_FORMS = frozenset(
     | {"gbr", "gmbh", "inc", "kg", "kgaa", "limited", "llc", "llp", "ltd", "mbh", "nv", "ohg"}
     | {"oy", "plc", "pty", "sa", "sarl", "sas", "se", "sl", "spa", "srl", "ug", "und"}
 )
+CUT_WIDTHS = (15, 16, 18, 22, 35, 70)
+"""The lengths at which formats cut names: NACHA (15, 16, 22), Bacs (18), SWIFT and SEPA."""
+_ENDING = 4
 _SYMBOLS = {"\u20ac": "EUR", "\u00a3": "GBP", "$": "$", "US$": "USD"}
 _PUNCTUATION = re.compile(r"[\W_]+")
 _CODE = re.compile("[A-Z]{3}")
@@ -77,18 +80,30 @@ def may_be_same_series(first: str, second: str) -> bool:
     return first[0] == second[0] and may_be_same_currency(first[2:], second[2:])
 
 
+def plain_name(name: str) -> str:
+    """Return a name in lower case, without full stops and accents."""
+    text = same_name(name).replace(".", "")
+    if text.isascii():
+        return text
+    return _ACCENT.sub("", unicodedata.normalize("NFD", text)).translate(_LATIN_LETTERS)
+
+
+def without_digraphs(text: str) -> str:
+    return text.replace("ae", "a").replace("oe", "o").replace("ue", "u")
+
+
 def name_words(name: str) -> frozenset[str]:
     """Return the words of a name. Legal forms are left out, unless there is nothing else.
 
     Accents are removed, as in the SEPA character set. An umlaut may become one or two letters.
     """
-    text = same_name(name).replace(".", "")
-    if not text.isascii():
-        text = _ACCENT.sub("", unicodedata.normalize("NFD", text)).translate(_LATIN_LETTERS)
-    words = frozenset(
-        _WORD.findall(text.replace("ae", "a").replace("oe", "o").replace("ue", "u"))
-    )
+    words = frozenset(_WORD.findall(without_digraphs(plain_name(name))))
     return words - LEGAL_FORMS or words
+
+
+def cut_forms(name: str) -> list[str]:
+    """Return the beginnings that formats keep of a name, in the form of ``plain_name``."""
+    return [plain_name(name[:width]) for width in CUT_WIDTHS if width < len(name)]
 
 
 def due_day(payments: Iterable[Payment]) -> int | None:
@@ -160,6 +175,12 @@ class RunDetails:
     first_total: Decimal = Decimal()  # the sum of their first payments
 
 
+def _ending(payments: Sequence[Payment]) -> str:
+    """Return the last characters of these payments' account, but never more than half of it."""
+    account = compact(payments[0].payee.account)
+    return account[len(account) - min(_ENDING, len(account) // 2) :]
+
+
 @dataclass(frozen=True, slots=True)
 class PaymentRun:
     """One accepted, approved or learned file. Its mappings are keyed by the payee's hash."""
@@ -171,6 +192,10 @@ class PaymentRun:
     totals: Mapping[str, StringMap] = field(repr=False)  # by series
     unverified: frozenset[str] = frozenset()
     first_total: str = "0"
+    # For the hash of each of ``cut_forms``, its payees. None up to version 0.3.0.
+    cut_names: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
+    # For each account's hash, its last characters. None up to version 0.3.0.
+    endings: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
     # Its place among the payee lists and other runs. It is not stored: see ``ranked``.
     rank: Annotated[tuple[float, ...] | None, Omitted(None)] = field(
         default=None, compare=False
@@ -179,16 +204,30 @@ class PaymentRun:
     @classmethod
     def of(cls, payments: Iterable[Payment], salt: bytes, details: RunDetails) -> "PaymentRun":
         accounts, words, totals = {}, {}, dict[str, dict[str, str]]()
+        cut_names, endings = dict[str, str](), dict[str, str]()
         for paid in by_payee(payments):
             key = salted_hash(salt, paid.identity)
-            accounts[key] = " ".join([salted_hash(salt, account) for account in paid.accounts])
+            own = {salted_hash(salt, it): _ending(rows) for it, rows in paid.accounts.items()}
+            accounts[key] = " ".join(own)
+            endings.update(own)
+            for start in cut_forms(paid.payments[0].payee.name):
+                digest = salted_hash(salt, start)
+                cut_names[digest] = f"{cut_names[digest]} {key}" if digest in cut_names else key
             words[key] = " ".join(sorted([salted_hash(salt, word) for word in paid.words]))
             for series, total in paid.totals.items():
                 totals.setdefault(series, {})[key] = f"{total:f}"
         unverified = frozenset(salted_hash(salt, identity) for identity in details.unverified)
         first_total = f"{details.first_total:f}"
         return cls(
-            details.day, details.is_learned, accounts, words, totals, unverified, first_total
+            details.day,
+            details.is_learned,
+            accounts,
+            words,
+            totals,
+            unverified,
+            first_total,
+            cut_names=cut_names,
+            endings=endings,
         )
 
     @property
