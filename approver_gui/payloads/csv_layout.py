@@ -14,12 +14,13 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from approver_gui.payloads import amounts, headings
+from approver_gui.payloads.dates import DATE
 from approver_gui.payloads.headings import AmountRank, ColumnRole
-from approver_gui.payloads.payment_columns import DATE, Row, is_iban
+from approver_gui.payloads.payment_columns import Row, is_iban
 from approver_gui.payloads.preview import UnreadablePayloadError
 from approver_gui.text import Sentence, grouped, say
 
-MAX_COLUMNS, MAX_CELLS = 200, 2_000_000
+MAX_COLUMNS, MAX_CELLS = 1000, 2_000_000
 _SEPARATORS = ";\t|,"
 _DECLARATION = re.compile(r'"?sep=([^\r\n])"?[;,\t]*[\r\n]', re.IGNORECASE)
 _MARKUP = re.compile(r'\s*(?:<[?!\w]|[\[\s]*\{\s*"|#!)')
@@ -237,7 +238,9 @@ def heading_score(values: Row) -> int:
     has_account = any(meaning.role is ColumnRole.ACCOUNT for meaning in known)
     has_amount = any(meaning.rank > AmountRank.SECONDARY for meaning in known)
     is_terse = all(len(meaning.words.split()) <= _FEWEST_REGULAR for meaning in meanings)
-    if not (has_account and has_amount) and not (is_terse and len(known) > 1):
+    has_name = any(meaning.role is ColumnRole.NAME for meaning in known)
+    is_list = has_account and (has_amount or (has_name and len(cells) > _FEWEST_REGULAR))
+    if not is_list and not (is_terse and len(known) > 1):
         return 0
     return 2 * has_account + has_amount
 

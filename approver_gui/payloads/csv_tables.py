@@ -16,9 +16,10 @@ from itertools import chain
 
 from approver_gui.payloads import amounts, headings
 from approver_gui.payloads.csv_layout import CsvLayout, Line, find_layout, heading_score
+from approver_gui.payloads.dates import DATE
 from approver_gui.payloads.payment_columns import (
-    DATE,
     IBAN_IN_TEXT,
+    ColumnChoice,
     Columns,
     Row,
     find_columns,
@@ -86,8 +87,54 @@ class _Rows:
     second_table: Line | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class CsvTable:
+    """A table whose columns and data rows have been identified."""
+
+    table: EntryTable
+    _layout: CsvLayout
+    _rows: _Rows
+
+    @property
+    def data(self) -> Sequence[Line]:
+        """The line of each of the table's rows."""
+        return self._rows.data
+
+    @property
+    def other_lines(self) -> Sequence[Line]:
+        """Every line that is neither a data row nor the heading row."""
+        return (*self._layout.above, *self._rows.remarks, *self._rows.totals, *self._rows.below)
+
+    def preview(
+        self, table: EntryTable | None = None, only: Sequence[int] | None = None
+    ) -> PayloadPreview:
+        """Preview the table, or a copy of it with other columns.
+
+        If ``only`` lists the indexes of rows, the other rows and the totals are not read.
+        """
+        table, rows = table or self.table, self._rows
+        if only is None:
+            return _preview(self._layout, rows, ListReading(table))
+        whole, data = table, [rows.data[at] for at in only]
+        table = replace(
+            whole, rows=[whole.rows[at] for at in only], place=lambda at: whole.place(only[at])
+        )
+        rows = replace(rows, data=data, totals=[])
+        return _preview(self._layout, rows, ListReading(table))
+
+
 def read_csv(text: str) -> PayloadPreview | None:
     """Preview a table, or return None if the text is not one.
+
+    Raises:
+        UnreadablePayloadError: The table exceeds a limit.
+    """
+    found = find_table(text)
+    return found.preview() if found else None
+
+
+def find_table(text: str, choice: ColumnChoice | None = None) -> CsvTable | None:
+    """Find a table's columns and rows, or return None if the text is not a table.
 
     Raises:
         UnreadablePayloadError: The table exceeds a limit.
@@ -104,7 +151,7 @@ def read_csv(text: str) -> PayloadPreview | None:
             _padded(line.values, layout.width)
         )
     sample = [row for row in sample if row.count("") + 1 < len(row)] or sample
-    columns = find_columns(names, sample, totals)
+    columns = find_columns(names, sample, totals).with_choice(choice or ColumnChoice())
     rows = _sort_rows(layout, columns, body)
     rows.below += rest
     rows.second_table = rest[0] if rest else None
@@ -118,7 +165,7 @@ def read_csv(text: str) -> PayloadPreview | None:
         lambda at: _ROW.put(number=rows.data[at].number),
         [_context(layout.above)] * len(rows.data),
     )
-    return _preview(layout, rows, ListReading(table))
+    return CsvTable(table, layout, rows)
 
 
 def _padded(cells: list[str], width: int) -> list[str]:

@@ -35,6 +35,14 @@ class ColumnRole(Enum):
     OTHER = auto()  # known not to be an amount, such as a postcode
 
 
+_PARTY_ROLES = (
+    ColumnRole.NAME,
+    ColumnRole.FIRST_NAME,
+    ColumnRole.LAST_NAME,
+    ColumnRole.ACCOUNT,
+)
+
+
 class AmountRank(IntEnum):
     """The likelihood that a column of amounts contains the amount that is paid."""
 
@@ -76,15 +84,29 @@ EXPLICIT_PAYEE = _any(
 _PAYEE = _any(
     rf"{EXPLICIT_PAYEE.pattern}|creditor|<cdtr>|counterpart|<(?:to|an|destination)>|holder"
     r"|inhaber|titula|intestatario|tegenrekening|creancier|acreedor"
+    r"|zahlungsbeteiligt"
 )
+SUPPLIER = _any(
+    r"supplier|vendor|merchant|kreditor|lieferant|fournisseur|leverancier|crediteur|proveedor"
+    r"|fornitore"
+)
+COMPANY = _any(
+    r"company|firma|firmenname|unternehmen>|unternehmensname|organi[sz]ation|business name"
+    r"|ragione sociale|raison sociale"
+)
+CONTACT = _any(
+    r"contact|[ck]ontakt|ansprech|attention|<attn>|bearbeiter|manager|buyer|approver"
+)
+PAYROLL = _any(r"employee|mitarbeiter|<personal|<pers n|salary|gehalt|lohn|net pay")
 _NAME = _any(
     r"name|<(?:nm|who|nom|naam|nombre|nome|owner|person|customer|kunde|member|partner)>"
-    r"|supplier|vendor|employee|company|kreditor|lieferant|mitarbeiter|firma|mitglied"
-    r"|fournisseur|leverancier|crediteur|proveedor|fornitore|ragione sociale|raison sociale"
+    rf"|employee|mitarbeiter|mitglied|{SUPPLIER.pattern}|{COMPANY.pattern}"
 )
 _NOT_A_NAME = _any(
     r"bank|banque|banco|banca|institut|agent|<agt>|user|file|datei|product|scheme"
+    r"|category|kategorie|group$|gruppe|<class"
 )
+_REMARK = re.compile(r"([^(\[]+)[(\[](.*)")
 _FIRST_NAME = _any(r"(?:first|given|fore) ?name|vorname|prenom|voornaam")
 _LAST_NAME = _any(
     r"(?:last|family|sur) ?name|nachname|familienname|nom de famille|achternaam|apellido"
@@ -97,7 +119,7 @@ _ACCOUNT = _any(
 ACCOUNT_NUMBER = _any(r"iban|bank|wallet|clabe|<rib>|<n[or]?>|num|(?:konto|kto|rekening)nr")
 _NOT_AN_ACCOUNT = _any(
     r"name|<nm>|naam|holder|owner|inhaber|titula|intestatario|houder|manager|accounting"
-    r"|bezeichnung|stand>"
+    r"|bezeichnung|stand>|account (?:ref|particulars)|bank account code"
 )
 LEDGER = _any(
     r"gegenkonto|sachkonto|ledger|<gl>|<soll|<haben|^debit$|^credit$|balance|saldo|buchung"
@@ -132,7 +154,7 @@ _OTHER = _any(
     r"|postal|postleit|phone|telefon|mobil|mail|address|adress|street|strasse|version"
     r"|<(?:city|town|ort|country|land|type|typ|art|method|status|terms|count|anzahl)>"
     r"|<(?:rate|kurs|percent|prozent|lat|lon|lng|latitude|longitude|ip)>"
-    r"|satz>|kostenstelle|cost cent|mandat|birth|geburt"
+    r"|(?:^|[^m]|[^u]m|\wum)satz>|kostenstelle|cost cent|mandat|birth|geburt"
 )
 _AMOUNT = _any(r"amount|<amt>|betrag|montant|bedrag|<import[eo]>|<monto>|umsatz|<kwota>")
 _TOTAL = _any(r"<(?:totals?|sum|totale|totaal|somme|value|wert|cents)>|summe|gesamt")
@@ -198,6 +220,11 @@ def _classify(text: str) -> ColumnHeading:
     heading = words_of(text)
     role, rank = _role(heading), AmountRank.NONE
     currency = amounts.currency_in(text)
+    if role in (ColumnRole.OTHER, ColumnRole.REFERENCE) and (parts := _REMARK.match(text)):
+        # A remark, as in "Name (address type)", does not change what a name or account is.
+        own, remark = _role(words_of(parts[1])), words_of(parts[2])
+        if own in _PARTY_ROLES and (_ACCOUNT.search(remark) or not _NOT_A_NAME.search(remark)):
+            role = own
     if "%" in text:
         role = ColumnRole.OTHER
     elif role is ColumnRole.AMOUNT:

@@ -3,11 +3,12 @@
 
 import re
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import islice, pairwise
 
 from approver_gui.payloads import amounts, headings
 from approver_gui.payloads.account_checks import has_check_digits, is_rounded, is_routing_number
+from approver_gui.payloads.dates import DATE
 from approver_gui.payloads.headings import AmountRank, ColumnHeading, ColumnRole
 
 Row = Sequence[str]
@@ -29,11 +30,6 @@ _IBAN_COUNTRIES = frozenset(
 _HEX_DIGEST = re.compile(r"[A-F0-9]{32}")
 _BIC = re.compile(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
 _SORT_CODE = re.compile(r"[0-9]{2}-[0-9]{2}-[0-9]{2}")
-DATE = re.compile(
-    r"(?:[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2}|[0-9]{1,2}[-/.][0-9]{1,2}[-/.][0-9]{4}"
-    r"|[0-9]{1,2}[/.][0-9]{1,2}[/.][0-9]{2})(?:[ T][0-9:.+Z-]{4,24})?"
-    r"|(?:19|20)[0-9]{2}(?:0[1-9]|1[0-2])[0-3][0-9]"
-)
 _SAMPLE_CELLS = 200
 _ACCOUNT_DIGITS = 6
 """The minimum number of digits in a bank account number.
@@ -80,6 +76,16 @@ def is_account_number(cell: str) -> bool:
     )
 
 
+@dataclass(frozen=True, slots=True)
+class ColumnChoice:
+    """Column indexes by role. None means that the columns are found automatically."""
+
+    name: tuple[int, ...] | None = None  # Several columns are joined.
+    accounts: tuple[int, ...] | None = None
+    amount: tuple[int, ...] | None = None
+    date: tuple[int, ...] | None = None
+
+
 @dataclass(slots=True)
 class Columns:
     """The indexes of a table's columns by role. In each list, the most likely one is first."""
@@ -101,6 +107,45 @@ class Columns:
     unidentified: list[int] = field(default_factory=list)  # whole numbers of unknown meaning
     is_debit: bool = False
     is_ledger: bool = False
+
+    @property
+    def taken(self) -> ColumnChoice:
+        """The columns in use. A row with an empty name or date falls back on other columns."""
+        name, due = self.names[0] if self.names else (), self.due[:1] if self.amounts else ()
+        return ColumnChoice(name, (*self.accounts,), (*self.amounts,), (*due,))
+
+    def with_choice(self, choice: ColumnChoice) -> "Columns":
+        """Return a copy in which the chosen columns have the chosen roles and no others."""
+        chosen = (choice.name, choice.accounts, choice.amount, choice.date)
+        used = {index for indexes in chosen for index in indexes or ()}
+
+        def pick(found: Sequence[int], indexes: Sequence[int] | None = None) -> list[int]:
+            if indexes is None:
+                return [index for index in found if index not in used]
+            return [index for index in indexes if 0 <= index < len(self.headings)]
+
+        names = [name for name in self.names if used.isdisjoint(name)]
+        if choice.name is not None:
+            names = [(*name,)] if (name := pick((), choice.name)) else []
+        paid = pick(self.amounts, choice.amount)
+        return replace(
+            self,
+            names=names,
+            accounts=pick(self.accounts, choice.accounts),
+            own_accounts=pick(self.own_accounts),
+            bank_codes=pick(self.bank_codes),
+            references=pick(self.references),
+            amounts=paid,
+            summed=pick(self.summed) if choice.amount is None else paid,
+            due=pick(self.due, choice.date),
+            unidentified=self.unidentified if choice.amount is None else [],
+            is_debit=self.is_debit and used.isdisjoint(self.own_accounts),
+        )
+
+    def name_in(self, row: Row) -> str:
+        """Return a row's payee, from the most likely column that is not empty."""
+        names = (" ".join([row[index] for index in parts]).strip() for parts in self.names)
+        return next(filter(None, names), "")
 
     @property
     def leading(self) -> tuple[int, ...]:
@@ -146,6 +191,7 @@ class _Finder:
         self._find_accounts()
         self._find_details()
         self._find_amounts()
+        self._drop_supplier_numbers()
         self._find_names()
 
     def _mostly(self, index: int, test: Callable[[str], object]) -> bool:
@@ -204,14 +250,18 @@ class _Finder:
         )
         is_bank_account = is_paid or headings.ACCOUNT_NUMBER.search(heading.words)
         is_long = self._mostly(index, is_account_number)
-        return bool(is_bank_account) and is_long and not columns.is_ledger
+        is_ledger = columns.is_ledger and (
+            "bank" not in heading.words or self._is_constant(index)
+        )
+        return bool(is_bank_account) and is_long and not is_ledger
 
-    def _account_rank(self, index: int) -> tuple[bool, bool, bool]:
+    def _account_rank(self, index: int) -> tuple[bool, ...]:
         heading = self.headings[index]
         return (
             heading.is_payee,
             self._mostly(index, is_iban),
             heading.role is ColumnRole.ACCOUNT,
+            "bank" in heading.words,
         )
 
     def _find_accounts(self) -> None:
@@ -226,7 +276,11 @@ class _Finder:
         own = [index for index in candidates if self.headings[index].is_payer]
         accounts = [index for index in candidates if index not in own]
         has_mandates = any("mandat" in heading.words for heading in self.headings)
-        if own and has_mandates:
+        # A bank statement has mandates too, but one own account and many other accounts.
+        is_statement = all(map(self._is_constant, own)) and not all(
+            map(self._is_constant, accounts)
+        )
+        if own and has_mandates and not is_statement:
             accounts, own, columns.is_debit = own, accounts, True
         elif own and not accounts and not all(map(self._is_constant, own)):
             accounts, own, columns.is_debit = own, [], True
@@ -242,7 +296,7 @@ class _Finder:
     def _is_own_account(self, index: int, best: int) -> bool:
         """Return whether a second account column is the payer's, despite its heading."""
         heading = self.headings[index]
-        if heading.is_payee or not self._is_constant(index):
+        if heading.is_payee or self._is_second(index) or not self._is_constant(index):
             return False
         if any(row[index] and not row[best] for row in self.rows):
             return False
@@ -250,6 +304,32 @@ class _Finder:
         if "iban" in heading.words:
             return is_explicit and varies
         return is_explicit or varies
+
+    def _drop_supplier_numbers(self) -> None:
+        """Ignore a payee list's "Account" column if other columns have the bank accounts."""
+        columns = self.columns
+        banking = [
+            index
+            for index in columns.accounts
+            if re.search("iban|bank", self.headings[index].words)
+            or any(map(is_iban, self.samples[index]))
+            or any(
+                abs(index - other) <= 1 and not re.search("bic|swift", heading.words)
+                for other, heading in enumerate(self.headings)
+                if heading.role is ColumnRole.BANK_CODE
+            )
+        ]
+        if banking and not columns.amounts:
+            columns.accounts = [
+                index
+                for index in columns.accounts
+                if index in banking or self.headings[index].is_payee or self._is_second(index)
+            ]
+
+    def _is_second(self, index: int) -> bool:
+        return bool(
+            re.search("[2-9]$|second|alternat|zweit|weitere", self.headings[index].words)
+        )
 
     def _find_details(self) -> None:
         columns = self.columns
@@ -359,28 +439,61 @@ class _Finder:
             indexes = [i for i in self._with_role(*roles) if self._mostly(i, _has_letter)]
             return [i for i in indexes if columns.is_debit or not self.headings[i].is_payer]
 
-        def rank(index: int) -> tuple[bool, bool]:
-            heading = self.headings[index]
-            is_party = heading.is_payer if columns.is_debit else heading.is_payee
-            return not is_party, "name" not in heading.words
-
-        names = sorted(of_payee(ColumnRole.NAME), key=rank)
-        first, last = of_payee(ColumnRole.FIRST_NAME), of_payee(ColumnRole.LAST_NAME)
-        if first and not last:  # as in "Vorname;Name"
-            last = [i for i in names if self.headings[i].words in ("name", "nom", "naam")]
+        names = of_payee(ColumnRole.NAME)
+        first, last = (
+            sorted(of_payee(role), key=self._is_contact)
+            for role in (ColumnRole.FIRST_NAME, ColumnRole.LAST_NAME)
+        )
+        if first and not last:  # as in "Vorname;Name", possibly with the same remark
+            remark = self.headings[first[0]].words.partition(" ")[2]
+            titles = [f"{word} {remark}".strip() for word in ("name", "nom", "naam")]
+            titles += [] if self._is_contact(first[0]) else ["name"]
+            last = [i for i in names if self.headings[i].words in titles]
         elif last and not first:  # as in "Nombre;Apellidos"
             first = [i for i in names if self.headings[i].words in ("nombre", "nome")]
         person = (*first[:1], *last[:1])
-        columns.names = [(index,) for index in names if index not in person]
-        if person:
-            explicit = sum(not rank(name[0])[0] for name in columns.names)
-            columns.names.insert(explicit, person)
+        candidates = [(index,) for index in names if index not in person]
+        columns.names = sorted([*candidates, *filter(None, [person])], key=self._name_rank)
         texts = of_payee(ColumnRole.UNKNOWN)
         if not columns.names and texts and (columns.accounts or not self.has_headings):
             name = min(texts, key=self._unlike_a_name)
             columns.names = [(name,)]
             if not self.has_headings:
                 columns.references = [index for index in texts if index != name]
+
+    def _is_contact(self, index: int) -> bool:
+        # Some accounting systems call every supplier a contact, and list that column first.
+        words = self.headings[index].words
+        is_first = self._with_role(ColumnRole.NAME)[:1] == [index]
+        return bool(headings.CONTACT.search(words)) and not (
+            is_first and words == "contact name"
+        )
+
+    def _name_rank(self, name: tuple[int, ...]) -> tuple[int, ...]:
+        """Return a sort key that puts the most likely source of the payee's name first.
+
+        The paying body is recognised by having the same name next to different accounts.
+        """
+        columns, heading = self.columns, self.headings[name[-1]]
+        rows = [row for row in self.rows[:_SAMPLE_CELLS] if row[name[-1]]]
+        accounts = {row[index] for row in rows for index in columns.accounts[:1]} - {""}
+        is_shared = 2 * len({tuple(row[i] for i in name) for row in rows}) <= len(accounts)
+        is_party = heading.is_payer if columns.is_debit else heading.is_payee
+        is_supplier = bool(headings.SUPPLIER.search(heading.words))
+        is_company = bool(headings.COMPANY.search(heading.words))
+        is_payroll = any(headings.PAYROLL.search(it.words) for it in self.headings)
+        is_employer = is_company and is_payroll and bool(columns.amounts)
+        return (
+            self._mostly(name[-1], lambda cell: re.fullmatch(r"\S*[0-9]{3}\S*", cell[:100])),
+            self._is_contact(name[-1]),
+            not is_party,
+            (is_shared or is_employer) and not (is_party or is_supplier),
+            not is_supplier,
+            not is_company,
+            "name" not in heading.words and len(name) == 1,
+            len(name) == 1 and heading.words not in ("name", "contact name", "display name"),
+            name[0],
+        )
 
     def _unlike_a_name(self, index: int) -> tuple[bool, bool, bool]:
         """Return three flags, each of which suggests that a column has no payee names.

@@ -250,9 +250,6 @@ class ListReading:
 
     def _payment(self, at: int, first_number: int) -> Payment:
         columns, row, context = self.table.columns, self.table.rows[at], self.table.contexts[at]
-        name = ""
-        for parts in columns.names:
-            name = name or " ".join([row[index] for index in parts]).strip()
         account, routing = self._account(at)
         route = ""
         if codes := [row[index] for index in columns.bank_codes if row[index]]:
@@ -264,7 +261,7 @@ class ListReading:
         amount, currency = self._amount(at)
         return Payment(
             first_number + at,
-            Payee(name, account, route),
+            Payee(columns.name_in(row), account, route),
             amount,
             currency,
             " ".join([row[index] for index in columns.references if row[index]]),

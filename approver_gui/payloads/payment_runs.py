@@ -8,7 +8,6 @@ is a direction and a currency, such as ``T:EUR``. Amounts are compared only with
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -17,6 +16,7 @@ from typing import Annotated
 
 from approver_gui.incoming.records import Omitted
 from approver_gui.payloads.comparing import StringMap, salted_hash
+from approver_gui.payloads.dates import column_readings
 from approver_gui.payloads.preview import ComparableFacts, Payee, Payment
 from approver_gui.text import same_name
 
@@ -106,13 +106,19 @@ def cut_forms(name: str) -> list[str]:
     return [plain_name(name[:width]) for width in CUT_WIDTHS if width < len(name)]
 
 
+def possible_days(payments: Iterable[Payment]) -> set[int]:
+    """Return the earliest execution date in each reading of the dates, as ordinal numbers."""
+    readings = column_readings(payment.due for payment in payments)
+    return {min(reading.values()).toordinal() for reading in readings if reading}
+
+
 def due_day(payments: Iterable[Payment]) -> int | None:
-    """Return the earliest execution date as an ordinal number, or None if there is none."""
-    days = []
-    for due in {payment.due for payment in payments}:
-        with suppress(ValueError):
-            days.append(date.fromisoformat(due[:10]).toordinal())
-    return min(days, default=None)
+    """Return the earliest execution date as an ordinal number.
+
+    Returns None if there is none, or if it is ambiguous.
+    """
+    days = possible_days(payments)
+    return days.pop() if len(days) == 1 else None
 
 
 # --- The file under review ---

@@ -11,6 +11,7 @@ from itertools import chain
 
 from approver_gui.incoming.text import plain_bytes
 from approver_gui.payloads import fixed_width, payments, plain_text
+from approver_gui.payloads.dates import unclear_dates_note
 from approver_gui.payloads.formats import PEM_START, READERS, RawPayload, format_of
 from approver_gui.payloads.preview import (
     HEAD_BYTES,
@@ -50,7 +51,17 @@ def build_preview(untrusted: bytes) -> PayloadPreview:
 def build_large_preview(head: bytes, size: int) -> PayloadPreview:
     """Preview a payload of ``size`` bytes from its first bytes."""
     source = RawPayload(head, size)
-    preview = _read(source)
+    return _finished(_read(source), source)
+
+
+def with_checks(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
+    """Run the checks that ``build_preview`` runs on a reader's result."""
+    return _finished(
+        _with_source_checks(_with_certificates(preview, source), source, None), source
+    )
+
+
+def _finished(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
     if format_of(preview).has_free_text:
         from approver_gui.payloads.decoded_previews import with_decoded_values
 
@@ -191,8 +202,10 @@ def _checked(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
         *([] if preview.looks_like_payments else [CheckOutcome.NOT_CHECKED]),
     }
     failed = (check.words for check in checks if not (check.outcome in calm or check.is_note))
+    unclear = unclear_dates_note(payment.due for payment in preview.traits.payments)
     return replace(
         preview,
+        notes=(*preview.notes, *filter(None, [unclear])),
         doubts=capped(dict.fromkeys((*preview.doubts, *failed))),
         checks=tuple(dict.fromkeys(checks)),
         size=source.size,

@@ -193,7 +193,7 @@ def test_currencies_are_summed_separately(text):
 
 def test_all_payment_fields_are_extracted_and_payee_columns_are_shown_first():
     preview = preview_of(
-        "Nr;Von IBAN;Betrag;Vorname;Name;Firma;IBAN;BIC;Zweck;F\u00e4llig\n"
+        "Nr;Von IBAN;Betrag;Vorname;Name;Abteilung;IBAN;BIC;Zweck;F\u00e4llig\n"
         f"1;{OWN};10,00;Anna;Kern;Acme;DE02 1203 0000 0000 2020 51;BYLADEM1001;R-7;4.1.2027\n"
     )
     (payment,) = preview.traits.payments
