@@ -8,7 +8,6 @@ Names, accounts, routing fields and references are stored only as salted hashes.
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -22,6 +21,7 @@ from approver_gui.payloads.comparing import (
     StringMap,
     salted_hash,
 )
+from approver_gui.payloads.dates import column_readings
 from approver_gui.payloads.payment_runs import (
     DEBIT,
     LEGAL_FORMS,
@@ -159,14 +159,10 @@ def _totals(payments: Iterable[Payment]) -> dict[str, Decimal]:
     return totals
 
 
-def _day(payment: Payment, approved_on: date) -> int:
-    """Return a payment's execution date as an ordinal day number.
-
-    The approval date is used if the file gives no execution date.
-    """
-    with suppress(ValueError):
-        return date.fromisoformat(payment.due[:10]).toordinal()
-    return approved_on.toordinal()
+def _days(payments: Iterable[Payment], pick: Callable[[list[date]], date]) -> dict[str, date]:
+    """Return the date for each ``Payment.due``. ``pick`` chooses among ambiguous readings."""
+    readings = column_readings(payment.due for payment in payments)
+    return {due: pick([reading[due] for reading in readings]) for due in readings[0]}
 
 
 def _amount_text(payment: Payment) -> str:
@@ -191,13 +187,15 @@ def record_payments(
         return history
     payments = every if details and details.is_learned else every[-MAX_PAYEES:]
     accounts, references, unlabelled = {}, {}, {}
+    days = _days(every, min)  # An ambiguous date must not make a later payment seem early.
     for account, group in _by_account(payments).items():
         key, own = salted_hash(salt, account), set()
         for payment in group:
             for digest, is_whole in _invoice_hashes(salt, account, payment):
                 references[digest] = _RECURS if is_whole else _HAD_SUFFIX
         for kind, digest, payment in _references(salt, account, group):
-            references[digest] = f"{_day(payment, today)} {_amount_text(payment)}"
+            day = days.get(payment.due, today).toordinal()
+            references[digest] = f"{day} {_amount_text(payment)}"
             if kind is ReferenceKind.UNLABELLED:
                 unlabelled[digest] = key
                 own.add(digest)
@@ -408,6 +406,7 @@ class AccountChecks:
     ) -> None:
         self._kind, self._histories = kind, histories
         self._today, self._has_profile = today, has_profile
+        self._days: dict[str, date] = {}
         self._routing_tag = cache(_routing_tag)
         self._directions = {it for _salt, history in histories for it in history.directions}
         self._with_references = [item for item in histories if item[1].references]
@@ -424,6 +423,7 @@ class AccountChecks:
         is_repeat: bool,
         is_first: bool,
     ) -> None:
+        self._days = _days(payments, max)
         if not is_first:
             self._check_direction(payments)
             self._check_own_accounts(payments)
@@ -598,7 +598,7 @@ class AccountChecks:
         is_monthly = (
             kind is ReferenceKind.UNLABELLED
             and max(counts, default=0) <= 1
-            and _day(payment, self._today) - int(day) >= _MONTHLY_DAYS
+            and self._days.get(payment.due, self._today).toordinal() - int(day) >= _MONTHLY_DAYS
         )
         return amount == _amount_text(payment) and not is_monthly
 

@@ -50,6 +50,7 @@ from approver_gui.payloads.payment_runs import (
     due_day,
     may_be_same_currency,
     payments_of,
+    possible_days,
     series_of,
 )
 from approver_gui.payloads.payments import format_sums
@@ -245,6 +246,7 @@ class _RunComparison:
         self._unverified: set[_Payee] = set()
         self._warned: set[int] = set()  # payment numbers
         self._first: dict[_Payee, Decimal] = {}
+        self._possible_days: list[int] = []  # of a file with ambiguous dates
         self._day, self._looks_left = 0, _MOST_LOOKS
         self.warnings: list[Sentence] = []
         self.notes: list[Sentence] = []
@@ -258,8 +260,14 @@ class _RunComparison:
         A bank executes a backdated file at once, so it is not placed before the latest run.
         """
         latest = max((run.stored.day or 0 for run in self._runs), default=0)
-        due = due_day(payments) or today.toordinal()
-        return self._options.day or max(due, min(latest, today.toordinal()))
+        due, earliest = due_day(payments), min(latest, today.toordinal())
+        if due is None:
+            self._possible_days = [max(day, earliest) for day in possible_days(payments)]
+        return self._options.day or max(due or today.toordinal(), earliest)
+
+    def _days_since(self, day: int) -> int:
+        """Return the days between a run and this file, in the reading that gives the most."""
+        return max(abs(it - day) for it in self._possible_days or [self._day])
 
     def run(self, day: int, *, is_repeat: bool) -> None:
         self._day = day
@@ -682,7 +690,7 @@ class _RunComparison:
             last = runs[item.same_kind[-1]].stored.day if item.same_kind else None
             if (
                 not last
-                or abs(self._day - last) >= EARLY_DAYS
+                or self._days_since(last) >= EARLY_DAYS
                 or item.earlier[-1] != item.total
             ):
                 continue
@@ -690,7 +698,7 @@ class _RunComparison:
                 None, (runs[at].stored.day for at in item.same_kind[-TOTALS_COMPARED:])
             )
             gaps = [later - earlier for earlier, later in pairwise(days) if later > earlier]
-            if abs(self._day - last) < (min(gaps) / 2 if gaps else FIRST_EARLY_DAYS):
+            if self._days_since(last) < (min(gaps) / 2 if gaps else FIRST_EARLY_DAYS):
                 message = say(
                     "{name} was paid the same amount, {amount}, as recently as {date}."
                 )
