@@ -56,7 +56,7 @@ def is_routing_number(text: str) -> bool:
     """Return whether a text is a US routing number (ABA) with the correct check digit."""
     if not _ROUTING_NUMBER.fullmatch(text):
         return False
-    return sum(map(mul, map(int, text), _ROUTING_WEIGHTS)) % 10 == 0
+    return not sum(map(mul, map(int, text), _ROUTING_WEIGHTS)) % 10
 
 
 def iban_element_fault(account: str) -> Sentence | None:

@@ -16,6 +16,7 @@ from tests.payloads.real_life import (
     ATTRIBUTES,
     EVERY,
     GERMAN,
+    OTHER_IBAN,
     SUPPLIERS,
     a_request,
     a_revocation_list,
@@ -169,7 +170,7 @@ CYRILLIC_A = "\u0430"
         "u-boot": firmware(f"P{CYRILLIC_A}ygate"),
         "csv": f"name;sum\nP{CYRILLIC_A}ygate;1\n".encode(),
         "text": f"Pay P{CYRILLIC_A}ygate.\n".encode(),
-        "payments": payments([(f"P{CYRILLIC_A}ygate", "DE1", "1.00", "EUR", "")]),
+        "payments": payments([(f"P{CYRILLIC_A}ygate", OTHER_IBAN, "1.00", "EUR", "")]),
     },
 )
 def test_mixed_alphabets_raise_warning_in_every_format(payload):
@@ -179,7 +180,7 @@ def test_mixed_alphabets_raise_warning_in_every_format(payload):
 
 def test_look_alike_payee_is_reported_next_to_genuine_cyrillic_name():
     names = ("\u041c\u043e\u0441\u043a\u0432\u0430", "\u0410\u0421\u041c\u0415 Ltd")
-    every = [(name, "DE1", "1.00", "EUR", "") for name in names]
+    every = [(name, OTHER_IBAN, "1.00", "EUR", "") for name in names]
     (doubt,) = build_preview(payments(every)).doubts
     assert str(doubt).endswith(": \u0410\u0421\u041c\u0415.")
 

@@ -6,6 +6,7 @@ from approver_gui.payloads.readers import build_preview
 from approver_gui.payloads.stated_figures import contradictions
 from tests.flows.approving.operation import Request, open_next
 from tests.payloads.ach_files import OTHER_BANK, ach_file, batch, entry
+from tests.payloads.test_bank_rules import AMERICA, routed_csv
 from tests.ui.payload.test_content_view import column, flow, review
 
 __all__ = ["flow", "review"]
@@ -44,3 +45,11 @@ def test_reason_may_state_only_the_transfers():
     payments = build_preview(MIXED).traits.payments
     assert not any(contradictions("2 payments, total 2,490.00 USD", payments))
     assert any(contradictions("Total 1,490.00 USD", payments))
+
+
+def test_short_routing_number_in_a_table_is_a_note_on_its_row(review, flow):
+    data = routed_csv(AMERICA, "21000021")
+    view, warnings = review(data)
+    assert (warnings, view.table.rows.row_flags.notes.keys()) == ([], {2})
+    findings = open_next(flow, Request(data, "again")).findings
+    assert [it.check_id for it in findings if "too short" in str(it.words)] == ["S9"]
