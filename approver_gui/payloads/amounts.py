@@ -212,8 +212,8 @@ def read_column(cells: Sequence[str], currencies: Sequence[str] = ()) -> ColumnA
     """Read a column of amounts, using the decimal separator of its unambiguous cells.
 
     ``1.204`` is about one in some countries and over a thousand in others. Such a cell gets a
-    value only if other cells show which separator the column uses. It is read as having three
-    decimal places only if other cells, or its currency, also have three.
+    value only if other cells show which separator the column uses, or else if its currency
+    does. It has three decimal places only if other cells, or its currency, also have three.
 
     Args:
         cells: The cells. Empty ones are reported as not being numbers.
@@ -225,6 +225,7 @@ def read_column(cells: Sequence[str], currencies: Sequence[str] = ()) -> ColumnA
     uses_point = len(points) >= len(commas)
     settled = points if uses_point else commas
     has_fine_amounts: bool | None = None
+    separators = {mark for cell in (() if settled else cells) for mark in ".," if mark in cell}
     result = ColumnAmounts([], [cell.currency if cell else "" for cell in parsed], {})
     for index, cell in enumerate(parsed):
         value = cell and (cell.with_point if uses_point else cell.with_comma)
@@ -238,10 +239,26 @@ def read_column(cells: Sequence[str], currencies: Sequence[str] = ()) -> ColumnA
                 has_fine_amounts = any(_places(known) >= _GROUP_DIGITS for known in settled)
             currency = cell.currency or (currencies[index] if currencies else "")
             may_be_fine = has_fine_amounts or minor_places(currency) == _GROUP_DIGITS
-            if not settled or (_places(value) and not may_be_fine):
+            if len(separators) == 1 and has_minor_unit(currency):
+                if not may_be_fine:
+                    value = other if _places(value) else value
+                elif separators != {"."}:  # Dinars are written with commas in both senses.
+                    result.problems[index], value = Problem.AMBIGUOUS, None
+            elif not settled or (_places(value) and not may_be_fine):
                 result.problems[index], value = Problem.AMBIGUOUS, None
         result.values.append(value)
     return result
+
+
+def first_ambiguous(cells: Sequence[str]) -> int | None:
+    """Return the index of a cell such as ``1.250`` if no other cell shows the separator."""
+    first = None
+    for index, cell in enumerate(map(parse, cells)):
+        if cell and None in cell[:2]:
+            return None
+        if cell and first is None and cell.with_point != cell.with_comma:
+            first = index
+    return first
 
 
 def _places(value: Decimal | None) -> int:

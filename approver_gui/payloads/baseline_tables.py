@@ -23,7 +23,12 @@ from approver_gui.payloads.payment_columns import (
     has_iban_form,
     plain_account,
 )
-from approver_gui.payloads.payment_lists import EntryTable, ListReading, first_cell
+from approver_gui.payloads.payment_lists import (
+    READ_BY_CURRENCY,
+    EntryTable,
+    ListReading,
+    first_cell,
+)
 from approver_gui.payloads.payment_runs import payments_of
 from approver_gui.payloads.payments import format_sums
 from approver_gui.payloads.preview import Payee, PayloadPreview, Value
@@ -83,7 +88,8 @@ class BaselineReading:
         """The assumptions that the approver should check before confirming."""
         statement = say("This is a bank statement, so only its outgoing payments are learned.")
         unclear = unclear_dates_note(payment.due for payment in self.preview.traits.payments)
-        return (*[statement] * self.is_statement, *filter(None, [unclear]))
+        amount = (it for it in self.preview.notes if it.template == READ_BY_CURRENCY.template)
+        return (*[statement] * self.is_statement, *filter(None, [unclear]), *amount)
 
 
 def preview_with_columns(untrusted: bytes, choice: ColumnChoice) -> PayloadPreview:

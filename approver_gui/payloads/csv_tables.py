@@ -475,7 +475,7 @@ def _preview(layout: CsvLayout, rows: _Rows, reading: ListReading) -> PayloadPre
     payments = reading.distinguished() if columns.accounts else []
     payees = distinct_payees(payments)
     checks = [*stated.check.results(reading.unchecked)] if columns.summed else []
-    notes = [*dict.fromkeys(stated.check.notes)]
+    notes = [*dict.fromkeys((*reading.notes, *stated.check.notes))]
     ambiguities = [*_ambiguities(layout, rows), *first_of_each_kind(reading.ambiguities)]
     outside = [*_outside_table(layout, rows, has_accounts=bool(payees))]
     is_payment_list = columns.is_payment_list

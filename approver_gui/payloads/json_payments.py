@@ -335,6 +335,7 @@ class _Extractor:
             result.payments += payments
             result.is_payment_list |= columns.is_payment_list
             result.ambiguities += reading.ambiguities
+            result.notes += reading.notes
             self._unchecked += reading.unchecked
             for entry, payment in zip(entries, payments, strict=True):
                 parent = entry.parent

@@ -34,6 +34,7 @@ from approver_gui.text import Sentence, same_name, say
 
 MAX_CURRENCIES = 200
 NO_AMOUNTS = say("Totals were not checked: no amounts were recognised.")
+READ_BY_CURRENCY = say("Because of its currency, the amount {text} was read as {amount}.")
 _MIXED_TOTAL = say(
     "A total stated in the file combines amounts in different currencies: {total}."
 )
@@ -86,6 +87,7 @@ class ListReading:
         amounts: The values and currencies of each column of amounts, by column index.
         payments: One payment for each row, if the table has amounts or accounts.
         ambiguities: Ways in which another program could read the table differently.
+        notes: How amounts that depend on their currency were read.
         unchecked: The checks that could not run.
         invalid_accounts: A failed check for each account that cannot be correct.
     """
@@ -93,6 +95,7 @@ class ListReading:
     def __init__(self, table: EntryTable, first_number: int = 1) -> None:
         self.table, self._first_number = table, first_number
         self.ambiguities: list[Sentence] = []
+        self.notes: list[Sentence] = []
         self.unchecked: list[PayloadCheck] = []
         self._unreadable: set[int] = set()
         columns = table.columns
@@ -127,7 +130,11 @@ class ListReading:
         is_paid = index in columns.amounts
         currency_columns = self._currency_columns(index)
         stated = [currency_name(first_cell(row, currency_columns)) for row in table.rows]
-        column = amounts.read_column(cells, [name or heading.currency for name in stated])
+        known = [
+            name or heading.currency or table.contexts[at].currency
+            for at, name in enumerate(stated)
+        ]
+        column = amounts.read_column(cells, known)
         symbols = {*column.currencies} - {""}
         # Spreadsheets often put the symbol in the first row only.
         default = symbols.pop() if len(symbols) == 1 and not currency_columns else ""
@@ -143,6 +150,10 @@ class ListReading:
             column.currencies[at] = currency
             if heading.is_minor_unit and (value := column.values[at]) is not None:
                 column.values[at] = amounts.scaled(value, amounts.minor_places(currency))
+        first = amounts.first_ambiguous(cells) if is_paid else None
+        if first is not None and (value := column.values[first]) is not None:
+            amount = format_sums({column.currencies[first]: value})
+            self.notes.append(READ_BY_CURRENCY.put(text=cells[first], amount=amount))
         self._report_problems(index, column)
         return column
 
