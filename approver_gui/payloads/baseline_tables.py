@@ -106,7 +106,9 @@ def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> Basel
     found = find_table(source.text, choice) if preview.traits.kind == "csv" else None
     if found is None:
         return BaselineReading(preview)
-    table = _with_likely_columns(found.table, choice)
+    if choice.amount is None and _has_occasional_numbers(found.table):
+        found = find_table(source.text, replace(choice, amount=())) or found
+    table = found.table if choice.date is not None else _with_booking_date(found.table)
     statement = _as_statement(found, table, choice) if table.columns.accounts else None
     table, outgoing = statement or (table, [True] * len(table.rows))
     columns = table.columns
@@ -145,19 +147,19 @@ def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> Basel
     )
 
 
-def _with_likely_columns(table: EntryTable, choice: ColumnChoice) -> EntryTable:
-    """Use a booking date as the date, and ignore a payee list's occasional numbers."""
-    columns, titles = table.columns, table.columns.headings
-    if choice.date is None and not columns.due:
-        dated = [i for i, cell in enumerate(table.rows[0]) if DATE.fullmatch(cell)]
-        columns = replace(columns, due=[i for i in dated if _BOOKED.search(titles[i].words)])
-    is_guess = all(
-        titles[i].role is ColumnRole.UNKNOWN and titles[i].words for i in columns.amounts
-    )
-    filled = sum(bool(first_cell(row, columns.amounts)) for row in table.rows)
-    if choice.amount is None and is_guess and 2 * filled <= len(table.rows):
-        columns = replace(columns, amounts=[], summed=[])
-    return replace(table, columns=columns)
+def _has_occasional_numbers(table: EntryTable) -> bool:
+    """Return whether the supposed amounts are only a rarely used column of a payee list."""
+    titles = [table.columns.headings[index] for index in table.columns.amounts]
+    is_guess = titles and all(it.role is ColumnRole.UNKNOWN and it.words for it in titles)
+    filled = sum(bool(first_cell(row, table.columns.amounts)) for row in table.rows)
+    return bool(is_guess) and 2 * filled <= len(table.rows)
+
+
+def _with_booking_date(table: EntryTable) -> EntryTable:
+    columns = table.columns
+    dated = [index for index, cell in enumerate(table.rows[0]) if DATE.fullmatch(cell)]
+    booked = [index for index in dated if _BOOKED.search(columns.headings[index].words)]
+    return replace(table, columns=replace(columns, due=columns.due or booked))
 
 
 def _accounts(row: Row, columns: Columns) -> Iterator[tuple[str, str]]:

@@ -104,7 +104,7 @@ def test_statement_with_mandates_is_not_read_as_direct_debits():
 def test_payment_run_with_a_credit_note_is_not_a_statement():
     reading = read("Name;IBAN;Amount", f"Alder;{A};10.00", f"Holly;{B};-5.00")
     assert [payment.amount for payment in reading.preview.traits.payments] == [10, -5]
-    assert not (reading.notes or reading.skipped)
+    assert (reading.notes, reading.skipped) == ((), ())
 
 
 def test_chosen_columns_are_used_if_none_were_recognised():

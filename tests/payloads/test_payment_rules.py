@@ -2,6 +2,7 @@
 """Tests for the payment rules: each has a file that triggers it and an honest twin."""
 
 import hashlib
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import NamedTuple
@@ -287,3 +288,13 @@ def test_amount_is_compared_under_a_new_name_without_a_profile():
     found = findings(*INVOICES, [pay(20_000, Payee("Nordic", ACME.account))], options=None)
     assert [rank for rank, _text in found] == [WARNING, NOTE]
     assert "The usual amount is 900.00 EUR" in found[0][1]
+
+
+@pytest.mark.parametrize(
+    ("due", "is_early"),
+    [("01.03.2026", True), ("27.03.2026", False), ("03/27/26", False), ("03/04/2026", False)],
+)
+def test_paid_again_early_uses_local_dates_but_no_guess(due, is_early):
+    first, second = (replace(pay(700), due=text) for text in ("27.02.2026", due))
+    results = findings([first], [second], last_gap=1)
+    assert any("was paid the same amount" in text for _rank, text in results) == is_early
