@@ -107,6 +107,7 @@ class Columns:
     unidentified: list[int] = field(default_factory=list)  # whole numbers of unknown meaning
     is_debit: bool = False
     is_ledger: bool = False
+    supplier_numbers: list[int] = field(default_factory=list)  # ignored in a payee list
 
     @property
     def taken(self) -> ColumnChoice:
@@ -128,10 +129,11 @@ class Columns:
         if choice.name is not None:
             names = [(*name,)] if (name := pick((), choice.name)) else []
         paid = pick(self.amounts, choice.amount)
+        accounts = [i for i in self.accounts if paid or i not in self.supplier_numbers]
         return replace(
             self,
             names=names,
-            accounts=pick(self.accounts, choice.accounts),
+            accounts=pick(accounts, choice.accounts),
             own_accounts=pick(self.own_accounts),
             bank_codes=pick(self.bank_codes),
             references=pick(self.references),
@@ -191,7 +193,7 @@ class _Finder:
         self._find_accounts()
         self._find_details()
         self._find_amounts()
-        self._drop_supplier_numbers()
+        self._find_supplier_numbers()
         self._find_names()
 
     def _mostly(self, index: int, test: Callable[[str], object]) -> bool:
@@ -305,8 +307,8 @@ class _Finder:
             return is_explicit and varies
         return is_explicit or varies
 
-    def _drop_supplier_numbers(self) -> None:
-        """Ignore a payee list's "Account" column if other columns have the bank accounts."""
+    def _find_supplier_numbers(self) -> None:
+        """Find the "Account" columns that exist in addition to those with the bank accounts."""
         columns = self.columns
         banking = [
             index
@@ -319,12 +321,11 @@ class _Finder:
                 if heading.role is ColumnRole.BANK_CODE
             )
         ]
-        if banking and not columns.amounts:
-            columns.accounts = [
-                index
-                for index in columns.accounts
-                if index in banking or self.headings[index].is_payee or self._is_second(index)
-            ]
+        columns.supplier_numbers = [
+            index
+            for index in (columns.accounts if banking else ())
+            if not (index in banking or self.headings[index].is_payee or self._is_second(index))
+        ]
 
     def _is_second(self, index: int) -> bool:
         return bool(
