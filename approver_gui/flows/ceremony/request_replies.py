@@ -144,7 +144,8 @@ def review_status(stored: StoredRequest, roster: Roster) -> ReviewStatus:
     reference = sheet.key.reference if sheet.key else None
     voters = roster.voters(sheet.service, reference)
     signed = _signers(request, request.signatures, roster.signers(sheet.service))
-    reasons = {f.rejection.username.lower(): f.rejection.reason for f in stored.rejections}
+    rejections = sorted((file.rejection for file in stored.rejections), key=lambda it: it.at)
+    reasons = {it.username.lower(): it.reason for it in rejections}  # each user's latest
     eligible = {voter.name for voter in roster.can_approve(sheet.service, reference)}
     if policy.excludes_requester:
         requester = sheet.requester.lower()

@@ -5,6 +5,7 @@ import hashlib
 import json
 from base64 import b64decode, b64encode
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -69,9 +70,10 @@ def reply(request, name):
     return f"r.{name}.signed.request.json", request_file.dump(signed)
 
 
-def rejection_of(request, name, signer=None):
+def rejection_of(request, name, signer=None, *, reason="wrong account", minutes=0):
     """Return the file with which a user rejects a request."""
-    entry = rejection.Rejection(request.digest, name, "wrong account", request.sheet.made_at)
+    at = request.sheet.made_at + timedelta(minutes=minutes)
+    entry = rejection.Rejection(request.digest, name, reason, at)
     body = rejection.body_of(entry)
     signature = signature_over(key_of(signer or name), rejection.signed_bytes(body))
     return f"r.{name}.rejected.json", rejection.dump(body, signature)
@@ -512,3 +514,12 @@ def test_payload_is_omitted_only_if_every_approver_accepted_the_request(
     custodian.add_replies(stored, *(reply(stored.request, name) for name in USERS[:count]))
     assert custodian.issue(stored).needs_payload is (count < len(USERS))
     assert not review_status(stored, Roster(())).everyone_has_payload
+
+
+@pytest.mark.parametrize("order", [(1, 2), (2, 1)])
+def test_status_gives_a_users_latest_reason_whichever_arrives_last(custodian, stored, order):
+    for at in order:
+        file = rejection_of(stored.request, "user2", reason=f"reason {at}", minutes=at)
+        custodian.add_replies(stored, file)
+
+    assert [row.why for row in custodian.status(stored).reviewers if row.why] == ["reason 2"]
