@@ -2,9 +2,16 @@
 """The ``profile`` command: show and change key profiles, and learn baselines."""
 
 from argparse import Namespace
+from collections.abc import Sequence
 from datetime import datetime
 
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
+from approver_gui.flows.approving.baseline_changes import (
+    ChangeKind,
+    FileComparison,
+    compare_baseline,
+)
+from approver_gui.flows.approving.column_choices import ROLE_LABELS, ColumnChanges, TableLayout
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_options import (
     ProfileChange,
@@ -13,7 +20,7 @@ from approver_gui.flows.approving.profile_options import (
     token_text,
 )
 from approver_gui.flows.approving.profile_store import KeyProfile
-from approver_gui.flows.approving.profiles import KeyProfiles, read_baseline_files
+from approver_gui.flows.approving.profiles import BaselineFile, KeyProfiles, read_baseline_files
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_rows
@@ -21,6 +28,8 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.text import safe_text, say, utc
 
 FORMAT = "approver-gui/profile/1"
+LEARN_FORMAT = "approver-gui/baseline/1"
+_MOST_LISTED = 20
 
 
 def run(
@@ -102,14 +111,29 @@ def _learn(
         )
     if arguments.clear:
         is_cleared = profiles.clear(key)
-        terminal.show(
-            "The baseline was deleted." if is_cleared else "This key has no baseline."
-        )
+        if arguments.json:
+            terminal.show_json({"format": LEARN_FORMAT, "added": 0, "files": []})
+        else:
+            terminal.show(
+                "The baseline was deleted." if is_cleared else "This key has no baseline."
+            )
         return ExitCode.DONE
-    files = read_baseline_files(arguments.files)
+    files = _read(profiles, key, arguments)
+    compared = compare_baseline(profiles, key, files, now)
+    for comparison in () if arguments.json else compared:
+        _show_comparison(terminal, comparison)
     for file in files:
-        terminal.show(f"{safe_text(file.path.name)}: {file.summary}")
-        show_rows(terminal, (("Warning", str(warning)) for warning in file.warnings))
+        if file.problem:
+            hint = say(
+                "Nothing was changed. Correct the file, or choose among its columns with"
+                " --name-column, --account-column and --amount-column: {headings}."
+            ).put(headings=tuple(file.layout.headings))
+            raise RefusedError(file.problem.title, file.problem.detail, hint)
+    if arguments.json:
+        added = profiles.learn(key, files, now) if arguments.yes else 0
+        described = [*map(_comparison_json, compared)]
+        terminal.show_json({"format": LEARN_FORMAT, "added": added, "files": described})
+        return ExitCode.DONE if arguments.yes else ExitCode.REFUSED
     if not arguments.yes:
         terminal.show(
             "Use only files from your bank or accounting system, not the coordinator."
@@ -124,8 +148,87 @@ def _learn(
     return ExitCode.DONE
 
 
+def _read(
+    profiles: KeyProfiles, key: ClusterKey, arguments: Namespace
+) -> Sequence[BaselineFile]:
+    """Read the files. A column option applies to each table that has all its columns."""
+    options = {
+        role: getattr(arguments, f"{role.removesuffix('s')}_column") for role in ROLE_LABELS
+    }
+    wanted = {role: [it] if isinstance(it, str) else it for role, it in options.items() if it}
+    unused = dict(wanted)
+
+    def changes(layout: TableLayout) -> ColumnChanges:
+        changed: dict[str, tuple[int, ...] | None] = {}
+        for role, texts in wanted.items():
+            columns = tuple(at for at in map(layout.index, texts) if at is not None)
+            if len(columns) == len(texts) or texts in (["none"], ["auto"]):
+                changed[role] = columns or (None if texts == ["auto"] else ())
+                unused.pop(role, None)
+        return changed
+
+    files = read_baseline_files(arguments.files, profiles.chooser(key, changes))
+    for texts in unused.values():
+        headings = tuple(dict.fromkeys(it for file in files for it in file.layout.headings))
+        raise UsageError(
+            say("Cannot find the column"),
+            say("No CSV file has the column {column}.").put(column=tuple(texts)),
+            say("Use a column's number or one of these headings: {headings}.").put(
+                headings=headings or say("none")
+            ),
+        )
+    return files
+
+
+def _show_comparison(terminal: Terminal, comparison: FileComparison) -> None:
+    file = comparison.file
+    terminal.show(f"{safe_text(file.path.name)}: {file.summary}")
+    rows = [("Warning", str(warning)) for warning in comparison.warnings]
+    if reading := file.reading:
+        if reading.headings:
+            rows.append(("Columns", "; ".join(map(str, file.layout.describe(reading.columns)))))
+        rows += (("Example", " | ".join(filter(None, row))) for row in reading.samples)
+    rows += (("Note", str(note)) for note in comparison.notes)
+    for kind in ChangeKind:
+        changes = [it for it in comparison.changes if it.kind is kind]
+        shown = changes if kind is ChangeKind.CHANGED else changes[:_MOST_LISTED]
+        rows += ((str(kind.value), f"{it.subject}: {it.description}") for it in shown)
+        if more := len(changes) - len(shown):
+            rows.append(("", f"and {more:,} more; --json lists them all"))
+    show_rows(terminal, ((label, safe_text(text)) for label, text in rows))
+
+
+def _comparison_json(comparison: FileComparison) -> dict[str, object]:
+    file, reading = comparison.file, comparison.file.reading
+    columns = None
+    if reading and reading.headings:
+        columns = {
+            role: [str(reading.headings[at]) for at in getattr(reading.columns, role)]
+            for role in ROLE_LABELS
+        }
+    return {
+        "file": file.path.name,
+        "sha256": file.sha256,
+        "payees": len(file.preview.traits.payees),
+        "columns": columns,
+        "examples": reading.samples if reading else (),
+        "already_loaded": comparison.is_loaded,
+        "rejected": comparison.is_rejected,
+        "warnings": [*map(str, comparison.warnings)],
+        "notes": [*map(str, comparison.notes)],
+        "changes": [
+            {
+                "kind": it.kind.name.lower(),
+                "subject": str(it.subject),
+                "detail": str(it.description),
+            }
+            for it in comparison.changes
+        ],
+    }
+
+
 def _json(profiles: KeyProfiles, profile: KeyProfile) -> dict[str, object]:
-    limit = profile.new_payees
+    limit, partial = profile.new_payees, profiles.partly_stored(profile.key)
     return {
         "key": profile.key.reference,
         "cluster": profile.key.cluster or None,
@@ -153,6 +256,7 @@ def _json(profiles: KeyProfiles, profile: KeyProfile) -> dict[str, object]:
                 "sha256": it.content,
                 "payees": it.items,
                 "learned_at": utc(it.at),
+                "truncated": it.content in partial,
             }
             for it in profiles.learned(profile.key)
         ],
@@ -172,6 +276,10 @@ def _show(terminal: Terminal, profiles: KeyProfiles, profile: KeyProfile) -> Non
         rows.append(("Cap", f"{limit.cap:,.2f} {limit.currency} in 30 days"))
     rows += (("Chain", chain_text(chain)) for chain in profile.chains)
     rows += (("Token", token_text(token)) for token in profile.tokens)
-    learned = [f"{it.name} (payees: {it.items})" for it in profiles.learned(key)]
+    remarks = dict.fromkeys(profiles.partly_stored(key), ", not all stored: load it again")
+    learned = [
+        f"{it.name} (payees: {it.items}){remarks.get(it.content, '')}"
+        for it in profiles.learned(key)
+    ]
     rows += (("Baseline", text) for text in learned or ["none"])
     show_rows(terminal, ((label, safe_text(text)) for label, text in rows))

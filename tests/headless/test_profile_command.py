@@ -44,3 +44,19 @@ def test_other_file_exits_with_3_and_bad_value_with_2(console, tmp_path):
     assert console.run("profile", "learn", "0x220e", "--yes", path).code == 3
     assert console.run("profile", "set", "payments-key").code == 2
     assert console.run("profile", "list", "--json").json["profiles"] == []
+
+
+def test_unknown_columns_can_be_chosen_and_are_remembered(console, tmp_path):
+    (path := tmp_path / "list.csv").write_text("Wer;Wohin;Ort\nAcme;12345678;Kiel\nBolt;;Ulm\n")
+    learn = ("profile", "learn", "0x220e", path)
+    refused = console.run(*learn, "--yes")
+    assert (refused.code, "--name-column" in refused.err) == (3, True)
+    assert console.run(*learn, "--yes", "--name-column", "Was").code == 2
+    ended = console.run(*learn, "--yes", "--name-column", "wer", "--account-column", "2")
+    assert "Name = Wer; Account = Wohin; Amount = none" in ended.out
+    assert "Row 3: Bolt;;Ulm: no account number" in ended.out
+    path.write_text("Wer;Wohin;Ort\nAcme;87654321;Kiel\nZeta;11223344;Ulm\n")
+    preview = console.run(*learn, "--json")
+    assert (preview.code, len(shown(console)["baseline"])) == (3, 1)
+    assert [it["kind"] for it in preview.json["files"][0]["changes"]] == ["changed", "new"]
+    assert console.run(*learn, "--json", "--yes").json == preview.json | {"added": 1}

@@ -127,6 +127,7 @@ def test_every_key_profile_has_all_its_values(console, tmp_path):
                     "sha256": hashlib.sha256(baseline).hexdigest(),
                     "payees": 2,
                     "learned_at": "2026-12-27T06:21:22Z",
+                    "truncated": False,
                 }
             ]
         },
@@ -141,6 +142,18 @@ def test_known_payee_warns_only_if_the_account_has_changed(warnings_for, known):
     assert warnings_for(payment_to(payee, account)) == []
     ((check, words),) = warnings_for(payment_to(payee, iban(7)))
     assert (check, f"The account of {payee} has changed" in words) == ("S10", True)
+
+
+@pytest.mark.parametrize("known", [IN_BASELINE, IN_HISTORY], ids=["baseline", "history"])
+def test_new_payee_list_replaces_a_stored_account(console, warnings_for, tmp_path, known):
+    payee, account, *_ = known
+    (path := tmp_path / "list.csv").write_text(f"Name;IBAN\n{payee};{iban(7)}\n", "utf-8")
+    baseline = unpack("team/files", tmp_path / "files") / "baseline.xml"
+    learned = console.run("profile", "learn", "0x2210", baseline, path, "--yes").out
+    assert "(replaces an earlier account)" in learned
+    assert "Already in it: 1." in learned
+    assert warnings_for(payment_to(payee, iban(7))) == []
+    assert [check for check, _ in warnings_for(payment_to(payee, account))] == ["S10"]
 
 
 def test_new_payee_warns_only_above_the_profiles_limit(warnings_for):

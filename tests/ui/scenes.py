@@ -100,7 +100,8 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
         stage, review.content.raw.click, review.content.compare.click, review.card.profile.click
     )
     for scene, baseline in dialogs_opened_by(stage, review.load_baseline.click):
-        baseline.add([earlier])
+        listed = f"Supplier;IBAN\n{rows[0][0]};{rows[0][1]}\n{name.format(20)};\n"
+        baseline.add([earlier, stage.lay(listed.encode(), "suppliers-of-the-north-east.csv")])
         stage.settle()
         yield scene, baseline
         stage.click(baseline.primary)

@@ -9,7 +9,12 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_options import ProfileChange
 from approver_gui.flows.approving.profile_store import KeyProfile
-from approver_gui.flows.approving.profiles import BaselineFile, KeyProfiles, read_baseline_files
+from approver_gui.flows.approving.profiles import (
+    BaselineFile,
+    ColumnChooser,
+    KeyProfiles,
+    read_baseline_files,
+)
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.text import say
 
@@ -23,13 +28,13 @@ def needs_baseline(attached: AttachedSheet | None) -> bool:
 
 
 def read_other_files(
-    paths: Sequence[Path], reviewed: AttachedSheet | None
+    paths: Sequence[Path], reviewed: AttachedSheet | None, choose: ColumnChooser | None = None
 ) -> tuple[BaselineFile, ...]:
     """Read baseline files, refusing the payload under review even if it was saved again.
 
     Raises RefusedError or FileAccessError.
     """
-    files = read_baseline_files(paths)
+    files = read_baseline_files(paths, choose)
     preview = reviewed.picture if reviewed else None
     for file in files:
         payments = file.preview.traits.payments

@@ -69,6 +69,8 @@ class EntryHeading:
     until: datetime | None  # the request's expiry; None once a token has been approved or used
     is_rejected: bool = False  # whether it was rejected after a token had been approved
     day: Annotated[int | None, records.Omitted(None)] = None  # of its payments, as an ordinal
+    # for a CSV file in a baseline: its headings' digest, a space and the columns that were read
+    columns: Annotated[str | None, records.Omitted(None)] = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ damaged file can be reported on that key's requests.
 
 import os
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import date
@@ -17,13 +17,13 @@ from pathlib import Path
 from typing import Annotated, TypeVar
 
 from approver_gui.files import locked, make_private_folder, read_limited, write_atomically
-from approver_gui.flows.approving.history_log import HistoryEntry, HistoryLog
+from approver_gui.flows.approving.history_log import EntryHeading, HistoryLog
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.files import writing
 from approver_gui.incoming import records
-from approver_gui.incoming.records import Between, Form, Text
+from approver_gui.incoming.records import Between, Form, Omitted, Text
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.key_history import KeyHistory
+from approver_gui.payloads.payment_columns import ColumnChoice
 
 PROFILE_FORMAT = "approver-gui/key-profile/1"
 MAX_DECIMALS = 36
@@ -62,6 +62,14 @@ class NamedToken:
 
 
 @dataclass(frozen=True, slots=True)
+class SavedColumns:
+    """The columns that the approver chose for some headings. See ``column_choices``."""
+
+    headings: str  # their digest
+    choice: ColumnChoice  # as positions among the sorted headings
+
+
+@dataclass(frozen=True, slots=True)
 class KeyProfile:
     """The approver's own settings for one HSM key."""
 
@@ -71,6 +79,7 @@ class KeyProfile:
     requester: str = ""
     chains: tuple[NamedChain, ...] = ()
     tokens: tuple[NamedToken, ...] = ()
+    columns: Annotated[tuple[SavedColumns, ...] | None, Omitted(None)] = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,17 +98,16 @@ def oldest_first(files: Sequence[_File], day: Callable[[_File], int | None]) -> 
     return [next(dated) if day(file) else file for file in files]
 
 
-def ranked_baseline(entries: Sequence[HistoryEntry]) -> list[KeyHistory]:
-    """Return the histories of a baseline's files, which are given in the order of loading.
+def baseline_ranks(files: Iterable[EntryHeading]) -> Iterator[tuple[float, float]]:
+    """Yield the rank of each of a baseline's files, which are given in the order of loading.
 
     A file ranks by the time when it was loaded, or by its payments' day if that is earlier.
     """
-    histories, loaded = [], 0.0
-    for position, entry in enumerate(entries):
-        loaded, day = max(loaded, entry.heading.at.timestamp()), entry.heading.day
-        paid = (day + 1 - date(1970, 1, 1).toordinal()) * 86400 - 1 if day else loaded
-        histories.append(entry.ranked(min(loaded, paid), position))
-    return histories
+    loaded = 0.0
+    for position, file in enumerate(files):
+        loaded = max(loaded, file.at.timestamp())
+        paid = (file.day + 1 - date(1970, 1, 1).toordinal()) * 86400 - 1 if file.day else loaded
+        yield min(loaded, paid), position
 
 
 class ProfileStore:

@@ -6,12 +6,14 @@ before it is written, so nothing changes if the journal cannot be written.
 """
 
 import hashlib
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
-from datetime import date, datetime
+import json
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, date, datetime
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.flows.approving.column_choices import ColumnChanges, TableLayout
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.history_log import EntryHeading, HistoryEntry
 from approver_gui.flows.approving.history_types import ClusterKey
@@ -23,17 +25,27 @@ from approver_gui.flows.approving.profile_options import (
     parse_reference,
     token_text,
 )
-from approver_gui.flows.approving.profile_store import KeyProfile, StoredProfile, oldest_first
+from approver_gui.flows.approving.profile_store import (
+    KeyProfile,
+    SavedColumns,
+    StoredProfile,
+    oldest_first,
+)
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.files import read_file
+from approver_gui.incoming import records
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.payloads import key_history
+from approver_gui.payloads.baseline_tables import BaselineReading, read_baseline
+from approver_gui.payloads.comparing import MOST_PAYEES, SALT_BYTES, remembered
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.payment_runs import RunDetails, due_day, payments_of
+from approver_gui.payloads.key_history import KeyHistory
+from approver_gui.payloads.payment_columns import ColumnChoice
+from approver_gui.payloads.payment_history import MAX_REFERENCES
+from approver_gui.payloads.payment_runs import PaymentRun, RunDetails, due_day, payments_of
 from approver_gui.payloads.payments import summarise
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, CheckOutcome, PayloadPreview
-from approver_gui.payloads.readers import build_preview
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_digest
 
@@ -46,6 +58,29 @@ class BaselineFile:
     sha256: str
     day: date | None  # the earliest execution date, if the file states one
     preview: PayloadPreview = field(repr=False)
+    reading: BaselineReading | None = field(default=None, repr=False)
+    choice: ColumnChoice | None = None  # the columns that were chosen, now or earlier
+    problem: RefusedError | None = None  # set if it cannot be learned with these columns
+
+    @property
+    def layout(self) -> TableLayout:
+        return TableLayout(self.reading.headings if self.reading else ())
+
+    @property
+    def columns_id(self) -> str | None:
+        """Identifies the headings and the columns that were read. None if it is not a table."""
+        if not (self.reading and self.reading.headings):
+            return None
+        saved = self.layout.saved(self.reading.columns)
+        return f"{saved.headings} {_columns_text(saved.choice)}"
+
+    def as_run(self, salt: bytes) -> PaymentRun:
+        details = RunDetails(self.day.toordinal() if self.day else None, is_learned=True)
+        return PaymentRun.of(payments_of(self.preview.traits), salt, details)
+
+    @property
+    def notes(self) -> tuple[Sentence, ...]:
+        return self.reading.notes if self.reading else ()
 
     @property
     def summary(self) -> Sentence:
@@ -62,26 +97,43 @@ class BaselineFile:
         return (*self.preview.doubts, *self.preview.bank_notes)
 
 
-def read_baseline_files(paths: Iterable[Path]) -> tuple[BaselineFile, ...]:
+ColumnChooser = Callable[[TableLayout], ColumnChoice | None]
+
+
+def read_baseline_files(
+    paths: Iterable[Path], choose: ColumnChooser | None = None
+) -> tuple[BaselineFile, ...]:
     """Read payment files and payee lists, and return each distinct one, oldest first.
 
-    Files without a date keep their positions.
+    Files without a date keep their positions. If the caller can ``choose`` columns, a table
+    that cannot be used is returned with its ``problem``.
 
     Raises:
         RefusedError: A file has no payees, or its payments cannot all be read.
         FileAccessError: A file cannot be read.
     """
     distinct: dict[str, BaselineFile] = {}
-    for file in map(_read_baseline_file, paths):
+    for path in paths:
+        file = _read_baseline_file(path, choose)
+        if file.problem and not (choose and file.layout.headings):
+            raise file.problem
         distinct.setdefault(file.sha256, file)
     return tuple(
         oldest_first([*distinct.values()], lambda it: it.day.toordinal() if it.day else None)
     )
 
 
-def _read_baseline_file(path: Path) -> BaselineFile:
+def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFile:
     data = read_file(path, MAX_DRAWN_BYTES)
-    preview = build_preview(data)
+    reading, choice = read_baseline(data), None
+    if choose and reading.headings and (choice := choose(TableLayout(reading.headings))):
+        reading = read_baseline(data, choice)
+    preview, day = reading.preview, due_day(reading.preview.traits.payments)
+    digest, due = hashlib.sha256(data).hexdigest(), date.fromordinal(day) if day else None
+    return BaselineFile(path, digest, due, preview, reading, choice, _problem(path, preview))
+
+
+def _problem(path: Path, preview: PayloadPreview) -> RefusedError | None:
     payments = preview.traits.payments
     skipped = [it for it in preview.checks if it.outcome is CheckOutcome.NOT_CHECKED]
     if not any(payee.account for payee in preview.traits.payees):
@@ -93,10 +145,8 @@ def _read_baseline_file(path: Path) -> BaselineFile:
     ):
         problem = say("Some payments or amounts in {file} cannot be read. {why}")
     else:
-        day = due_day(payments)
-        digest = hashlib.sha256(data).hexdigest()
-        return BaselineFile(path, digest, date.fromordinal(day) if day else None, preview)
-    raise RefusedError(
+        return None
+    return RefusedError(
         say("Cannot use this file as a baseline"),
         problem.put(file=path.name, why=skipped[0].words if skipped else ""),
         say(
@@ -104,6 +154,16 @@ def _read_baseline_file(path: Path) -> BaselineFile:
             " system as ISO 20022, CSV or JSON."
         ),
     )
+
+
+@dataclass(frozen=True, slots=True)
+class BaselinePlan:
+    """A baseline as it will be once some files are added. Mappings are keyed by SHA-256."""
+
+    salt: bytes
+    headings: Mapping[str, EntryHeading]  # of all files, in the order of loading
+    kept: Mapping[str, HistoryEntry]  # the files that are neither new nor now read differently
+    approved: Sequence[KeyHistory]  # the key's accepted and approved payloads
 
 
 class KeyProfiles:
@@ -163,18 +223,96 @@ class KeyProfiles:
         with self._store.changing():
             return self._set(key, change)
 
-    def learn(self, key: ClusterKey, files: Sequence[BaselineFile], now: datetime) -> int:
-        """Add files to a key's baseline, creating its profile if necessary.
+    def partly_stored(self, key: ClusterKey) -> frozenset[str]:
+        """Return the SHA-256 of each baseline file that version 0.3.0 did not keep in full."""
+        baseline = self.find(key).baseline
+        intact = (it for it in (baseline.entries() if baseline else ()) if it.is_intact)
+        return frozenset(
+            it.heading.content for it in intact if it.history.payments.is_truncated
+        )
 
-        Returns the number of files that were not already in the baseline.
+    def rejected_at(self, file: BaselineFile) -> datetime | None:
+        """Return when the approver last rejected a file as a payload, or None if never."""
+        entries = records_of(self._journal).about_payload(file.sha256, Act.TOKEN_REJECTED)
+        return entries[-1].at if entries else None
+
+    def chooser(
+        self, key: ClusterKey, changes: Callable[[TableLayout], ColumnChanges]
+    ) -> ColumnChooser:
+        """Return a function that applies changes to the columns saved for a table's headings.
+
+        The choice that was saved for this key is preferred to that of another key.
+        """
+
+        def choose(layout: TableLayout) -> ColumnChoice | None:
+            profiles = filter(None, (self._own(key).profile, *self._store.read()[0].values()))
+            saved = layout.recall(it for profile in profiles for it in profile.columns or ())
+            changed = changes(layout)
+            return replace(saved or ColumnChoice(), **changed) if changed else saved
+
+        return choose
+
+    def plan(
+        self, key: ClusterKey, files: Sequence[BaselineFile], now: datetime
+    ) -> BaselinePlan:
+        """Work out how files would be added to a key's baseline.
+
+        Raises RefusedError if one cannot be used, or if the baseline cannot hold them all.
+        """
+        stored = self._own(key)
+        _require_intact(stored.damaged)
+        key = stored.profile.key if stored.profile else key
+        salt = stored.baseline.salt if stored.baseline else bytes(SALT_BYTES)
+        kept = (
+            {it.heading.content: it for it in stored.baseline.entries()}
+            if stored.baseline
+            else {}
+        )
+        headings = {digest: it.heading for digest, it in kept.items()}
+        approved = self._history.approved_histories(key, now)
+        # A list must rank after the approvals that it corrects, even in the same second.
+        ranks = (run.rank[0] for it in approved for run in it.payments.runs or () if run.rank)
+        now = max(now, datetime.fromtimestamp(max(ranks, default=0) + 1, UTC))
+        for file in files:
+            if file.problem:
+                raise file.problem
+            old = kept.get(file.sha256)
+            heading = _baseline_heading(file, key, old.heading.at if old else now)
+            has_columns = old and old.heading.columns in (None, heading.columns)
+            if not (old and has_columns and _has_run(old, file.as_run(salt))):
+                kept.pop(file.sha256, None)
+                headings[file.sha256] = heading
+        rows = sum(heading.payments for heading in headings.values())
+        if len(kept) < len(headings) and rows > MAX_REFERENCES:
+            raise RefusedError(
+                say("Cannot load the baseline"),
+                say(
+                    "A baseline can hold {limit} payments and listed accounts. With these files"
+                    " it would have {total}."
+                ).put(limit=MAX_REFERENCES, total=rows),
+                say("Nothing was changed. Load fewer files, or clear the baseline first."),
+            )
+        return BaselinePlan(salt, headings, kept, approved)
+
+    def learn(self, key: ClusterKey, files: Sequence[BaselineFile], now: datetime) -> int:
+        """Add files to a key's baseline, and their columns to its new or existing profile.
+
+        Returns the number of files that were not already in the baseline, or were read
+        differently then. Raises the errors of :meth:`plan`.
         """
         with self._store.changing():
-            _require_intact(self._own(key).damaged)
-            key = self._set(key, ProfileChange()).key
+            plan = self.plan(key, files, now)
+            columns = [file.layout.saved(file.choice) for file in files if file.choice]
+            key = self._set(key, ProfileChange(), columns).key
             if (baseline := self.find(key).baseline) is None:
                 return 0
-            new = [file for file in files if baseline.entry(file.sha256) is None]
-            entries = [_baseline_entry(file, key, baseline.salt, now) for file in new]
+            new = [file for file in files if file.sha256 not in plan.kept]
+            entries = [
+                _baseline_entry(
+                    file, replace(plan.headings[file.sha256], key=key), baseline.salt
+                )
+                for file in new
+            ]
             if new:
                 self._journal.record(
                     Act.BASELINE_LEARNED,
@@ -224,13 +362,17 @@ class KeyProfiles:
             return stored
         return StoredProfile(damaged=self._store.read(key.reference)[1])
 
-    def _set(self, key: ClusterKey, change: ProfileChange) -> KeyProfile:
+    def _set(
+        self, key: ClusterKey, change: ProfileChange, columns: Sequence[SavedColumns] = ()
+    ) -> KeyProfile:
         stored = self._own(key)
         if stored.profile is None:
             _require_intact(stored.damaged)
         profile = change.apply(
             stored.profile or KeyProfile(key, _single(self._history.purposes(key)))
         )
+        saved = {it.headings: it for it in (*(profile.columns or ()), *columns)}
+        profile = replace(profile, columns=tuple(saved.values()) or None)
         if profile != stored.profile:
             self._journal.record(Act.PROFILE_CHANGED, **_profile_facts(profile))
             self._store.write(stored.path or self._store.new_path(key), profile)
@@ -250,11 +392,20 @@ def _require_intact(damaged: Sequence[Path]) -> None:
         )
 
 
-def _baseline_entry(
-    file: BaselineFile, key: ClusterKey, salt: bytes, now: datetime
-) -> HistoryEntry:
+def _has_run(entry: HistoryEntry, run: PaymentRun) -> bool:
+    return any(
+        (it.day, it.accounts, it.totals) == (run.day, run.accounts, run.totals)
+        for it in entry.history.payments.runs or ()
+    )
+
+
+def _columns_text(choice: ColumnChoice) -> str:
+    return json.dumps(records.plain(choice))
+
+
+def _baseline_heading(file: BaselineFile, key: ClusterKey, now: datetime) -> EntryHeading:
     traits = file.preview.traits
-    heading = EntryHeading(
+    return EntryHeading(
         file.sha256,
         key,
         now,
@@ -266,10 +417,17 @@ def _baseline_entry(
         is_first=False,
         until=None,
         day=file.day.toordinal() if file.day else None,
+        columns=file.columns_id,
     )
+
+
+def _baseline_entry(file: BaselineFile, heading: EntryHeading, salt: bytes) -> HistoryEntry:
     details = RunDetails(day=heading.day, is_learned=True)
-    history = key_history.history_of(file.preview, salt, now.date(), details)
-    return HistoryEntry.of(heading, history, None, None)
+    history = key_history.history_of(file.preview, salt, heading.at.date(), details)
+    payees, names = file.preview.traits.payees, dict(history.names or {})
+    for start in range(0, 0 if names else len(payees), MOST_PAYEES):  # too many for one call
+        names.update(remembered(payees[start : start + MOST_PAYEES], salt) or {})
+    return HistoryEntry.of(heading, replace(history, names=names or None), None, None)
 
 
 def _key_facts(key: ClusterKey) -> dict[str, Fact]:
@@ -278,7 +436,9 @@ def _key_facts(key: ClusterKey) -> dict[str, Fact]:
 
 def _profile_facts(profile: KeyProfile) -> dict[str, Fact]:
     limit = profile.new_payees
+    columns = tuple(f"{it.headings} {_columns_text(it.choice)}" for it in profile.columns or ())
     return {
+        **({"chosen_columns": columns} if columns else {}),
         **_key_facts(profile.key),
         "purpose": profile.purpose.value if profile.purpose else "",
         "payee_limit": f"{limit.limit:f} / {limit.cap:f} {limit.currency}" if limit else "",

@@ -4,6 +4,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
+from operator import itemgetter
 from pathlib import Path
 from typing import TypeVar
 
@@ -11,7 +12,13 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.baseline_changes import (
+    BaselineChange,
+    FileComparison,
+    compare_baseline,
+)
 from approver_gui.flows.approving.baseline_offer import load_baseline, read_other_files
+from approver_gui.flows.approving.column_choices import ROLE_LABELS, ColumnChanges, TableLayout
 from approver_gui.flows.approving.history_log import EntryHeading
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_options import (
@@ -20,22 +27,26 @@ from approver_gui.flows.approving.profile_options import (
     chain_text,
     token_text,
 )
-from approver_gui.flows.approving.profile_store import KeyProfile, PayeeLimit
-from approver_gui.flows.approving.profiles import BaselineFile
+from approver_gui.flows.approving.profile_store import KeyProfile, PayeeLimit, SavedColumns
+from approver_gui.flows.approving.profiles import BaselineFile  # noqa: TC001
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.payloads.formats import Purpose
-from approver_gui.text import safe_text
+from approver_gui.payloads.payment_columns import ColumnChoice
+from approver_gui.payloads.preview import Value
+from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.blocks import Disclosure, StatusLine, icon_button
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_to_discard
 from approver_gui.ui.controls.fields import ComboBox
-from approver_gui.ui.controls.layouts import FlowLayout, clear, vbox
+from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox
+from approver_gui.ui.controls.tables import Column, Table
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button
 
 T = TypeVar("T")
+_Request = tuple[tuple[Path, ...], tuple[SavedColumns, ...]]
 _LIMIT_OPTIONS = ("limit", "cap", "currency")
-_MOST_LISTED = 5
+_MOST_LISTED, _MOST_SAMPLES = 5, 3
 
 
 def _key_name(key: ClusterKey) -> str:
@@ -75,8 +86,66 @@ class _LimitFields:
         return ProfileChange(limit=limit, cap=cap, currency=currency, unset=unset)
 
 
+class _FileDetails(QWidget):
+    """One file's changes, the columns that were read, and its first rows."""
+
+    chosen = Signal(str, object)  # a role and its columns
+
+    def __init__(self) -> None:
+        super().__init__()
+        change_columns: list[Column[BaselineChange]] = [
+            Column(tr("Change"), lambda it: translate(it.kind.value)),
+            Column(tr("Payee or row"), lambda it: _text(it.subject)),
+            Column(tr("Details"), lambda it: _text(it.description)),
+        ]
+        self.changes = Table(change_columns, tr("Changes"), most=_MOST_LISTED, wraps=True)
+        labels = [translate(label) for label in ROLE_LABELS.values()]
+        sample_columns: list[Column[Sequence[str]]] = [
+            Column(label, itemgetter(at)) for at, label in enumerate(labels)
+        ]
+        self.samples: Table[Sequence[str]] = Table(
+            sample_columns, tr("First rows"), most=_MOST_SAMPLES, one_line=True
+        )
+        self.columns = {
+            role: ComboBox(it) for role, it in zip(ROLE_LABELS, labels, strict=True)
+        }
+        self._choice, fields = QWidget(), []
+        for role, box in self.columns.items():
+            caption = Label(box.accessibleName(), role="small")
+            caption.setBuddy(box)
+            box.set_width_in_characters(10)
+            box.activated.connect(partial(self._choose, role))
+            fields.append(vbox(None, caption, box, spacing=2))
+        hint = tr(
+            "Check the columns. Your choice also applies to later files with these headings."
+        )
+        vbox(self._choice, Label(hint, role="small", wrap=True), hbox(*fields), spacing=4)
+        vbox(self, self._choice, self.samples, self.changes)
+
+    def _choose(self, role: str, _index: int) -> None:
+        self.chosen.emit(role, self.columns[role].thing())
+
+    def show_file(self, comparison: FileComparison) -> None:
+        reading, layout = comparison.file.reading, comparison.file.layout
+        self._choice.setVisible(bool(layout.headings))
+        for role, box in self.columns.items():
+            taken = getattr(reading.columns, role) if reading else ()
+            options = dict.fromkeys([(), *((at,) for at in range(len(layout.headings))), taken])
+            box.offer(())  # Another file has other headings for the same values.
+            box.offer([(it, " + ".join(map(_text, layout.title(it)))) for it in options])
+            box.choose(taken)
+        self.samples.show_rows(reading.samples[:_MOST_SAMPLES] if reading else ())
+        self.changes.show_rows(comparison.changes)
+        self.samples.setVisible(bool(self.samples.rows.rows))
+        self.changes.setVisible(bool(comparison.changes))
+
+
+def _text(value: Value) -> str:
+    return translate(value) if isinstance(value, Sentence) else str(value)
+
+
 class BaselineDialog(TaskDialog):
-    """A dialog that reads earlier payment files and payee lists, and learns them if confirmed.
+    """A dialog that shows what payment files and payee lists change, and then learns them.
 
     It offers the limit for new payees if ``has_limit`` is set.
     """
@@ -96,6 +165,10 @@ class BaselineDialog(TaskDialog):
         super().__init__(title, tr("Load baseline"), parent)
         self._context, self._key, self._reviewed = context, key, reviewed
         self.files: tuple[BaselineFile, ...] = ()
+        self._compared: tuple[FileComparison, ...] = ()
+        # The files and the choices of columns, as last requested and as last read.
+        self._wanted: _Request = ((), ())
+        self._valid: _Request = self._wanted
         self._reading = 0
         self.note(
             tr(
@@ -105,44 +178,85 @@ class BaselineDialog(TaskDialog):
             )
         )
         self.choose = icon_button("file", tr("Add files..."), self._choose)
-        self.remove = button(tr("Remove all"), lambda: self._show_files(()))
+        self.remove = button(tr("Remove all"), lambda: self._read((), ()))
         self._rows = vbox(spacing=4)
-        self.put_above(FlowLayout(self.choose, self.remove), self._rows)
+        self.shown = ComboBox(tr("File to check"))
+        self.shown.set_width_in_characters(24)
+        self.shown.activated.connect(lambda _index: self._show_details())
+        self.details = _FileDetails()
+        self.details.chosen.connect(self._choose_columns)
+        buttons = FlowLayout(self.choose, self.remove)
+        self.put_above(buttons, self._rows, self.shown, self.details)
         self.limit = _LimitFields(self, reviewed) if has_limit else None
         self._show_files(())
 
     def _choose(self) -> None:
         self.add(ask_files(self, tr("Payment files and payee lists")))
 
+    def _choose_columns(self, role: str, columns: tuple[int, ...]) -> None:
+        file = self.files[self.shown.currentIndex()]
+        paths, chosen = self._wanted
+        self._read(paths, (*chosen, file.layout.saved(ColumnChoice(**{role: columns}))))
+
     def add(self, paths: Sequence[Path]) -> None:
         """Read more files. If one cannot be used, the list stays as it is."""
+        if paths:
+            self._read((*self._wanted[0], *paths), self._wanted[1])
 
-        def finish(result: tuple[BaselineFile, ...] | ApproverError) -> None:
+    def _read(self, paths: tuple[Path, ...], chosen: tuple[SavedColumns, ...]) -> None:
+        def compare() -> tuple[FileComparison, ...]:
+            def changes(layout: TableLayout) -> ColumnChanges:
+                recalled = filter(None, (layout.recall([it]) for it in chosen))
+                pairs = ((role, getattr(it, role)) for it in recalled for role in ROLE_LABELS)
+                return {role: columns for role, columns in pairs if columns is not None}
+
+            files = read_other_files(
+                paths, self._reviewed, profiles.chooser(self._key, changes)
+            )
+            return compare_baseline(profiles, self._key, files, now)
+
+        def finish(result: tuple[FileComparison, ...] | ApproverError) -> None:
             self._reading -= 1
+            if self._reading:  # A later request includes this one.
+                return
             if isinstance(result, ApproverError):
+                self._wanted = self._valid
+                self._show_details()
                 self.fail(result)
             else:
+                self._valid = self._wanted
                 self._show_files(result)
 
-        if paths:
-            self._reading += 1
-            self.trouble.show_trouble(None)
-            self.refresh()
-            every = [*(file.path for file in self.files), *paths]
-            self._context.worker.run(
-                partial(read_other_files, every, self._reviewed), finish, finish
-            )
+        self._wanted, self._reading = (paths, chosen), self._reading + 1
+        self.trouble.show_trouble(None)
+        self.refresh()
+        profiles, now = self._context.approving.profiles, self._context.clock()
+        self._context.worker.run(compare, finish, finish)
 
-    def _show_files(self, files: tuple[BaselineFile, ...]) -> None:
-        self.files = files
+    def _show_details(self) -> None:
+        self.details.setVisible(bool(self._compared))
+        if self._compared:
+            self.details.show_file(self._compared[self.shown.currentIndex()])
+
+    def _show_files(self, compared: tuple[FileComparison, ...]) -> None:
+        known = {file.path for file in self.files}
+        self._compared, self.files = compared, (files := tuple(it.file for it in compared))
         clear(self._rows)
-        for file in files:
-            lines = [f"{safe_text(file.path.name)}: {translate(file.summary)}"]
-            lines += map(translate, file.warnings[:_MOST_LISTED])
-            if (hidden := len(file.warnings) - _MOST_LISTED) > 0:
+        for it in compared:
+            problem = it.file.problem
+            lines = [f"{safe_text(it.file.path.name)}: {translate(it.file.summary)}"]
+            lines = [translate(problem.detail)] if problem else lines
+            lines += map(translate, (*it.notes, *it.warnings[:_MOST_LISTED]))
+            if (hidden := len(it.warnings) - _MOST_LISTED) > 0:
                 lines.append(tr("and {count} more").format(count=hidden))
-            row = StatusLine("doubt" if file.warnings else "file", "\n".join(lines), wrap=True)
-            self._rows.addWidget(row)
+            mark = "stop" if problem else "doubt" if it.warnings else "file"
+            self._rows.addWidget(StatusLine(mark, "\n".join(lines), wrap=True))
+        self.shown.offer([(file.path, file.path.name) for file in files])
+        if added := [it for it in compared[::-1] if it.file.path not in known]:
+            first = max(added, key=lambda it: (bool(it.file.problem), bool(it.warnings)))
+            self.shown.choose(first.file.path)
+        self.shown.setVisible(len(files) > 1)
+        self._show_details()
         self.choose.setAccessibleDescription(", ".join(safe_text(it.path.name) for it in files))
         if self.remove.hasFocus():
             self.choose.setFocus()
@@ -152,6 +266,8 @@ class BaselineDialog(TaskDialog):
     def lacks(self) -> str:
         if self._reading:
             return tr("Reading the file...")
+        if unusable := [safe_text(file.path.name) for file in self.files if file.problem]:
+            return tr("Choose other columns for {file}, or remove it.").format(file=unusable[0])
         return "" if self.files else tr("Add at least one file.")
 
     def reject(self) -> None:

@@ -113,3 +113,19 @@ def test_ticked_requester_is_saved_only_with_a_signature_and_can_be_removed(appr
     editor.requester.clear()
     approver.click(editor.primary)
     assert profiles.find(profile.key).profile.requester == ""
+
+
+def test_columns_can_be_chosen_for_a_table_that_is_not_recognised(approver):
+    open_salaries(approver)
+    table = "Wer;Wohin\nPerson 4;12345678\nPerson 5;\nPerson 6;22345678\n"
+    dialog = offer_baseline(approver, (table.encode(), "list.csv"))
+    assert not dialog.primary.isEnabled()
+    for role, column in (("name", 0), ("accounts", 1)):
+        box = dialog.details.columns[role]
+        box.choose((column,))
+        box.activated.emit(box.currentIndex())
+    approver.settle()
+    assert dialog.details.samples.rows.rows[0][:2] == ("Person 4", "12345678")
+    assert "New payees: 2. Changed accounts: 0. Skipped rows: 1." in told(dialog)
+    approver.click(dialog.primary)
+    assert "Account changed" in approver.page.review.warning.title
