@@ -4,6 +4,7 @@ from decimal import Decimal
 
 import pytest
 
+from approver_gui.flows.approving.profiles import read_baseline_files
 from approver_gui.payloads.baseline_tables import preview_with_columns, read_baseline
 from approver_gui.payloads.payment_columns import ColumnChoice
 from approver_gui.payloads.payment_runs import due_day
@@ -135,3 +136,10 @@ def test_currency_decides_an_amount_with_three_digits_after_its_separator(
     assert preview.traits.payments[0].amount == value
     assert ("was read as" in str(preview.notes and preview.notes[0])) == (value is not None)
     assert bool(preview.doubts) == (value is None)
+
+
+def test_files_with_local_dates_are_learned_oldest_first(tmp_path):
+    paths = [tmp_path / "November.csv", tmp_path / "Oktober.csv"]
+    for path, due in zip(paths, ("25.11.2025", "25.10.2025"), strict=True):
+        path.write_text(f"Name;IBAN;Betrag;Datum\nAnna;{A};2.500,00;{due}\n")
+    assert [file.path for file in read_baseline_files(paths)] == paths[::-1]
