@@ -326,6 +326,18 @@ _ROW_LABELS = {
     PayeeState.LOOKS_KNOWN: say("Similar name"),
     PayeeState.NEW: say("New payee"),
 }
+_WITH_EVIDENCE = {
+    PayeeState.OTHER_ACCOUNT: say(
+        "The account of {name} has changed since the last file in your history. New account:"
+        " {account}. {evidence} Verify the change with the payee, using contact details that"
+        " you already have. Do not rely on the coordinator."
+    ),
+    PayeeState.LOOKS_KNOWN: say(
+        "{name} resembles a payee that you approved before, but the name is not the"
+        " same. {evidence} Account: {account}. Verify it with the payee, using contact details"
+        " that you already have. Do not rely on the coordinator."
+    ),
+}
 
 
 class EarlierPayees:
@@ -505,11 +517,12 @@ def judged(
 def payee_warnings(
     payees: Mapping[PayeeState, Sequence[Payee]],
     numbers: Mapping[Payee, Sequence[int]] | None = None,
+    evidence: Mapping[Payee, Sentence] | None = None,
 ) -> Iterator[Sentence]:
     """Yield the warnings about changed and new payees. Only the first few are named.
 
     ``numbers`` maps each payee to the numbers of its payments, so that each warning can be
-    shown in the rows of those payments.
+    shown in the rows of those payments. ``evidence`` names old accounts and matching words.
     """
     for state, group in payees.items():
         if state.value is None:
@@ -519,10 +532,15 @@ def payee_warnings(
             {"name": cut(payee.name) or "-", "account": cut(payee.whole) or "-"}
             for payee in group
         ]
-        warnings = [
-            about_rows(message.put(**value), _ROW_LABELS[state], (numbers or {}).get(payee, ()))
-            for payee, value in zip(group, values, strict=True)
-        ]
+        warnings = []
+        for payee, value in zip(group, values, strict=True):
+            known = (evidence or {}).get(payee)
+            text = (_WITH_EVIDENCE[state].put(evidence=known) if known else message).put(
+                **value
+            )
+            warnings.append(
+                about_rows(text, _ROW_LABELS[state], (numbers or {}).get(payee, ()))
+            )
         if state is not PayeeState.NEW:
             pairs = zip(warnings, values, strict=True)
             warnings = [urgent(it, _ROW_LABELS[state], value["name"]) for it, value in pairs]

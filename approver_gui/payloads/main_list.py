@@ -9,6 +9,7 @@ from approver_gui.payloads import amounts
 from approver_gui.payloads.display import grouped_account, grouped_address
 from approver_gui.payloads.formats import format_of
 from approver_gui.payloads.payment_history import LastAmount, LastAmounts
+from approver_gui.payloads.payment_runs import by_payee
 from approver_gui.payloads.preview import (
     MOST_NAMED,
     PayloadPreview,
@@ -142,6 +143,25 @@ def urgency_ranks(marks: RowMarks) -> dict[int, int]:
         for number, own in marks.items()
         if (urgent := [mark.label.template for mark in own if mark.is_urgent])
     }
+
+
+def tick_groups(payments: Iterable[Payment], marks: RowMarks) -> list[list[Payment]]:
+    """Group the marked payments by payee and account. One tick accepts a group.
+
+    Each group starts with its most urgent payment, or else with the one that has most marks.
+    """
+    ranks = urgency_ranks(marks)
+
+    def order(payment: Payment) -> tuple[bool, int, int]:
+        number = payment.number
+        return number not in ranks, ranks.get(number, 0), -len(marks[number])
+
+    groups = []
+    for paid in by_payee(payment for payment in payments if payment.number in marks):
+        for rows in paid.accounts.values():
+            # Payments without a name, such as those of a transaction, are accepted one by one.
+            groups += [sorted(rows, key=order)] if paid.words else [[row] for row in rows]
+    return groups
 
 
 def is_accepted_by_rows(finding: Sentence, numbers: set[int]) -> bool:

@@ -15,13 +15,13 @@ that existing scripts keep working.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
 from heapq import merge
-from itertools import combinations, pairwise
+from itertools import chain, pairwise
 from statistics import median
 from typing import NamedTuple
 
@@ -31,6 +31,7 @@ from approver_gui.payloads.comparing import (
     payee_warnings,
     salted_hash,
 )
+from approver_gui.payloads.payee_names import PayeeIndex
 from approver_gui.payloads.payment_history import (
     MAX_PAYEES,
     MAX_REFERENCES,
@@ -47,9 +48,12 @@ from approver_gui.payloads.payment_runs import (
     PaymentRun,
     RunDetails,
     by_payee,
+    cut_forms,
     due_day,
     may_be_same_currency,
+    name_words,
     payments_of,
+    plain_name,
     possible_days,
     series_of,
 )
@@ -72,11 +76,11 @@ STEADY_BAND, STEADY_PAYEES, STEADY_TOTALS = Decimal("0.02"), 5, 3
 STEADY_FACTOR, STEADY_INCREASE = Decimal("1.3"), 500
 RUN_FACTOR = 2
 VARIABLE_FACTOR, VARIABLE_INCREASE = 5, 1000
+_HIGHEST_FACTOR, _LIMIT_FACTOR = 2, 10
 EARLY_DAYS, FIRST_EARLY_DAYS = 14, 5
-MISSED_RUNS = 3
+MISSED_RUNS = 13
 CAP_DAYS = 30
 _MOST_LOOKS = 500  # After this many look-alike checks, further payees are reported as new.
-_MOST_WORDS = 10  # The search for a shorter name takes exponential time.
 _NOT_RECORDED = say(
     "Payees were not compared: an older version did not record them for files like this one."
 )
@@ -141,7 +145,7 @@ def compare_payments(
     accounts = AccountChecks(traits.kind, histories, today, has_profile=options.has_profile)
     accounts.run(payments, payees, is_repeat=is_repeat, is_first=options.is_first)
     older = OlderPayments(histories, older_payees)
-    rules = _RunComparison(payees, histories, older, options, accounts)
+    rules = _RunComparison(payees, histories, older, options, accounts, kind=traits.kind)
     rules.run(rules.day_of(payments, today), is_repeat=is_repeat)
     return PaymentFindings(
         (*rules.warnings, *accounts.warnings),
@@ -189,36 +193,7 @@ class _Amounts(NamedTuple):
     usual: Decimal
     same_kind: list[int]  # the indices of the payee's runs of this kind
     has_kind: bool  # whether ``earlier`` is from this kind of run
-
-
-class _NameIndex:
-    """The names and accounts in the runs of one history, for looking up unknown payees."""
-
-    def __init__(self, runs: Iterable[tuple[int, PaymentRun]]) -> None:
-        self.runs: dict[str, list[int]] = defaultdict(list)  # by payee
-        self.owners: dict[str, set[str]] = defaultdict(set)  # the payees of each account
-        words: dict[str, str] = {}
-        for index, run in runs:
-            words.update(run.words)
-            for key, accounts in run.accounts.items():
-                self.runs[key].append(index)
-                for account in accounts.split():
-                    self.owners[account].add(key)
-        self.words = {key: frozenset(text.split()) for key, text in words.items()}
-        self._names = set(self.words.values())
-        self._with_word: dict[str, set[str]] = defaultdict(set)
-        for key, name in self.words.items():
-            for word in name:
-                self._with_word[word].add(key)
-
-    def has_similar(self, words: frozenset[str]) -> bool:
-        """Return whether a name contains a known name, or is contained in one."""
-        having = sorted((self._with_word.get(word, set()) for word in words), key=len)
-        if having and set.intersection(*having):
-            return True
-        known = [word for word in words if word in self._with_word][:_MOST_WORDS]
-        parts = (it for size in range(len(known)) for it in combinations(known, size + 1))
-        return any(frozenset(part) in self._names for part in parts)
+    highest: Decimal  # in any kind of run; exact only if ``total`` is above ``usual``
 
 
 class _RunComparison:
@@ -231,7 +206,10 @@ class _RunComparison:
         older: OlderPayments,
         options: PaymentOptions,
         accounts: AccountChecks,
+        *,
+        kind: str,
     ) -> None:
+        self._is_nacha = kind == "nacha"
         self._older, self._options, self._accounts = older, options, accounts
         sources = [item for item in histories if item[1].runs][::-1]
         self._salts = [salt for salt, _history in sources]
@@ -243,6 +221,7 @@ class _RunComparison:
         self._by_key = [{it.keys[at]: it for it in self._payees} for at in range(len(sources))]
         self._states: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
         self._numbers: dict[Payee, list[int]] = {}
+        self._evidence: dict[Payee, Sentence] = {}
         self._unverified: set[_Payee] = set()
         self._warned: set[int] = set()  # payment numbers
         self._first: dict[_Payee, Decimal] = {}
@@ -275,6 +254,8 @@ class _RunComparison:
             payees = self._by_key[source]
             for key in run.accounts.keys() & payees.keys():
                 payees[key].runs.append(index)
+        for source in range(len(self._salts)):
+            self._match_cut_names(source)
         series = {name: None for payee in self._payees for name in payee.paid.totals}
         totals = {name: [run.stored.totals_in(name) for run in self._runs] for name in series}
         kinds = {name: self._runs_of_this_kind(name, totals[name]) for name in series}
@@ -296,7 +277,7 @@ class _RunComparison:
                 self._check_timing(name, amounts)
         if not self._options.is_first:
             self._check_new(new)
-        self.warnings[:0] = payee_warnings(self._states, self._numbers)
+        self.warnings[:0] = payee_warnings(self._states, self._numbers, self._evidence)
 
     def details(self) -> RunDetails:
         """Return the day and the unverified payees. Accepting a warning verifies a payee."""
@@ -332,17 +313,63 @@ class _RunComparison:
         else:
             self.notes.append(finding)
 
-    def _set_state(self, state: PayeeState, payments: Sequence[Payment]) -> None:
+    def _set_state(
+        self, state: PayeeState, payments: Sequence[Payment], evidence: Sentence | None = None
+    ) -> None:
         """Note the state of one of a payee's accounts."""
         payee = payments[0].payee
         if state is PayeeState.KNOWN:
             self.known.update([(it.payee.name, it.payee.whole) for it in payments])
             return
         self._states[state].append(payee)
+        if evidence:
+            self._evidence[payee] = evidence
         self._numbers[payee] = [payment.number for payment in payments]
         self._warned.update(self._numbers[payee])
 
     # --- Payees and their accounts ---
+
+    def _match_cut_names(self, source: int) -> None:
+        """Add one history's runs to the payees whose name was cut off there or in this file."""
+        salt, runs = self._salts[source], self._runs
+        own = {at: it.stored for at, it in enumerate(runs) if it.source == source}
+        shorter, longer = defaultdict[str, list[_Payee]](list), dict[str, _Payee]()
+        for payee in self._payees:
+            if not own.keys().isdisjoint(payee.runs):
+                continue
+            name = payee.paid.payments[0].payee.name
+            shorter[salted_hash(salt, plain_name(name))].append(payee)
+            # A shorter name that ends with a whole word is more likely to be another payee.
+            for words in () if payee.runs else map(name_words, cut_forms(name)):
+                if not words <= payee.paid.words:
+                    longer[salted_hash(salt, " ".join(sorted(words)))] = payee
+        candidates: dict[_Payee, set[str]] = defaultdict(set)
+        for run in own.values():
+            cut_names = run.cut_names or {}
+            for digest in cut_names.keys() & shorter.keys():
+                for payee in shorter[digest]:
+                    candidates[payee].update(cut_names[digest].split())
+            for key in run.accounts.keys() & longer.keys():
+                candidates[longer[key]].add(key)
+        for payee, keys in candidates.items():
+            accounts = {salted_hash(salt, account) for account in payee.paid.accounts}
+            paid_in = {
+                key: [at for at in own if key in own[at].accounts] for key in sorted(keys)
+            }
+            owners = [
+                key
+                for key, indices in paid_in.items()
+                if any(accounts & self._accounts_in(at, key) for at in indices)
+            ]
+            key = next(iter(owners or paid_in))
+            known = own[paid_in[key][-1]].words[key]
+            has_whole_words = all(salted_hash(salt, it) in known for it in payee.paid.words)
+            if has_whole_words and not (owners or self._is_nacha):
+                continue  # It may be a shorter name of another payee, so it is only similar.
+            # Two names for one account in one file could hide a high total.
+            if self._by_key[source].keys().isdisjoint(owners):
+                payee.keys[source] = key
+                payee.runs = sorted(payee.runs + paid_in[key])
 
     def _runs_of_this_kind(self, series: str, totals: Sequence[Mapping[str, str]]) -> list[int]:
         ratios: dict[int, list[Decimal]] = defaultdict(list)
@@ -383,11 +410,23 @@ class _RunComparison:
                     for index in payee.runs
                 )
                 state = self._older.state(payments[0].payee) if is_learned else None
-                self._set_state(state or PayeeState.OTHER_ACCOUNT, payments)
+                old = self._old_accounts(payee, current)
+                self._set_state(state or PayeeState.OTHER_ACCOUNT, payments, old)
         for index in payee.runs:
             if payee.keys[runs[index].source] not in runs[index].stored.unverified:
                 return
         self._check_unverified(payee)
+
+    def _old_accounts(self, payee: _Payee, indices: Sequence[int]) -> Sentence | None:
+        """Name the endings of a payee's accounts in these runs, if they were recorded."""
+        endings = {
+            f"\u2026{ending}": None
+            for source, run in (self._runs[index] for index in indices)
+            for account in run.accounts[payee.keys[source]].split()
+            if (ending := (run.endings or {}).get(account))
+        }
+        message = say("Old account: {endings}.").put(endings=tuple(endings)[:MOST_NAMED])
+        return message if endings else None
 
     def _find_by_older_name(self, payee: _Payee) -> bool:
         """Look for a payee's exact name in the history of an older version."""
@@ -401,18 +440,17 @@ class _RunComparison:
         return payee.is_known
 
     @cached_property
-    def _indexes(self) -> list[_NameIndex]:
+    def _indexes(self) -> list[PayeeIndex]:
+        runs = list(enumerate(self._runs))
         return [
-            _NameIndex(
-                (at, run.stored) for at, run in enumerate(self._runs) if run.source == source
-            )
-            for source in range(len(self._salts))
+            PayeeIndex(salt, ((at, run.stored) for at, run in runs if run.source == source))
+            for source, salt in enumerate(self._salts)
         ]
 
     def _match(self, payee: _Payee, same_kind: set[int]) -> bool:
         """Compare an unknown name with the known payees. Returns False if it is simply new."""
         paid, has_owner, is_current = payee.paid, False, False
-        words = [frozenset(salted_hash(salt, it) for it in paid.words) for salt in self._salts]
+        words = [index.hashed(paid.words) for index in self._indexes]
         is_shared, renamed = False, dict[int, str]()
         for source, (salt, index) in enumerate(zip(self._salts, self._indexes, strict=True)):
             accounts = {salted_hash(salt, account) for account in paid.accounts}
@@ -449,9 +487,9 @@ class _RunComparison:
             label = say("Account of another payee")
             self._report(payee, label, message, is_warning=is_warning, is_urgent=True)
             payee.is_known = not is_warning
-        elif self._is_look_alike(first, words):
+        elif resemblance := self._resemblance(first.name):
             for payments in paid.accounts.values():
-                self._set_state(PayeeState.LOOKS_KNOWN, payments)
+                self._set_state(PayeeState.LOOKS_KNOWN, payments, resemblance)
         else:
             return False
         return True
@@ -490,11 +528,18 @@ class _RunComparison:
             message = say("{name} closely matches the name that this account had before.")
             self._report(payee, say("Close match"), message, is_warning=False)
 
-    def _is_look_alike(self, payee: Payee, words: Sequence[frozenset[str]]) -> bool:
+    def _resemblance(self, name: str) -> Sentence | None:
+        """Describe how a name resembles a known one, or return None if it does not."""
         self._looks_left -= 1
-        return any(map(_NameIndex.has_similar, self._indexes, words)) or (
-            self._looks_left >= 0 and self._older.looks_known(payee.name)
-        )
+        searches = [PayeeIndex.shared_words]
+        searches += [PayeeIndex.typing_error] * (self._looks_left >= 0)
+        searches += [PayeeIndex.cut_word] * self._is_nacha
+        results = (search(index, name) for search in searches for index in self._indexes)
+        if resemblance := next(filter(None, results), None):
+            return resemblance
+        if self._looks_left >= 0 and self._older.looks_known(name):
+            return say("Some of its characters only look the same.")
+        return None
 
     def _check_credits(self, payee: _Payee) -> None:
         message = say("The credit notes for {name}, {credit}, exceed the payments of {amount}.")
@@ -529,14 +574,26 @@ class _RunComparison:
         self._unverified.add(payee)
         is_small = self._within_limit(payee) is not None
         message = say(
-            "You have never verified {name}, and the amount is now above your limit for new"
-            " payees."
-        )
+            "You have never verified {name}, and the total of {amount} is above your limit for"
+            " new payees."
+        ).put(amount=format_sums({name[2:]: it for name, it in payee.paid.totals.items()}))
         if is_small:
             message = say(
                 "You have never verified {name}, but the amount is within your limit."
             )
         self._report(payee, say("Unverified payee"), message, is_warning=not is_small)
+
+    def _check_first_amount(self, payee: _Payee, series: str) -> bool:
+        """Warn of a very high total for a known payee who has none yet. Returns True if so."""
+        limit, total = self._options.new_payees, payee.paid.totals[series]
+        if limit is None or total <= _LIMIT_FACTOR * limit.limit:
+            return False
+        message = say(
+            "{name} has no earlier payment in your history, and the total of {amount} is more"
+            " than ten times your limit for new payees."
+        ).put(amount=_money(series, total))
+        self._report(payee, say("High first payment"), message, is_warning=True, series=series)
+        return True
 
     def _check_new(self, payees: Sequence[_Payee]) -> None:
         if payees and self._accounts.is_unrecorded:
@@ -602,12 +659,16 @@ class _RunComparison:
                 paid_on = None if similar else paid_on
             if not (earlier := earlier or self._accounts.totals(payee.paid, series)):
                 uncompared += not (
-                    self._options.is_first or self._accounts.check_series(payee.paid, series)
+                    self._options.is_first
+                    or self._accounts.check_series(payee.paid, series)
+                    or self._check_first_amount(payee, series)
                 )
                 continue
             usual = sorted(earlier)[len(earlier) // 2]
             self._note_last(payee.paid, series, earlier[-1], usual, paid_on)
-            yield _Amounts(payee, total, earlier, usual, same_kind, has_kind)
+            every = (Decimal(totals[at][keys[runs[at].source]]) for at in paid)
+            highest = max(chain(earlier, every if total > usual else ()))
+            yield _Amounts(payee, total, earlier, usual, same_kind, has_kind, highest)
         if uncompared:
             message = say(
                 "Known payees whose amounts were not compared, because the history has no"
@@ -651,8 +712,8 @@ class _RunComparison:
                 self._report_variance(series, item)
             if recent and item.same_kind and item.same_kind[-1] < recent[0]:
                 message = say(
-                    "{name} was not paid in any of the last three runs like this one."
-                )
+                    "{name} was not paid in any of the last {runs} runs like this one."
+                ).put(runs=MISSED_RUNS)
                 is_warning, label = self._options.has_profile, say("Dormant payee")
                 self._report(item.payee, label, message, is_warning=is_warning, series=series)
 
@@ -727,7 +788,8 @@ def _is_steady(totals: Sequence[Decimal]) -> bool:
 def _is_high(item: _Amounts, rise: Decimal | None) -> bool:
     """Return whether a total is unusual. ``rise`` is None unless the payee is steady."""
     if rise is None:
-        return item.total >= max(VARIABLE_FACTOR * item.usual, item.usual + VARIABLE_INCREASE)
+        least = max(VARIABLE_FACTOR * item.usual, item.usual + VARIABLE_INCREASE)
+        return item.total >= max(least, _HIGHEST_FACTOR * item.highest)
     expected = item.usual * rise
     return item.total >= max(STEADY_FACTOR * expected, expected + STEADY_INCREASE)
 

@@ -46,6 +46,9 @@ def findings(*runs, options=PROFILE, last_gap=30, payee_list=()):
         result = compare_payload(preview, digest, [history], (), day, options=options)
         history = record_payload(history, preview, digest, day, result.details)
     notes = {*result.notes, *filter(None, [result.within_limit])}
+    notes = {
+        it for it in notes if "Your account" not in str(it)
+    }  # a list has no paying account
     return [
         *((URGENT if urgent_headlines(it) else WARNING, str(it)) for it in result.warnings),
         *((NOTE, str(it)) for it in notes),
@@ -150,8 +153,8 @@ RULES = {
     ),
     "dormant payee": Rule(
         WARNING,
-        "Gus Thal was not paid in any of the last three runs",
-        [payroll(extra=[pay(2500, Payee("Gus Thal", "DE77"))]), *[payroll()] * 3],
+        "Gus Thal was not paid in any of the last 13 runs",
+        [payroll(extra=[pay(2500, Payee("Gus Thal", "DE77"))]), *[payroll()] * 13],
         payroll(extra=[pay(2500, Payee("Gus Thal", "DE77"))]),
         payroll(),
     ),
@@ -176,6 +179,20 @@ RULES = {
         [pay(4500)],
         [pay(4499)],
         is_released=True,
+    ),
+    "variance of a payee who had a high total before": Rule(
+        WARNING,
+        "is 8,000.00 EUR. The usual amount is 1,000.00 EUR.",
+        [[pay(amount), *payroll()[:2]] for amount in (4000, 900, 400, 1000)],
+        [pay(8000), *payroll()[:2]],
+        [pay(7999), *payroll()[:2]],
+    ),
+    "typing error in a name": Rule(
+        URGENT,
+        'It has "tolos" instead of "tools".',
+        INVOICES,
+        [pay(900, Payee("Acme Tolos GmbH", "LT9"))],
+        [pay(900, Payee("Acme Tools", ACME.account))],
     ),
     "whole run higher": Rule(
         NOTE,
@@ -218,7 +235,8 @@ def test_honest_twin_has_no_finding(name):
 def test_new_rule_is_a_note_without_a_profile(name):
     rule = RULES[name]
     found = findings(*rule.earlier, rule.trigger, options=None, last_gap=rule.gaps[0])
-    assert {rank for rank, _text in found} == {rule.rank if rule.is_released else NOTE}
+    is_kept = rule.is_released or name == "typing error in a name"  # it was a new payee
+    assert {rank for rank, _text in found} == {rule.rank if is_kept else NOTE}
 
 
 def test_first_payments_above_the_cap_are_warnings_for_30_days():
@@ -239,9 +257,9 @@ def test_payee_who_was_accepted_with_a_warning_is_verified():
     assert findings(*INVOICES, [pay(6000, NEWCOMER)], [pay(7000, NEWCOMER)]) == []
 
 
-def test_employee_who_missed_two_runs_is_not_dormant():
+def test_employee_who_missed_twelve_runs_is_not_dormant():
     full = payroll(extra=[pay(2500, Payee("Gus Thal", "DE77"))])
-    assert findings(full, full, payroll(), payroll(), full) == []
+    assert findings(full, full, *[payroll()] * 12, full) == []
 
 
 @pytest.mark.parametrize(
@@ -298,3 +316,24 @@ def test_paid_again_early_uses_local_dates_but_no_guess(due, is_early):
     first, second = (replace(pay(700), due=text) for text in ("27.02.2026", due))
     results = findings([first], [second], last_gap=1)
     assert any("was paid the same amount" in text for _rank, text in results) == is_early
+
+
+@pytest.mark.parametrize(
+    ("amounts", "ranks"), [(["50000"], [NOTE]), (["30000", "20000.01"], [WARNING])]
+)
+def test_first_payment_to_a_listed_payee_warns_above_ten_times_the_limit(amounts, ranks):
+    found = findings([pay(amount) for amount in amounts], payee_list=[ACME])
+    assert [rank for rank, _text in found] == ranks
+    assert ("the total of 50,000.01 EUR" in found[0][1]) == (ranks == [WARNING])
+
+
+def test_high_first_payment_does_not_apply_to_a_listed_payee_who_was_paid():
+    assert findings([pay(40_000)], [pay(60_000)], payee_list=[ACME]) == []
+
+
+@pytest.mark.parametrize(
+    ("old", "shown"), [("DE89 3704 0044 0532 0130 00", "3000"), ("12345", "45")]
+)
+def test_changed_account_shows_at_most_half_of_the_old_one(old, shown):
+    ((_rank, text),) = findings([pay(9, Payee("Acme", old))], [pay(9, Payee("Acme", "LT9"))])
+    assert f"New account: LT9. Old account: \u2026{shown}." in text

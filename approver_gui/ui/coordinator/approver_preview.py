@@ -141,8 +141,9 @@ class ApproverPreview(QWidget):
         elif any(counts):
             self.status.show_status("doubt", tr("Warnings: {count}").format(count=sum(counts)))
         elif not self._has_approvers:
-            self.status.show_status("note", tr("No warnings. Payees were not compared."))
+            self.status.show_status("note", tr("Not compared with earlier operations."))
         else:
             self.status.show_status(
-                "note", tr("No warnings. Approvers also compare it with their past approvals.")
+                "note",
+                tr("Not yet compared with earlier approvals. Approvers may see warnings."),
             )

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The table that shows a payload's main list, such as its payments.
 
-Flagged rows are listed first, and have a check box for accepting their warnings.
+Flagged rows are listed first. Each flagged payee has one check box, which accepts the warnings
+of all their rows.
 
 Only visible cells are formatted, so the table stays fast with 100,000 rows.
 """
@@ -23,10 +24,11 @@ from approver_gui.payloads.main_list import (
     RowMarks,
     describe_change,
     largest_changes_first,
+    tick_groups,
     urgency_ranks,
 )
 from approver_gui.payloads.payment_history import LastAmount, LastAmounts
-from approver_gui.payloads.preview import RowMark, Value
+from approver_gui.payloads.preview import Payment, RowMark, Value
 from approver_gui.text import safe_text
 from approver_gui.ui.controls.page_stack import font_scale, scaled
 from approver_gui.ui.controls.tables import Index, share_width
@@ -103,6 +105,11 @@ class ContentModel(QAbstractTableModel):
         super().__init__()
         self.entries, self.row_flags = entries, flags
         self.ticked: set[int] = set()  # payment numbers
+        to_accept = {number: flags.warnings.get(number, []) for number in flags.needs_tick}
+        groups = tick_groups(entries.payments, to_accept) if to_accept else []
+        self.groups = {group[0].number: group for group in groups}
+        """The payments that each check box accepts, by the number of its own payment."""
+        self._leaders = {it.number: group[0].number for group in groups for it in group}
         marked = {*flags.warnings, *flags.stops}
         self.flagged = {
             row
@@ -229,14 +236,31 @@ class ContentModel(QAbstractTableModel):
         return self.entries.payments[row].number if self.entries.payments else 0
 
     def marks(self, row: int) -> list[RowMark]:
-        """Return a row's stops, followed by its warnings and notes."""
+        """Return a row's stops, the warnings that it or its check box covers, and its notes."""
         number, flags = self.number(row), self.row_flags
-        kinds = flags.stops, flags.warnings, flags.notes
+        covered = [payment.number for payment in self.groups.get(number, ())] or [number]
+        warnings = {id(it.message): it for n in covered for it in flags.warnings.get(n, ())}
+        kinds = flags.stops.get(number, ()), warnings.values(), flags.notes.get(number, ())
         return [
-            mark
-            for marks in kinds
-            for mark in sorted(marks.get(number, ()), key=lambda mark: not mark.is_urgent)
+            mark for marks in kinds for mark in sorted(marks, key=lambda it: not it.is_urgent)
         ]
+
+    def _group(self, row: int) -> Sequence[Payment]:
+        return self.groups.get(self._leaders.get(self.number(row), 0), ())
+
+    def _total(self, row: int) -> str:
+        """Describe the total of a flagged payee, or return "" if they have one payment."""
+        last, group = self._last(row), self._group(row)
+        if last and row in self.flagged and last.payments > 1:
+            count, total = last.payments, last.now
+        elif len(group) > 1 and len({payment.currency for payment in group}) == 1:
+            paid = [it.amount for it in group if it.amount and it.amount > 0]
+            count, total = len(paid), amounts.total(paid)
+        else:
+            return ""
+        text = tr("{amount} in {payments} payments")
+        amount = cell_text(self.entries.amount(row, total))
+        return text.format(amount=amount, payments=count) if count > 1 else ""
 
     def _last(self, row: int) -> LastAmount | None:
         return (self.row_flags.last_amounts or {}).get(self.number(row))
@@ -263,7 +287,8 @@ class ContentModel(QAbstractTableModel):
 
     def _status(self, row: int) -> str:
         if marks := self.marks(row):
-            return ", ".join(map(translate, dict.fromkeys(mark.label for mark in marks)))
+            labels = ", ".join(map(translate, dict.fromkeys(mark.label for mark in marks)))
+            return f"{labels} ({total})" if (total := self._total(row)) else labels
         has_history = self.row_flags.last_amounts is not None
         return translate(describe_change(self._usual(row))) if has_history else ""
 
@@ -276,7 +301,7 @@ class ContentModel(QAbstractTableModel):
     def sort(self, column: int, order: Qt.SortOrder = Qt.SortOrder.AscendingOrder) -> None:
         """Sort by a column, or restore the default order if it is -1.
 
-        Flagged rows always stay first.
+        Flagged rows always stay first, starting with those that have a check box.
         """
         self._sorted = self._unsorted_rows() if column < 0 else range(len(self.entries))
         if column >= 0:
@@ -312,6 +337,7 @@ class ContentModel(QAbstractTableModel):
             return rows
         first = [row for row in rows if row in flagged]
         first.sort(key=lambda row: (row not in self.urgent, self.urgent.get(row, 0)))
+        first.sort(key=lambda row: self._leaders.get(n := self.number(row), n) != n)
         if stops := self.row_flags.stops:
             first.sort(key=lambda row: self.number(row) not in stops)
         return first if self._only_flagged else first + [r for r in rows if r not in flagged]
@@ -332,9 +358,9 @@ class ContentModel(QAbstractTableModel):
     def toggle(self, position: int) -> bool:
         """Tick or untick a visible row. Returns False if the row needs no tick."""
         number = self.number(self.rows[position])
-        if number not in self.row_flags.needs_tick:
+        if number not in self.groups:
             return False
-        self.ticked ^= {number}
+        self.ticked ^= {payment.number for payment in self.groups[number]}
         self.dataChanged.emit(self.index(position, 0), self.index(position, 0))
         self.ticks_changed.emit()
         return True
@@ -438,7 +464,7 @@ class ContentModel(QAbstractTableModel):
 
     def _tick(self, number: int, role: int) -> object:
         """Return the state or accessible name of a payment's check box, if it has one."""
-        if number not in self.row_flags.needs_tick:
+        if number not in self.groups:
             return None
         if role == _Role.AccessibleTextRole:
             return tr("Accept payment {number}").format(number=number)

@@ -201,7 +201,7 @@ class ContentView(Surface):
     # --- Showing ---
 
     def show_content(self, enclosed: AttachedSheet, warnings: Sequence[Finding] = ()) -> None:
-        """Show an operation, with a check box in each row that has a warning.
+        """Show an operation, with a check box for each payee who has a warning.
 
         ``warnings`` may also contain stops. A stop marks its row but adds no check box. The
         ticks are kept only if the sheet and the warnings about rows are unchanged.
@@ -412,12 +412,12 @@ class ContentView(Surface):
 
     @property
     def flagged_count(self) -> int:
-        """The number of rows that need a tick."""
-        return len(self.table.rows.row_flags.needs_tick) if self.table else 0
+        """The number of check boxes."""
+        return len(self.table.rows.groups) if self.table else 0
 
     @property
     def ticked_count(self) -> int:
-        return len(self._ticked)
+        return len(self._ticked & self.table.rows.groups.keys()) if self.table else 0
 
     @property
     def is_accepted(self) -> bool:

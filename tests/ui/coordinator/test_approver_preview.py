@@ -13,7 +13,7 @@ def test_preview_shows_payload_warnings_before_sending(operation_ui):
     assert "pay.json" in preview.headline.kicker.text()
     assert preview.status.words.text() == "Warnings: 1"
     operation_ui.take(b'{"pay": 1}', "pay.json")
-    assert preview.status.words.text().startswith("No warnings")
+    assert preview.status.words.text().startswith("Not yet compared with earlier")
 
 
 def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):

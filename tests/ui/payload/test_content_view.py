@@ -168,9 +168,29 @@ def test_every_flagged_row_must_be_ticked_even_if_the_warnings_name_only_five_ro
     assert not view.is_accepted
 
 
+def test_payee_with_several_rows_has_one_tick_and_shows_the_compared_total(review):
+    first, second, third = staff(3)
+    split = [(*first[:2], amount, "EUR", "") for amount in ("20.00", "4000.00", "5000.00")]
+    raised = (*second[:2], "2000.00", "EUR", "")
+    view, _warnings = review(as_csv(staff(3)), as_csv([*split, raised, third]))
+    rows, total = view.table.rows, "Unusually high (9,020.00 in 3 payments)"
+    assert column(view, "Change") == [total, "Unusually high", total, total, "Same amount"]
+    assert [rows.toggle(position) for position in (0, 2, 3)] == [True, False, False]
+    assert (view.ticked_count, view.flagged_count, view.is_accepted) == (1, 2, False)
+    rows.toggle(1)
+    assert view.is_accepted
+    assert "4 (numbers 1, 2, 3, 4)" in view.acknowledgement()
+
+
+def test_each_new_account_of_one_payee_needs_its_own_tick(review):
+    changed = [("Person 1", iban(n), f"{n}.00", "EUR", "") for n in (7, 8)]
+    view, _warnings = review(as_csv(staff(1)), as_csv(changed))
+    assert (view.flagged_count, column(view, "Change")[0][:15]) == (2, "Account changed")
+
+
 def test_ticking_rows_does_not_accept_a_warning_about_the_whole_file(review):
     view, warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]], told="1.00"))
-    assert column(view, "Finding") == ["Duplicate", "Duplicate", "", ""]
+    assert column(view, "Finding") == [*["Duplicate (541.00 in 2 payments)"] * 2, "", ""]
     (other,) = (item for item in warnings if item not in view.row_warnings)
     assert "Control sum mismatch" in str(other.words)
 
@@ -194,7 +214,7 @@ def test_ticked_rows_are_cleared_when_another_payload_is_shown(review, flow):
     view.table.rows.toggle(0)
     opened = open_next(flow, Request(payments([*SUPPLIERS, SUPPLIERS[1], *staff(1)])))
     view.show_content(opened.enclosed, opened.findings)
-    assert (view.flagged_count, view.ticked_count) == (2, 0)
+    assert (view.flagged_count, view.ticked_count) == (1, 0)
 
 
 def test_list_can_be_sorted_searched_and_filtered(review):
