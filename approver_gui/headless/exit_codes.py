@@ -63,6 +63,7 @@ FORMATS: Mapping[tuple[str, ...], str] = {
     **{(name,): name for name in _OWN_NAME},
     ("backup",): "backup",
     ("reject",): "reject",
+    ("profile", "learn"): "baseline",
     ("profile",): "profile",
     ("request",): "request",
     ("issued",): "issued",

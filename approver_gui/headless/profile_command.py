@@ -7,7 +7,7 @@ from datetime import datetime
 
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.approving.baseline_changes import (
-    ChangeKind,
+    BaselineChangeKind,
     FileComparison,
     compare_baseline,
 )
@@ -189,9 +189,9 @@ def _show_comparison(terminal: Terminal, comparison: FileComparison) -> None:
             rows.append(("Columns", "; ".join(map(str, file.layout.describe(reading.columns)))))
         rows += (("Example", " | ".join(filter(None, row))) for row in reading.samples)
     rows += (("Note", str(note)) for note in comparison.notes)
-    for kind in ChangeKind:
+    for kind in BaselineChangeKind:
         changes = [it for it in comparison.changes if it.kind is kind]
-        shown = changes if kind is ChangeKind.CHANGED else changes[:_MOST_LISTED]
+        shown = changes if kind is BaselineChangeKind.CHANGED else changes[:_MOST_LISTED]
         rows += ((str(kind.value), f"{it.subject}: {it.description}") for it in shown)
         if more := len(changes) - len(shown):
             rows.append(("", f"and {more:,} more; --json lists them all"))

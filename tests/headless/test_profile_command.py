@@ -53,7 +53,7 @@ def test_unknown_columns_can_be_chosen_and_are_remembered(console, tmp_path):
     assert (refused.code, "--name-column" in refused.err) == (3, True)
     assert console.run(*learn, "--yes", "--name-column", "Was").code == 2
     ended = console.run(*learn, "--yes", "--name-column", "wer", "--account-column", "2")
-    assert "Name = Wer; Account = Wohin; Amount = none" in ended.out
+    assert "Name = Wer; Account = Wohin; Amount = no column" in ended.out
     assert "Row 3: Bolt;;Ulm: no account number" in ended.out
     path.write_text("Wer;Wohin;Ort\nAcme;87654321;Kiel\nZeta;11223344;Ulm\n")
     preview = console.run(*learn, "--json")

@@ -15,13 +15,13 @@ from approver_gui.flows.approving.profiles import BaselineFile, KeyProfiles
 from approver_gui.payloads.comparing import EarlierPayees, PayeeState, salted_hash
 from approver_gui.payloads.payment_history import OlderPayments, standing_runs
 from approver_gui.payloads.payment_runs import PaymentRun, by_payee, payments_of
-from approver_gui.payloads.preview import Value
+from approver_gui.payloads.preview import MOST_NAMED, Value
 from approver_gui.text import Sentence, say
 
 _Run = tuple[bytes, PaymentRun]  # with its salt
 
 
-class ChangeKind(Enum):
+class BaselineChangeKind(Enum):
     """The kinds of difference, the most important first. The values are their labels."""
 
     CHANGED = say("Account changed")
@@ -33,7 +33,7 @@ class ChangeKind(Enum):
 class BaselineChange(NamedTuple):
     """A payee and their accounts in a file, or a skipped row and the reason."""
 
-    kind: ChangeKind
+    kind: BaselineChangeKind
     subject: Value
     detail: Value
     replaced: tuple[Value, ...] = ()  # the endings of the accounts that a list replaces
@@ -87,8 +87,10 @@ def compare_baseline(
             runs.append((plan.salt, run))
         for row in file.reading.skipped if file.reading else ():
             subject = say("Row {number}: {text}").put(number=row.number, text=row.text)
-            changes.append(BaselineChange(ChangeKind.SKIPPED, subject, row.reason))
-        groups = {kind: [it for it in changes if it.kind is kind] for kind in ChangeKind}
+            changes.append(BaselineChange(BaselineChangeKind.SKIPPED, subject, row.reason))
+        groups = {
+            kind: [it for it in changes if it.kind is kind] for kind in BaselineChangeKind
+        }
         rejected_at = profiles.rejected_at(file)
         warnings = [*_warnings(file, groups, rejected_at, [*stored.values()]), *file.warnings]
         if not (loaded or file.problem):
@@ -112,16 +114,18 @@ def _day(moment: datetime) -> str:
 
 def _warnings(
     file: BaselineFile,
-    groups: dict[ChangeKind, list[BaselineChange]],
+    groups: dict[BaselineChangeKind, list[BaselineChange]],
     rejected_at: datetime | None,
     stored: Sequence[EntryHeading],
 ) -> Iterator[Sentence]:
     if rejected_at:
         message = say("You rejected this file on {date}. Its accounts would count as known.")
         yield message.put(date=_day(rejected_at))
-    if any(change.replaced for change in groups[ChangeKind.CHANGED]):
-        yield say("This list replaces earlier accounts. Verify the changes before you load it.")
-    if groups[ChangeKind.OUTDATED]:
+    if names := [it.subject for it in groups[BaselineChangeKind.CHANGED] if it.replaced]:
+        more = [say("and {count} more").put(count=len(names) - MOST_NAMED)]
+        named = (*names[:MOST_NAMED], *more * (len(names) > MOST_NAMED))
+        yield say("This list replaces the accounts of: {names}.").put(names=named)
+    if groups[BaselineChangeKind.OUTDATED]:
         yield say("Accounts that differ from your more recent payee list are not trusted.")
     layout, _, _columns = (file.columns_id or "").partition(" ")
     for other in stored if layout else ():
@@ -150,7 +154,9 @@ def _payee_changes(
         if at not in known:
             states = {older.state(it) for it in written.values()} if older.exists else {None}
             if states != {PayeeState.KNOWN}:
-                kind = ChangeKind.NEW if states == {None} else ChangeKind.CHANGED
+                kind = (
+                    BaselineChangeKind.NEW if states == {None} else BaselineChangeKind.CHANGED
+                )
                 yield BaselineChange(kind, name, shown)
             continue
         runs = {index: earlier[index][1] for index in known[at]}
@@ -166,7 +172,7 @@ def _payee_changes(
                     replaced[f"\u2026{ending}" if ending else say("an earlier account")] = None
         if unknown or replaced:
             stands = len(earlier) in standing_runs({**runs, len(earlier): added[1]})
-            kind = ChangeKind.CHANGED if stands else ChangeKind.OUTDATED
+            kind = BaselineChangeKind.CHANGED if stands else BaselineChangeKind.OUTDATED
             if not is_list:
                 shown = ", ".join([written[it].whole for it in written if it in unknown])
             yield BaselineChange(kind, name, shown, tuple(replaced) if stands else ())

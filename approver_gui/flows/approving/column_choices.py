@@ -53,7 +53,7 @@ class TableLayout:
         return choice and _mapped(choice, lambda at: self._order[max(0, min(at, last))])
 
     def title(self, columns: Sequence[int]) -> tuple[Value, ...]:
-        return tuple(self.headings[at] for at in columns) or (say("none"),)
+        return tuple(self.headings[at] for at in columns) or (say("no column"),)
 
     def describe(self, choice: ColumnChoice) -> Iterator[Sentence]:
         """Yield the label and the headings of each role that is not left to the reader."""

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.approving.column_choices import ColumnChanges, TableLayout
@@ -37,7 +38,6 @@ from approver_gui.flows.files import read_file
 from approver_gui.incoming import records
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.payloads import key_history
-from approver_gui.payloads.baseline_tables import BaselineReading, read_baseline
 from approver_gui.payloads.comparing import MOST_PAYEES, SALT_BYTES, remembered
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.key_history import KeyHistory
@@ -49,6 +49,9 @@ from approver_gui.payloads.preview import MAX_DRAWN_BYTES, CheckOutcome, Payload
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_digest
 
+if TYPE_CHECKING:
+    from approver_gui.payloads.baseline_tables import BaselineReading
+
 
 @dataclass(frozen=True, slots=True)
 class BaselineFile:
@@ -58,7 +61,7 @@ class BaselineFile:
     sha256: str
     day: date | None  # the earliest execution date, if the file states one
     preview: PayloadPreview = field(repr=False)
-    reading: BaselineReading | None = field(default=None, repr=False)
+    reading: "BaselineReading | None" = field(default=None, repr=False)
     choice: ColumnChoice | None = None  # the columns that were chosen, now or earlier
     problem: RefusedError | None = None  # set if it cannot be learned with these columns
 
@@ -124,6 +127,8 @@ def read_baseline_files(
 
 
 def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFile:
+    from approver_gui.payloads.baseline_tables import read_baseline  # noqa: PLC0415
+
     data = read_file(path, MAX_DRAWN_BYTES)
     reading, choice = read_baseline(data), None
     if choose and reading.headings and (choice := choose(TableLayout(reading.headings))):
