@@ -15,6 +15,7 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
+from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from tests.keys.stand_ins import Clock
 from tests.team.computers.approver import ApproverComputer, ShownChecks
 from tests.team.computers.coordinator import (
@@ -24,7 +25,7 @@ from tests.team.computers.coordinator import (
     TeamCluster,
     installation,
 )
-from tests.team.computers.front_ends import Home, RunningCommand
+from tests.team.computers.front_ends import SCANS, Home, RunningCommand
 from tests.team.ledger import (
     APPROVERS,
     REQUESTERS,
@@ -41,6 +42,7 @@ from tests.team.places import Drive, Location, Place, falsified, token_digest
 
 TOKEN_LIFE, MARGIN = timedelta(minutes=10), timedelta(minutes=1)
 REPEAT_CHECKS = {"T13", "T15", "V3", "V4", "V5"}
+STILL_READING = "Some files have not been read"
 
 
 class Invariant(Enum):
@@ -424,7 +426,12 @@ class Team:
         place = self._reach(job, attempt).watched
         if not (job.has_request and place and place.is_at(job.coordinator)):
             return
-        if self._click_sign(job, attempt, overrides=False) and job.is_open and attempt.shown:
+        was_available = self._click_sign(job, attempt, overrides=False)
+        if STILL_READING in attempt.report:  # The window has no findings until it has finished.
+            for _ in range(PATIENCE_LOOKS // SCANS + 2):
+                self.scan(job.coordinator)
+            was_available = self._click_sign(job, attempt, overrides=False)
+        if was_available and job.is_open and attempt.shown:
             shown = f"{attempt.report}\n{self.coordinators[job.coordinator].page_text()}"
             reports = shown, self.ask_status(job, place)
             window, command = (

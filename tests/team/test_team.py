@@ -502,3 +502,22 @@ def test_request_rejection_and_policy_outlast_one_new_hsm_and_all(tmp_path, team
             team.execute(job, overrides=False)
 
         assert job.signed
+
+
+def test_window_names_every_damaged_rejection_once_it_has_stopped_waiting(tmp_path):
+    with closing(Team(tmp_path, rejection_blocks=True, shares_mount=False)) as team:
+        job = team.new_job("north", RENT, has_request=True)
+        team.send_request(job, FrontEnd.WINDOW, [team.shared])
+        team.reply("user3", *team.ledger.latest(job), rejects=True, fate=Fate.DAMAGED)
+        for _ in range(4):  # The notice about this file appears before there is a token.
+            team.scan("north")
+        team.issue_token(job, FrontEnd.WINDOW, [team.shared])
+        (token,) = team.ledger.latest(job)
+        for approver in APPROVERS[:2]:
+            team.reply(approver, token, front_end=FrontEnd.FLOW)
+        team.scan("north")
+        team.reply("user4", token, rejects=True, fate=Fate.DAMAGED)
+        team.execute(job, overrides=False, compares=True)
+
+    assert team.counts[Invariant.FRONT_ENDS_AGREE.name] == 3
+    assert not job.signed
