@@ -40,6 +40,7 @@ FAILING = {
     "journal pending --oops": "journal",
     "profile list --oops": "profile",
     "profile show 0x220e": "profile",
+    "profile learn 0x220e missing": "baseline",
     "hsm check --oops": "hsm-check",
     "cluster verify missing": "cluster-verify",
     "cluster authority list --oops": "authorities",
