@@ -9,7 +9,7 @@ from approver_gui.payloads import amounts
 from approver_gui.payloads.display import grouped_account, grouped_address
 from approver_gui.payloads.formats import format_of
 from approver_gui.payloads.payment_history import LastAmount, LastAmounts
-from approver_gui.payloads.payment_runs import by_payee
+from approver_gui.payloads.payment_runs import account_of, by_payee
 from approver_gui.payloads.preview import (
     MOST_NAMED,
     PayloadPreview,
@@ -148,19 +148,25 @@ def urgency_ranks(marks: RowMarks) -> dict[int, int]:
 def tick_groups(payments: Iterable[Payment], marks: RowMarks) -> list[list[Payment]]:
     """Group the marked payments by payee and account. One tick accepts a group.
 
-    Each group starts with its most urgent payment, or else with the one that has most marks.
+    Each group starts with its most urgent payment, or else its most marked and largest one.
     """
     ranks = urgency_ranks(marks)
 
-    def order(payment: Payment) -> tuple[bool, int, int]:
-        number = payment.number
-        return number not in ranks, ranks.get(number, 0), -len(marks[number])
+    def order(payment: Payment) -> tuple[bool, int, int, Decimal]:
+        number, amount = payment.number, payment.amount or Decimal()
+        return number not in ranks, ranks.get(number, 0), -len(marks[number]), -amount
 
+    # Payments without a name, such as those of a transaction, are accepted one by one.
+    by_account: dict[str | int, list[Payment]] = {}
+    for payment in (it for it in payments if it.number in marks):
+        key = account_of(payment.payee) if payment.payee.name else payment.number
+        by_account.setdefault(key, []).append(payment)
     groups = []
-    for paid in by_payee(payment for payment in payments if payment.number in marks):
-        for rows in paid.accounts.values():
-            # Payments without a name, such as those of a transaction, are accepted one by one.
-            groups += [sorted(rows, key=order)] if paid.words else [[row] for row in rows]
+    for rows in by_account.values():  # Comparing names is slow, and seldom needed.
+        is_single = len(rows) == 1
+        groups += (
+            [rows] if is_single else [sorted(it.payments, key=order) for it in by_payee(rows)]
+        )
     return groups
 
 

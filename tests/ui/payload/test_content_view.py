@@ -175,6 +175,7 @@ def test_payee_with_several_rows_has_one_tick_and_shows_the_compared_total(revie
     view, _warnings = review(as_csv(staff(3)), as_csv([*split, raised, third]))
     rows, total = view.table.rows, "Unusually high (9,020.00 in 3 payments)"
     assert column(view, "Change") == [total, "Unusually high", total, total, "Same amount"]
+    assert rows.number(rows.rows[0]) == 3  # the largest payment
     assert [rows.toggle(position) for position in (0, 2, 3)] == [True, False, False]
     assert (view.ticked_count, view.flagged_count, view.is_accepted) == (1, 2, False)
     rows.toggle(1)
