@@ -5,6 +5,8 @@ They depend on the tab order. ``tests/packaging/test_live_keyboard.py`` replays 
 virtual machine.
 """
 
+from collections.abc import Callable
+
 from live.virtual_machine import VirtualMachine
 from tooling.machine import SetUpError
 
@@ -43,11 +45,14 @@ def export_public_key(machine: VirtualMachine) -> None:
     _submit(machine, "keys")
 
 
-def switch_off_with_key_in_memory(machine: VirtualMachine) -> None:
+def switch_off_with_key_in_memory(
+    machine: VirtualMachine, before_closing: Callable[[], object] = lambda: None
+) -> None:
     """Check that a key without a backup is only discarded after a confirmation."""
     create_key(machine, "temporary")
     machine.press("esc")  # skip the backup
     machine.wait_for_change("key-in-memory")
+    before_closing()
     machine.press("ctrl-q")
     machine.wait_for_change("switch-off-question")
     confirm_key_loss(machine)

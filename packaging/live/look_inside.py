@@ -11,6 +11,7 @@ import socket
 import subprocess
 import time
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -66,25 +67,38 @@ _QUESTIONS: Mapping[str, str] = {
 }
 """The Python snippets to run on the console, keyed by what they report."""
 _BACKUP = """
-import json, os, pwd, subprocess, time
-def run(home, *argv, typed=None):
-    user = pwd.getpwnam("approver")
+import json, os, subprocess, sys, time
+sys.path.insert(0, "/usr/lib/approver-live")
+from live.first_process import ASKED, HOME
+from live.sticks import MEDIA, USER
+def run(home, *argv, typed=""):
     done = subprocess.run(
-        ["/usr/libexec/approver-gui/approver", "--portable", f"{user.pw_dir}/{home}", *argv],
-        user=user.pw_uid, group=user.pw_gid, input=typed, capture_output=True, text=True,
-        env={"APPROVER_LIVE": "/run/approver", "LC_CTYPE": "C.UTF-8"},
+        ["/usr/libexec/approver-gui/approver", "--portable", HOME / home, *argv],
+        user=USER, group=USER, input=typed, capture_output=True, text=True, timeout=90,
+        env={"HOME": str(MEDIA), "APPROVER_LIVE": str(ASKED), "LC_CTYPE": "C.UTF-8"},
     )
     assert not done.returncode, done.stderr
     return done.stdout
-while not os.path.ismount("/media/RECORDS"):
+drive, end = MEDIA / "RECORDS", time.monotonic() + 30
+while not os.path.ismount(drive):
+    assert time.monotonic() < end, f"{drive} is not mounted, only {os.listdir(MEDIA)}"
     time.sleep(0.2)
-run("old", "profile", "set", "0x220e", "--purpose", "payments")
-made = json.loads(run("old", "backup", "create", "--json", "--out", "/media/RECORDS"))
+run("keys", "profile", "set", "0x220e", "--purpose", "payments")
+made = json.loads(run("keys", "backup", "create", "--json", "--out", drive / "manual"))
 restore = ("backup", "restore", made["file"], "--recovery-code-fd", "0")
 run("new", *restore, typed=made["recovery_code"] + "\\n")
 print(json.loads(run("new", "profile", "list", "--json"))["profiles"][0]["key"])
 """
-"""Backs up records to a drive that is mounted read-only, and restores them in another home."""
+"""Backs up the window's records to a read-only drive, and restores them in another home."""
+_LAST_DECISION = """
+config = HOME / "keys/config/backup.json"
+folder = {"folder": str(drive / "automatic"), "is_on_other_drive": True}
+config.write_text(json.dumps(json.loads(config.read_text()) | folder))
+run("keys", "profile", "set", "0x220f", "--purpose", "payments")
+assert not os.listdir(drive / "automatic"), "there is a backup before the window closes"
+"""
+"""Runs after ``_BACKUP``, and leaves a backup due in a folder that is still read-only."""
+_PATIENCE_S = 300
 _TRANSACTION = [
     "2a4464a6be20b9d0a7e9714e68b4b380c63c96ec61aae791686c91bc6c216f22",
     "bc1qe5k8nyv4a3l4evgufa4tza2y04mfgrhdmpqlaq",
@@ -98,12 +112,21 @@ class Console:
     _line: socket.socket
 
     def tell(self, code: str) -> str:
-        """Run Python code in the live system and return its output."""
+        """Run Python code in the live system and return its output.
+
+        Raises:
+            SetUpError: If the code raises an exception, or the console does not answer.
+        """
         self._line.sendall(base64.b64encode(code.encode()) + b"\n")
         heard = b""
-        while not heard.endswith(b"\n"):
-            heard += self._line.recv(65536)
-        return base64.b64decode(heard).decode("utf-8", "replace").strip()
+        with suppress(TimeoutError), self._line.makefile("rb") as answers:
+            heard = answers.readline()
+        if not heard.endswith(b"\n"):
+            raise SetUpError(f"The live system did not answer:\n{code}", "See serial.log.")
+        output = base64.b64decode(heard).decode("utf-8", "replace").strip()
+        if "Traceback (most recent call last)" in output:
+            raise SetUpError(f"A step failed in the live system:\n{output}", "See serial.log.")
+        return output
 
 
 def start_words(iso: Path, folder: Path) -> list[str]:
@@ -133,12 +156,14 @@ def look_inside(iso: Path, folder: Path, drive: Path, *, has_kvm: bool) -> None:
         SetUpError: If it has a network interface, a network socket or an unexpected mount,
             the I2C HID driver does not load, a transaction cannot be read, or a backup fails.
     """
+    subprocess.run(["mmd", "-i", drive, "::manual", "::automatic"], check=True)
     with switched_on(folder, start_words(iso, folder), has_kvm=has_kvm) as machine:
         machine.wait_for_change("first-page")
         machine.press("ret")
         machine.wait_for_change("window")
-        results = _look(machine, folder, drive)
-        switch_off_with_key_in_memory(machine)
+        results = _look_and_switch_off(machine, folder, drive)
+    listing = ("mdir", "-b", "-i", str(drive), "::automatic")
+    results["backup on exit"] = subprocess.check_output(listing, text=True).strip()
     for what, output in results.items():
         print(f"{what}:\n  " + output.replace("\n", "\n  "), flush=True)
     allowed = {"proc", "sysfs", "devtmpfs", "tmpfs", "rootfs"}
@@ -149,18 +174,21 @@ def look_inside(iso: Path, folder: Path, drive: Path, *, has_kvm: bool) -> None:
         ("i2c_hid_acpi" in results["modules"].split(), "the I2C HID driver does not load"),
         (results["transaction"].split() == _TRANSACTION, "a transaction cannot be read"),
         (results["backup"] == "0x220e", "records cannot be backed up and restored"),
+        (results["backup on exit"].endswith(".backup"), "switching off makes no backup"),
         (mounted <= allowed, f"unexpected file systems are mounted: {mounted - allowed}"),
     ):
         if not holds:
             raise SetUpError(f"In the live system, {broken}.", "Fix the problem and try again.")
 
 
-def _look(machine: VirtualMachine, folder: Path, drive: Path) -> dict[str, str]:
+def _look_and_switch_off(machine: VirtualMachine, folder: Path, drive: Path) -> dict[str, str]:
     with socket.socket(socket.AF_UNIX) as line:
-        line.settimeout(300)
+        line.settimeout(_PATIENCE_S)
         line.connect(str(folder / "console"))
         console = Console(line)
         time.sleep(1)  # wait for the window's processes to start
         results = {what: console.tell(code) for what, code in _QUESTIONS.items()}
         machine.put_in(drive)  # only now, because the mounts are checked without a drive
-        return {**results, "backup": console.tell(_BACKUP)}
+        results["backup"] = console.tell(_BACKUP)
+        switch_off_with_key_in_memory(machine, lambda: console.tell(_LAST_DECISION))
+        return results
