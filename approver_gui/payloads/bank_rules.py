@@ -73,7 +73,7 @@ def _routing_faults(cells: Mapping[int, str], *, is_labelled_aba: bool) -> Itera
     """Check the routing numbers in one column or element, by row index.
 
     Other countries have "routing numbers" too. Without the label ABA, the numbers count as
-    American only if all have that form, or if most are valid with their leading zeros.
+    American only if most have that form, or are valid with their leading zeros.
     """
     numbers = {cell: cell.translate(_PUNCTUATION) for cell in {*cells.values()}}
     numbers = {cell: it for cell, it in numbers.items() if any(map(str.isdigit, it))}
@@ -83,9 +83,12 @@ def _routing_faults(cells: Mapping[int, str], *, is_labelled_aba: bool) -> Itera
             for cell, it in numbers.items()
             if it.isdigit() and len(it) != _SORT_CODE_DIGITS and not it.startswith("00")
         }
-        valid = sum(is_routing_number(it.zfill(_ROUTING_DIGITS)) for it in numbers.values())
-        is_most = 2 * valid + any(map(is_routing_number, numbers.values())) > len(numbers)
-        if not (is_most or all(map(_NINE_DIGITS.fullmatch, numbers.values()))):
+        whole = {it for it in numbers.values() if _NINE_DIGITS.fullmatch(it)}
+        likely = sum(
+            it in whole or is_routing_number(it.zfill(_ROUTING_DIGITS))
+            for it in numbers.values()
+        )
+        if 2 * likely + bool(whole) <= len(numbers):
             return
     faults = {}
     for cell, number in numbers.items():
@@ -167,6 +170,14 @@ def check_table(
             faults += _routing_faults(cells, is_labelled_aba=is_aba)
         elif heading.role is not ColumnRole.ACCOUNT and _QR_HEADING.search(heading.words):
             references.append(index)
+    for index in columns.accounts[:1] if columns.amounts else ():
+        if columns.headings[index].words.endswith("iban"):
+            message = say("The IBAN column contains no account number: {text}.")
+            faults += (
+                (at, message.put(text=cut(row[index])))
+                for at, row in enumerate(rows)
+                if row[index] and not re.search("[0-9@]", payments[at].payee.account)
+            )
     if columns.amounts and not columns.is_debit and (references or columns.references):
         for at, payment in enumerate(payments):
             account = payment.payee.account

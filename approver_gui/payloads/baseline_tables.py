@@ -37,8 +37,14 @@ from approver_gui.text import Sentence, say
 
 _SAMPLES = 5
 _MAY_BE_MONEY = (ColumnRole.AMOUNT, ColumnRole.UNKNOWN)
-_OUTGOING = re.compile("s|soll|d|dr|db|dbit|debit|af|out|belastung|ausgang")
-_INCOMING = re.compile("h|haben|c|cr|crdt|credit|bij|in|gutschrift|eingang")
+_OUTGOING = re.compile(
+    "s|soll|d|dr|db|dbit|debit|debet|af|(?:money |paid )?out(?:going|bound|flow)?"
+    "|sent|withdrawal|belastung|ausgang|ausgabe"
+)
+_INCOMING = re.compile(
+    "h|haben|c|cr|crdt|[ck]redit|bij|(?:money |paid )?in(?:coming|bound|flow)?"
+    "|received|deposit|gutschrift|eingang|einnahme"
+)
 _DIRECTION = re.compile("soll haben|^s h|debit credit|credit debit|dr cr|cr dr|cdt dbt|af bij")
 _PAID_OUT = re.compile(r"\b(?:debits?|soll|out|withdrawals?|belastung|lastschrift|ausgang)\b")
 _PAID_IN = re.compile(r"\b(?:credits?|haben|(?:paid|money) in|deposits?|gutschrift|eingang)\b")
@@ -89,7 +95,15 @@ class BaselineReading:
         statement = say("This is a bank statement, so only its outgoing payments are learned.")
         unclear = unclear_dates_note(payment.due for payment in self.preview.traits.payments)
         amount = (it for it in self.preview.notes if it.template == READ_BY_CURRENCY.template)
-        return (*[statement] * self.is_statement, *filter(None, [unclear]), *amount)
+        payments = self.preview.traits.payments if self.headings else ()
+        doubt = say(
+            "Negative amounts are read as credit notes. If this is a bank statement, remove its"
+            " incoming payments first."
+        )
+        has_credits = any((it.amount or 0) < 0 for it in payments)
+        is_doubtful = has_credits and len({it.due for it in payments}) > 1
+        kind = [statement] * self.is_statement + [doubt] * is_doubtful
+        return (*kind, *filter(None, [unclear]), *amount)
 
 
 def preview_with_columns(untrusted: bytes, choice: ColumnChoice) -> PayloadPreview:

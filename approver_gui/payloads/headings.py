@@ -88,18 +88,20 @@ _PAYEE = _any(
 )
 SUPPLIER = _any(
     r"supplier|vendor|merchant|kreditor|lieferant|fournisseur|leverancier|crediteur|proveedor"
-    r"|fornitore"
+    r"|fornitore|fornecedor|leverant|leverand|dostawca|kontrahent"
 )
 COMPANY = _any(
     r"company|firma|firmenname|unternehmen>|unternehmensname|organi[sz]ation|business name"
-    r"|ragione sociale|raison sociale"
+    r"|ragione sociale|raison sociale|razon social|razao social|<societe>|entreprise"
+    r"|<empresa>|azienda|bedrijf(?:snaam)?>|handelsnaam|legal name|trading name"
 )
 CONTACT = _any(
     r"contact|[ck]ontakt|ansprech|attention|<attn>|bearbeiter|manager|buyer|approver"
+    r"|contatto|interlocut|referente"
 )
 PAYROLL = _any(r"employee|mitarbeiter|<personal|<pers n|salary|gehalt|lohn|net pay")
 _NAME = _any(
-    r"name|<(?:nm|who|nom|naam|nombre|nome|owner|person|customer|kunde|member|partner)>"
+    r"name|<(?:nm|who|nom|naam|nombre|nome|namn|navn|nazwa|owner|person|customer|kunde|member|partner)>"
     rf"|employee|mitarbeiter|mitglied|{SUPPLIER.pattern}|{COMPANY.pattern}"
 )
 _NOT_A_NAME = _any(
@@ -262,6 +264,7 @@ def _role(heading: str) -> ColumnRole:
         (_DUE.search(heading) and not is_money, ColumnRole.DUE),
         (is_dated, ColumnRole.OTHER),
         (_ROW_ID.fullmatch(heading), ColumnRole.ROW_ID),
+        (re.fullmatch("(?:name|naam) (?:description|omschrijving)", heading), ColumnRole.NAME),
         (_REFERENCE.search(heading) and not _rank(last), ColumnRole.REFERENCE),
         (is_other, ColumnRole.OTHER),
         (is_money, ColumnRole.AMOUNT),

@@ -26,7 +26,7 @@ _COMMON_FROM = 5  # A word is common if this many known names contain it.
 _FEW_WORDS = 2
 _MOST_WORDS = 10  # The search for a shorter name takes exponential time.
 _LONGEST_WORD = 40
-_NACHA_WIDTHS = (15, 16, 22)
+_NACHA_WIDTHS, _SEPA_WIDTHS = (15, 16, 22), (35, 70)
 _GREEK, _CYRILLIC = range(0x3B1, 0x3CA), range(0x430, 0x460)
 _ALPHABETS = (ascii_lowercase, *("".join(map(chr, it)) for it in (_GREEK, _CYRILLIC)))
 _WORD = re.compile(r"\w+")
@@ -99,12 +99,13 @@ class PayeeIndex:
                     return message.put(typed=cut(typed), known=cut(correction))
         return None
 
-    def cut_word(self, name: str) -> Sentence | None:
-        """Name the shared words, if a name in a NACHA file may be a known one that was cut.
+    def cut_word(self, name: str, *, is_nacha: bool = False) -> Sentence | None:
+        """Name the shared words, if a name may be a known one that was cut.
 
         This is a guess for the runs of version 0.3.0, which have no ``cut_names``.
         """
-        start = name.rpartition(" ")[0] if len(name) in _NACHA_WIDTHS else ""
+        widths = _NACHA_WIDTHS if is_nacha else _SEPA_WIDTHS
+        start = name.rpartition(" ")[0] if len(name) in widths else ""
         words = self.hashed(name_words(start))
         if any(self.words[key] > words for key in self._containing(words) & self._uncut):
             return say("Matching words: {words}.").put(words=start)

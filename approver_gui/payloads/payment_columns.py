@@ -30,6 +30,7 @@ _IBAN_COUNTRIES = frozenset(
 _HEX_DIGEST = re.compile(r"[A-F0-9]{32}")
 _BIC = re.compile(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
 _SORT_CODE = re.compile(r"[0-9]{2}-[0-9]{2}-[0-9]{2}")
+_FORMER = re.compile(r"\b(?:old|previous|former|altes?|bisherige?s?|ancien|oude?|anterior)\b")
 _SAMPLE_CELLS = 200
 _ACCOUNT_DIGITS = 6
 """The minimum number of digits in a bank account number.
@@ -308,7 +309,7 @@ class _Finder:
         return is_explicit or varies
 
     def _find_supplier_numbers(self) -> None:
-        """Find the "Account" columns that exist in addition to those with the bank accounts."""
+        """Find the "Account" columns besides those with the current bank accounts."""
         columns = self.columns
         banking = [
             index
@@ -326,6 +327,8 @@ class _Finder:
             for index in (columns.accounts if banking else ())
             if not (index in banking or self.headings[index].is_payee or self._is_second(index))
         ]
+        former = [i for i in columns.accounts if _FORMER.search(self.headings[i].words)]
+        columns.supplier_numbers += former if len(former) < len(columns.accounts) else []
 
     def _is_second(self, index: int) -> bool:
         return bool(

@@ -19,7 +19,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
-from functools import cached_property
+from functools import cached_property, partial
 from heapq import merge
 from itertools import chain, pairwise
 from statistics import median
@@ -531,9 +531,9 @@ class _RunComparison:
     def _resemblance(self, name: str) -> Sentence | None:
         """Describe how a name resembles a known one, or return None if it does not."""
         self._looks_left -= 1
-        searches = [PayeeIndex.shared_words]
+        searches: list[Callable[[PayeeIndex, str], Sentence | None]] = [PayeeIndex.shared_words]
         searches += [PayeeIndex.typing_error] * (self._looks_left >= 0)
-        searches += [PayeeIndex.cut_word] * self._is_nacha
+        searches += [partial(PayeeIndex.cut_word, is_nacha=self._is_nacha)]
         results = (search(index, name) for search in searches for index in self._indexes)
         if resemblance := next(filter(None, results), None):
             return resemblance

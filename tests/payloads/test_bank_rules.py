@@ -195,3 +195,13 @@ def test_transmission_line_is_named_and_the_payments_are_read(end):
 def test_record_or_several_lines_before_a_nacha_file_are_a_warning(lines):
     preview = build_preview(lines.encode() + ach_file(batch(entry("ACME", 1000))))
     assert any("other lines precede the file header" in str(it) for it in preview.doubts)
+
+
+def test_routing_numbers_are_noted_even_if_none_is_valid():
+    assert len(notes(routed_csv("21000021", "021000022", "12345"))) == 3
+
+
+@pytest.mark.parametrize("text", ["IBAN", "n/a"])
+def test_placeholder_in_an_iban_column_is_a_note(text):
+    data = f"Name;IBAN;Amount\nArve;{text};10.00\nBise;{SWISS_IBAN};5.00\n".encode()
+    assert has_only(data, f"contains no account number: {text}")

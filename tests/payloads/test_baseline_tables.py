@@ -31,6 +31,11 @@ def payees(reading):
         ("*ContactName;FirstName;LastName;SkypeName", "{0};{1};Lee;x{1}"),
         ("Body Name;Organisation Name;Supplier", "Town;Town Council;{0}"),
         ("Vendor;Vendor group;Name 1", "V100{1};Trade;{0}"),
+        ("Nom du contact;Soci\u00e9t\u00e9", "{1};{0}"),
+        ("Contactpersoon;Bedrijfsnaam", "{1};{0}"),
+        ("Persona de contacto;Raz\u00f3n social", "{1};{0}"),
+        ("Kontaktperson;Leverant\u00f6r", "{1};{0}"),
+        ("Naam / Omschrijving;Af Bij", "{0};Af"),
         ("Company;Name", "Our Ltd;{0}"),
         ("Konto;Name (Adressatentyp keine Angabe)", "330010;{0}"),
     ],
@@ -76,6 +81,7 @@ def test_wide_export_is_read_with_second_accounts_and_skipped_rows():
         ("Betrag;Buchungstag", "-10,00;3.4.25", "5,00;4.4.25"),
         ("Paid out;Paid in", "10.00;", ";5.00"),
         ("Debit amount;Credit amount", "10.00;0.00", "0.00;5.00"),
+        ("Amount;Direction", "10.00;Outgoing", "5.00;Incoming"),
         ("Umsatz;S/H", "10,00;S", "5,00;H"),
     ],
 )
@@ -143,3 +149,14 @@ def test_files_with_local_dates_are_learned_oldest_first(tmp_path):
     for path, due in zip(paths, ("25.11.2025", "25.10.2025"), strict=True):
         path.write_text(f"Name;IBAN;Betrag;Datum\nAnna;{A};2.500,00;{due}\n")
     assert [file.path for file in read_baseline_files(paths)] == paths[::-1]
+
+
+@pytest.mark.parametrize(("title", "count"), [("Old IBAN", 1), ("Alt IBAN", 2)])
+def test_former_account_in_a_payee_list_is_not_learned(title, count):
+    learned = payees(read(f"Supplier;IBAN;{title}", f"Alder;{A};{C}"))
+    assert learned == [("Alder", A), ("Alder", C)][:count]
+
+
+def test_table_that_may_be_a_statement_has_a_note():
+    rows = (f"2026-03-13;Alder;{A};-10.00", f"2026-03-14;Sender;{B};5.00")
+    assert "If this is a bank statement" in str(read("Date;Name;IBAN;Amount", *rows).notes[0])

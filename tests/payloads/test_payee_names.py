@@ -125,3 +125,13 @@ def test_changed_account_warns_with_current_and_older_runs(name, kind, is_older,
     preview = replace(preview, traits=replace(preview.traits, kind=kind))
     warnings = compare_payload(preview, b"2", [history], (), START, options=PROFILE).warnings
     assert [expected in str(warning) for warning in warnings] == ([True] if expected else [])
+
+
+def test_name_cut_at_35_characters_is_similar_to_one_in_an_older_run():
+    known = Payee("Consolidated Freightways International", "1234567")
+    history = record_payload(KeyHistory(bytes(16)), file(pay(900, known)), b"1", START)
+    runs = (replace(history.payments.runs[0], cut_names=None, endings=None),)
+    history = replace(history, payments=replace(history.payments, runs=runs))
+    preview = file(pay(800, Payee(known.name[:35], "999666")))
+    (warning,) = compare_payload(preview, b"2", [history], (), START, options=PROFILE).warnings
+    assert "Matching words: Consolidated Freightways." in str(warning)

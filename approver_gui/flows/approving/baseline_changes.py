@@ -73,14 +73,21 @@ def compare_baseline(
     salted = [(history.salt, history.payments) for history in plan.approved]
     older, compared = OlderPayments(salted, lambda: EarlierPayees(())), []
     stored = {digest: entry.heading for digest, entry in plan.kept.items()}
-    earlier = {heading.content for heading in profiles.learned(key)}
+    earlier = {heading.content: heading for heading in profiles.learned(key)}
     for file in files:
         changes, notes = list[BaselineChange](), [*file.notes]
+        renewed, again = earlier.get(file.sha256) if file.sha256 in plan.renewed else None, []
         if loaded := stored.get(file.sha256):
             message = say("You loaded this file on {date} as {file}. It is not loaded again.")
             notes.append(message.put(date=_day(loaded.at), file=loaded.name))
         elif not file.problem:
-            if file.sha256 in earlier:
+            if renewed:
+                message = say(
+                    "You loaded this file on {date} as {file}. Loading it again overrules more"
+                    " recent accounts."
+                )
+                again.append(message.put(date=_day(renewed.at), file=renewed.name))
+            elif file.sha256 in earlier:
                 notes.append(say("You have loaded this file before. This reading replaces it."))
             run = replace(file.as_run(plan.salt), rank=ranks[file.sha256])
             changes += _payee_changes(file, (plan.salt, run), runs, older)
@@ -92,7 +99,11 @@ def compare_baseline(
             kind: [it for it in changes if it.kind is kind] for kind in BaselineChangeKind
         }
         rejected_at = profiles.rejected_at(file)
-        warnings = [*_warnings(file, groups, rejected_at, [*stored.values()]), *file.warnings]
+        warnings = [
+            *again,
+            *_warnings(file, groups, rejected_at, [*stored.values()]),
+            *file.warnings,
+        ]
         if not (loaded or file.problem):
             message = say(
                 "New payees: {new}. Changed accounts: {changed}. Skipped rows: {rows}."
@@ -102,7 +113,12 @@ def compare_baseline(
         ordered = tuple(change for group in groups.values() for change in group)
         compared.append(
             FileComparison(
-                file, ordered, tuple(warnings), tuple(notes), bool(loaded), bool(rejected_at)
+                file,
+                ordered,
+                tuple(warnings),
+                tuple(notes),
+                bool(loaded or renewed),
+                bool(rejected_at),
             )
         )
     return tuple(compared)

@@ -334,8 +334,14 @@ class HistoryLog:
         finally:
             os.close(descriptor)
 
-    def put_all(self, entries: Iterable[HistoryEntry]) -> None:
-        """Add several entries, or none if writing fails. Raises OSError."""
+    def put_all(self, entries: Iterable[HistoryEntry], moved: Iterable[str] = ()) -> None:
+        """Add several entries, or none if writing fails. Raises OSError.
+
+        An entry keeps the position of the one that it replaces, unless it is among ``moved``.
+        """
+        for content in moved:
+            for key in self.keys:
+                key.entries.pop(content, None)
         for entry in entries:
             self._add(entry)
         self.remove(())

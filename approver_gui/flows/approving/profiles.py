@@ -10,6 +10,7 @@ import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
+from itertools import dropwhile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -30,6 +31,7 @@ from approver_gui.flows.approving.profile_store import (
     KeyProfile,
     SavedColumns,
     StoredProfile,
+    baseline_ranks,
     oldest_first,
 )
 from approver_gui.flows.approving.record import records_of
@@ -169,6 +171,7 @@ class BaselinePlan:
     headings: Mapping[str, EntryHeading]  # of all files, in the order of loading
     kept: Mapping[str, HistoryEntry]  # the files that are neither new nor now read differently
     approved: Sequence[KeyHistory]  # the key's accepted and approved payloads
+    renewed: frozenset[str] = frozenset()  # the files that count as loaded now, not earlier
 
 
 class KeyProfiles:
@@ -278,6 +281,13 @@ class KeyProfiles:
         # A list must rank after the approvals that it corrects, even in the same second.
         ranks = (run.rank[0] for it in approved for run in it.payments.runs or () if run.rank)
         now = max(now, datetime.fromtimestamp(max(ranks, default=0) + 1, UTC))
+        # The files after a renewed list are renewed too, so that they stay in the given order.
+        overruled = _overruled_lists(kept, salt, files, approved)
+        renewed = frozenset(
+            dropwhile(lambda it: it not in overruled, (f.sha256 for f in files))
+        )
+        for digest in renewed & kept.keys():
+            del kept[digest], headings[digest]
         for file in files:
             if file.problem:
                 raise file.problem
@@ -297,13 +307,13 @@ class KeyProfiles:
                 ).put(limit=MAX_REFERENCES, total=rows),
                 say("Nothing was changed. Load fewer files, or clear the baseline first."),
             )
-        return BaselinePlan(salt, headings, kept, approved)
+        return BaselinePlan(salt, headings, kept, approved, renewed)
 
     def learn(self, key: ClusterKey, files: Sequence[BaselineFile], now: datetime) -> int:
         """Add files to a key's baseline, and their columns to its new or existing profile.
 
         Returns the number of files that were not already in the baseline, or were read
-        differently then. Raises the errors of :meth:`plan`.
+        differently or overruled since. Raises the errors of :meth:`plan`.
         """
         with self._store.changing():
             plan = self.plan(key, files, now)
@@ -325,7 +335,7 @@ class KeyProfiles:
                     files=tuple(file.path.name for file in new),
                     sha256=tuple(file.sha256 for file in new),
                 )
-                baseline.put_all(entries)
+                baseline.put_all(entries, plan.renewed)
             return len(new)
 
     def clear(self, key: ClusterKey) -> bool:
@@ -395,6 +405,31 @@ def _require_intact(damaged: Sequence[Path]) -> None:
             say("{path} is damaged or cannot be read.").put(path=str(damaged[0])),
             say("Nothing was changed. Restore or delete the file, then try again."),
         )
+
+
+def _overruled_lists(
+    kept: Mapping[str, HistoryEntry],
+    salt: bytes,
+    files: Sequence[BaselineFile],
+    approved: Sequence[KeyHistory],
+) -> set[str]:
+    """Return the SHA-256 of each loaded payee list whose accounts another file has changed."""
+    headings = (it.heading for it in kept.values())
+    ranks = dict(zip(kept, baseline_ranks(headings), strict=True))
+    lists = [it for it in files if it.sha256 in kept and not it.preview.traits.payments]
+    runs = [(it.salt, run) for it in approved for run in it.payments.runs or ()]
+    for digest in kept.keys() - {file.sha256 for file in files} if lists else ():
+        runs += ((salt, run) for run in kept[digest].ranked(*ranks[digest]).payments.runs or ())
+    overruled = set()
+    for file in lists:
+        later = [(its, run) for its, run in runs if (run.rank or ()) > ranks[file.sha256]]
+        listed = {its: file.as_run(its).accounts for its in {its for its, _run in later}}
+        for its, run in later:
+            for payee in run.accounts.keys() & listed[its].keys():
+                own, other = {*listed[its][payee].split()}, {*run.accounts[payee].split()}
+                if other - own or (run.is_payee_list and own - other):
+                    overruled.add(file.sha256)
+    return overruled
 
 
 def _has_run(entry: HistoryEntry, run: PaymentRun) -> bool:

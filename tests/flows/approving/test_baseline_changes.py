@@ -84,13 +84,29 @@ def test_run_loaded_after_a_list_ranks_by_its_date(approver, days, kind):
     assert urgent(review(approver, paying(Acme=7))) == (CHANGED if days < 0 else [])
 
 
-def test_old_list_is_named_and_not_trusted_again(approver):
-    load(approver, listing(Acme=666), "old.csv")
-    load(approver, listing(Acme=1))
-    comparison = load(approver, listing(Acme=666), "copy.csv")
+@pytest.mark.parametrize("source", ["list", "approval"])
+def test_list_that_is_loaded_again_is_named_and_replaces_later_accounts(approver, source):
+    load(approver, listing(Acme=1), "old.csv")
+    if source == "approval":
+        approve(approver, Request(paying(Acme=666, Bolt=2).encode(), "first.csv"))
+    else:
+        load(approver, listing(Acme=666))
+    comparison = load(approver, listing(Acme=1), "copy.csv")
     assert comparison.is_loaded
-    assert "as old.csv" in str(comparison.notes[0])
+    assert "as old.csv" in str(comparison.warnings[0])
+    assert [it[:2] for it in changes(comparison)] == [("CHANGED", "Acme")]
     assert urgent(review(approver, paying(Acme=666))) == CHANGED
+    assert urgent(review(approver, paying(Acme=1))) == []
+    assert "not loaded again" in str(load(approver, listing(Acme=1)).notes[0])
+
+
+def test_repeated_loading_keeps_the_order_of_two_lists(approver):
+    files = [*read(approver, listing(Acme=666)), *read(approver, listing(Acme=1))]
+    assert [approver.flow.profiles.learn(KEY, files, NOW) for _ in range(2)] == [2, 0]
+    load(approver, listing(Acme=7))
+    assert approver.flow.profiles.learn(KEY, files, NOW) == 2
+    assert urgent(review(approver, paying(Acme=666))) == CHANGED
+    assert urgent(review(approver, paying(Acme=1))) == []
 
 
 def test_rejected_file_is_named(approver):
