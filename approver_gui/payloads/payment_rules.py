@@ -277,6 +277,11 @@ class _RunComparison:
                 self._check_timing(name, amounts)
         if not self._options.is_first:
             self._check_new(new)
+            if self._looks_left < 0:
+                message = say(
+                    "Only the first {limit} unknown names were checked for typing errors."
+                )
+                self.notes.append(message.put(limit=_MOST_LOOKS))
         self.warnings[:0] = payee_warnings(self._states, self._numbers, self._evidence)
 
     def details(self) -> RunDetails:

@@ -39,7 +39,7 @@ def test_saved_roster_is_loaded_again_and_journalled(coordinator):
     assert coordinator.another_keeper().load() == ROSTER
     assert stat.S_IMODE(coordinator.path.stat().st_mode) == 0o600
     names = {path.name for path in coordinator.path.parent.iterdir()}
-    assert names == {"roster.json", "roster.json.lock"}
+    assert names == {"roster.json", "roster.json.lock", "rosters"}
     (changed,) = entries(coordinator, "roster_changed")
     assert entries(coordinator, "roster_change_decided") == [changed]
     assert changed["named"] == (USER1,)

@@ -36,6 +36,7 @@ class FormStage(ExecutorStage):
         user.type("Executor's destination", f"home={self.host.home}")
         user.read("gives no isolation")
         user.click("Connect$")
+        user.click("Continue without policy")
         user.read("New operation")
         assert not effort.passwords
         return super().log_in()

@@ -135,3 +135,10 @@ def test_name_cut_at_35_characters_is_similar_to_one_in_an_older_run():
     preview = file(pay(800, Payee(known.name[:35], "999666")))
     (warning,) = compare_payload(preview, b"2", [history], (), START, options=PROFILE).warnings
     assert "Matching words: Consolidated Freightways." in str(warning)
+
+
+@pytest.mark.parametrize(("count", "is_limited"), [(500, False), (501, True)])
+def test_limit_of_the_search_for_typing_errors_is_noted(count, is_limited):
+    run = [pay(900, Payee(f"Depot {number}", f"LT{number}")) for number in range(count)]
+    note = (NOTE, "Only the first 500 unknown names were checked for typing errors.")
+    assert (note in findings(run, payee_list=[FREIGHT])) == is_limited

@@ -3,6 +3,7 @@
 
 import os
 import re
+import sys
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, suppress
@@ -147,7 +148,7 @@ def _disk(path: Path) -> str:
     with suppress(OSError):
         whole = path.absolute()
         device = next(it for it in (whole, *whole.parents) if it.exists()).stat().st_dev
-        if hasattr(os, "major"):
+        if sys.platform == "linux":
             block = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}").resolve()
             if block.exists():
                 return str(block.parent if (block / "partition").exists() else block)
