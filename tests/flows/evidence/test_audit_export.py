@@ -350,9 +350,9 @@ def test_first_meeting_with_a_given_roster_mentions_the_missing_rejections_once(
         recognition.approach(Local())
         given = GivenRoster(home.places.roster_file, "crypto-user")
         means = home._connect, recognition.journal, home.clock, given, recognition
-        flow = CoordinateFlow(*means, on_notice=notices.append)
-        flow.open_session()
-        flow.close()
+        home.flow = CoordinateFlow(*means, on_notice=notices.append)
+        home.log_in()
+        home.flow.close()
     assert ["no earlier rejections" in str(notice) for notice in notices] == [True]
 
 
