@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
     from pathlib import Path
 
-    from approver_gui.flows.cluster_connection import Connection
+    from approver_gui.flows.cluster.cluster_connection import Connection
     from approver_gui.hsm.port import HsmSession
     from approver_gui.hsm.transcript import Transcript
     from approver_gui.ui.shell.window import BaseWindow, Greeting
@@ -120,7 +120,7 @@ def open_coordinator(
 
     def add_controller(window: CoordinatorWindow) -> None:
         from approver_gui.flows.ceremony.signatures import SignatureStore
-        from approver_gui.flows.cluster_selection import ClusterRecognition
+        from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
         from approver_gui.ui.coordinator.context import CoordinatorContext
         from approver_gui.ui.coordinator.controller import CoordinatorController
 

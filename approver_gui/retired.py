@@ -31,9 +31,12 @@ from approver_gui.journal import Entry, Journal
 from approver_gui.journal.acts import Act
 from approver_gui.keys.roster import Roster
 from approver_gui.keys.store import KeyInfo
-from approver_gui.payloads import comparing, csv_tables, iso20022, json_documents
-from approver_gui.payloads.payment_columns import Row, find_columns
-from approver_gui.payloads.payment_lists import (
+from approver_gui.payloads.certificates.x509 import certificate
+from approver_gui.payloads.generic import csv_tables, json_documents
+from approver_gui.payloads.history import comparing
+from approver_gui.payloads.payments import iso20022
+from approver_gui.payloads.payments.payment_columns import Row, find_columns
+from approver_gui.payloads.payments.payment_lists import (
     Context,
     EntryTable,
     ListReading,
@@ -47,7 +50,6 @@ from approver_gui.payloads.preview import (
     Value,
 )
 from approver_gui.payloads.tree import FieldRecord
-from approver_gui.payloads.x509 import certificate
 from approver_gui.settings import Settings
 from approver_gui.signing import checks, token_file
 from approver_gui.signing.approval import Decision, signed_file

@@ -6,9 +6,9 @@ Numbers in files, JSON and the journal do not depend on the language.
 
 from decimal import Decimal
 
-from approver_gui.payloads.comparing import SALT_BYTES, differences, keep
 from approver_gui.payloads.display import unescaped_text
-from approver_gui.payloads.payments import format_sums
+from approver_gui.payloads.history.comparing import SALT_BYTES, differences, keep
+from approver_gui.payloads.payments.payment_checks import format_sums
 from approver_gui.payloads.preview import full_text
 from approver_gui.payloads.readers import build_preview
 from approver_gui.text import grouped, say

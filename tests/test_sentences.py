@@ -13,7 +13,7 @@ MESSAGE_FUNCTIONS = ("say", "tr")
 VALID = re.compile(r"\bvalid(ly|ated?)?\b", re.IGNORECASE)
 NOT_VALID = re.compile(r"\bnot (form )?(a )?valid\b")
 ABOUT_CERTIFICATES = {
-    "flows/root_ca.py",
+    "flows/certificates/root_ca.py",
     "cluster/certificates.py",
     "cluster/chains.py",
     "cluster/issuing.py",

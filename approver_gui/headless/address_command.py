@@ -8,7 +8,7 @@ from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import TEST_BEFORE_FUNDING, key_addresses
 from approver_gui.errors import FileAccessError, KeyStoreError
 from approver_gui.flows.files import read_file
-from approver_gui.flows.receipt import key_fingerprint
+from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import digest_rows, show_rows

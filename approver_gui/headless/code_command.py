@@ -20,9 +20,7 @@ from approver_gui.codes.pictures import (
 )
 from approver_gui.codes.series import MAX_BYTES, CodeSeries, ReadCodes, TypedCodes, split
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, TokenFileError
-from approver_gui.flows.approving.folder_search import collect_related_files
-from approver_gui.flows.approving.sheet import AttachedSheet, sheet_path_for
-from approver_gui.flows.code_exchange import (
+from approver_gui.flows.approving.code_exchange import (
     ANSWER_VERSION,
     CodeHandOut,
     OptionalPayload,
@@ -34,6 +32,8 @@ from approver_gui.flows.code_exchange import (
     scan_file,
     signed_files,
 )
+from approver_gui.flows.approving.folder_search import collect_related_files
+from approver_gui.flows.approving.sheet import AttachedSheet, sheet_path_for
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.headless.exit_codes import ExitCode, fail
 from approver_gui.headless.terminal import Terminal

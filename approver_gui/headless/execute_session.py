@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     Files,

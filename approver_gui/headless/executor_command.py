@@ -18,8 +18,8 @@ from approver_gui.errors import (
     RefusedError,
     UsageError,
 )
-from approver_gui.flows import cluster_connection
-from approver_gui.flows.cluster_connection import Connection, Local, ViaExecutor
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Connection, Local, ViaExecutor
 from approver_gui.flows.executor import authorized_keys
 from approver_gui.flows.executor.archiving import archive_journal
 from approver_gui.flows.executor.folder import ExecutorConfig, ExecutorFolder

@@ -4,11 +4,11 @@
 from argparse import Namespace
 
 from approver_gui.errors import UsageError
-from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.artefacts import finish_receipt, read_certificate
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.transactions import finish_from_receipts
 from approver_gui.flows.files import read_file, require_free, write_file
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.operation_options import refuse_options
 from approver_gui.headless.terminal import Terminal

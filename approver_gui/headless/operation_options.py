@@ -30,7 +30,7 @@ from approver_gui.flows.ceremony.transactions import (
     transaction_operations,
 )
 from approver_gui.flows.ceremony.trust_anchors import AnchorChain, read_anchor
-from approver_gui.flows.cluster_state import (
+from approver_gui.flows.cluster.cluster_state import (
     PASSWORD_REPLACES_KEY,
     KeyName,
     number_in,

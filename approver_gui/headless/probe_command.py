@@ -11,12 +11,17 @@ from datetime import datetime
 
 from approver_gui import settings
 from approver_gui.errors import ApproverError, HsmRefusedError, RefusedError, UsageError
-from approver_gui.flows.cluster_connection import DirectConnection, Embedded, to_text, tool
+from approver_gui.flows.cluster.cluster_connection import (
+    DirectConnection,
+    Embedded,
+    to_text,
+    tool,
+)
 from approver_gui.flows.files import require_writable, write_private_file
 from approver_gui.flows.probe.report import result_file
 from approver_gui.flows.probe.steps import Probe, require_two_hsms, require_unused
 from approver_gui.flows.probe.users import ProbeUsers, unfinished_probes
-from approver_gui.flows.rehearsal_cluster import ADMIN, Connect
+from approver_gui.flows.rehearsal.rehearsal_cluster import ADMIN, Connect
 from approver_gui.flows.setup.cost import price_of
 from approver_gui.flows.setup.login import Login, Sessions
 from approver_gui.headless.exit_codes import ExitCode, error_fields

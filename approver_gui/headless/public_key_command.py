@@ -7,7 +7,7 @@ from contextlib import suppress
 from approver_gui.errors import JournalError
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.files import require_free, write_file
-from approver_gui.flows.receipt import key_fingerprint
+from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.headless.execute_command import ExecuteContext, choose_keeper
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.operation_options import find_key

@@ -13,7 +13,7 @@ from pathlib import Path
 from approver_gui.errors import UsageError
 from approver_gui.files import make_private_folder
 from approver_gui.flows.files import writing
-from approver_gui.flows.rehearsal_cluster import PASSWORDS, RehearsalStep
+from approver_gui.flows.rehearsal.rehearsal_cluster import PASSWORDS, RehearsalStep
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.embedded import WHAT_IT_IS

@@ -11,7 +11,6 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_folder_like_parent
-from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.ceremony import (
     LoggedIn,
     RosterKeeper,
@@ -39,10 +38,11 @@ from approver_gui.flows.ceremony.review_requests import (
     with_replies,
 )
 from approver_gui.flows.ceremony.transactions import transaction_of
-from approver_gui.flows.cluster_connection import Connection, ViaExecutor
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Connection, ViaExecutor
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.files import media, writing
-from approver_gui.flows.roster_keeper import PolicyMemory
 from approver_gui.headless.execute_command import (
     ExecuteContext,
     choose_keeper,

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from datetime import datetime
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.cluster_connection import Connection
+from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
 from approver_gui.headless.exit_codes import ExitCode

@@ -6,7 +6,7 @@ Three rules apply to every format:
 1. Everything is shown. Each format's reader marks ("claims") the fields that it displays in a
    complete tree of the payload (``tree``), and shared code lists the rest.
 
-2. Every check reports whether it passed, failed or could not run (``picture.PayloadCheck``).
+2. Every check reports whether it passed, failed or could not run (``preview.PayloadCheck``).
 
 3. A payload that can be read in two ways causes a warning.
 

@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
 from approver_gui.incoming.file_types import SEQUENCE
-from approver_gui.payloads import amounts, payments
-from approver_gui.payloads.encoded_values import (
+from approver_gui.payloads.formats import CERTIFICATES, RawPayload, format_of
+from approver_gui.payloads.generic.encoded_values import (
     MOST_UNREAD_BYTES,
     EncodedValue,
     find_encoded,
@@ -18,7 +18,7 @@ from approver_gui.payloads.encoded_values import (
     is_compressed,
     is_text,
 )
-from approver_gui.payloads.formats import CERTIFICATES, RawPayload, format_of
+from approver_gui.payloads.payments import amounts, payment_checks
 from approver_gui.payloads.preview import (
     MAX_DRAWN_BYTES,
     CheckOutcome,
@@ -163,7 +163,7 @@ def _is_plain_line(data: bytes) -> bool:
     return (
         text.isprintable()
         and not text.lstrip().startswith(("{", "[", "<"))
-        and not payments.has_account_numbers(text)
+        and not payment_checks.has_account_numbers(text)
         and next(find_in_text(text, ""), None) is None
     )
 
@@ -192,7 +192,7 @@ def _is_key_material(value: EncodedValue) -> bool:
 
 def _has_payments(data: bytes) -> bool:
     text = data.replace(b"\0", b"").decode("latin-1")
-    return payments.has_account_numbers(text) or payments.resembles_payments(text)
+    return payment_checks.has_account_numbers(text) or payment_checks.resembles_payments(text)
 
 
 # --- Combining previews ---
@@ -270,14 +270,14 @@ def _as_envelope(outer: PayloadPreview) -> PayloadPreview:
 def _with_totals(preview: PayloadPreview, lists: Sequence[PayloadPreview]) -> PayloadPreview:
     """Recompute the summary and the facts of a preview that has the payments of these lists."""
     listed = preview.traits.payments
-    sums = payments.sums_by_currency(listed)
+    sums = payment_checks.sums_by_currency(listed)
     facts = [("payments", str(len(listed)))]
     facts += [(f"sum:{name or '-'}", amounts.shown(sums[name])) for name in sums]
     if len(lists) == 1:
         facts += [
             fact for fact in lists[0].traits.facts if fact[0] in ("who pays", "from account")
         ]
-    summary = payments.with_gross_sum(payments.summarise(listed), listed)
+    summary = payment_checks.with_gross_sum(payment_checks.summarise(listed), listed)
     if preview.has_unread_payments:
         summary = say("a document in which some payments cannot be read")
     return replace(preview, summary=summary, traits=replace(preview.traits, facts=tuple(facts)))

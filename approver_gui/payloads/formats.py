@@ -12,7 +12,8 @@ from functools import cached_property
 
 from approver_gui.incoming.file_types import SEQUENCE
 from approver_gui.incoming.text import plain_bytes
-from approver_gui.payloads import fixed_width, plain_text
+from approver_gui.payloads.generic import plain_text
+from approver_gui.payloads.payments import fixed_width
 from approver_gui.payloads.preview import Coverage, PayloadPreview, TransactionFacts
 from approver_gui.text import Sentence, say
 
@@ -123,8 +124,8 @@ class PayloadFormat:
 def _software(source: RawPayload) -> PayloadPreview | None:
     if source.text:
         return None
-    from approver_gui.payloads.firmware_images import firmware
-    from approver_gui.payloads.software import package
+    from approver_gui.payloads.software.firmware_images import firmware
+    from approver_gui.payloads.software.rpm_packages import package
 
     return package(source.data, source.size) or firmware(source.data, source.size)
 
@@ -133,7 +134,7 @@ def _certificate(source: RawPayload) -> PayloadPreview | None:
     data = source.whole_data
     if not data or (data[0] != SEQUENCE and PEM_START.encode() not in plain_bytes(data)):
         return None
-    from approver_gui.payloads.x509 import certificate
+    from approver_gui.payloads.certificates.x509 import certificate
 
     return certificate(data)
 
@@ -142,7 +143,7 @@ def _signed_data(source: RawPayload) -> PayloadPreview | None:
     # CMS attributes are a DER SET, and an RRSIG's data begins with a record type below 256.
     if not source.whole_data.startswith((b"\x31", b"\0")):
         return None
-    from approver_gui.payloads.signed_data import attributes, signed_keys
+    from approver_gui.payloads.certificates.signed_data import attributes, signed_keys
 
     return attributes(source.data) or signed_keys(source.data)
 
@@ -151,7 +152,7 @@ def _nacha(source: RawPayload) -> PayloadPreview | None:
     start = _NACHA_START.match(source.whole_text)
     if not start:
         return None
-    from approver_gui.payloads.nacha import read_nacha
+    from approver_gui.payloads.payments.nacha import read_nacha
 
     return read_nacha(source.text[start.end() :], start[0].strip())
 
@@ -159,7 +160,7 @@ def _nacha(source: RawPayload) -> PayloadPreview | None:
 def _xml(source: RawPayload) -> PayloadPreview | None:
     if "<" not in source.whole_text:
         return None
-    from approver_gui.payloads.xml_documents import read_xml
+    from approver_gui.payloads.generic.xml_documents import read_xml
 
     return read_xml(source.text)
 
@@ -169,7 +170,7 @@ def _json(source: RawPayload) -> PayloadPreview | None:
     text = source.whole_text
     if not text and not source.whole_data.startswith(b"e"):
         return None
-    from approver_gui.payloads.json_documents import read_json, read_jwt
+    from approver_gui.payloads.generic.json_documents import read_json, read_jwt
 
     return (
         (read_json(text) or read_jwt(text)) if text else read_jwt(source.data.decode("latin-1"))
@@ -179,7 +180,7 @@ def _json(source: RawPayload) -> PayloadPreview | None:
 def _zone_file(source: RawPayload) -> PayloadPreview | None:
     if "DNSKEY" not in source.whole_text.upper():
         return None
-    from approver_gui.payloads.signed_data import zone_keys
+    from approver_gui.payloads.certificates.signed_data import zone_keys
 
     return zone_keys(source.text)
 
@@ -187,7 +188,7 @@ def _zone_file(source: RawPayload) -> PayloadPreview | None:
 def _csv(source: RawPayload) -> PayloadPreview | None:
     if not source.whole_text:
         return None
-    from approver_gui.payloads.csv_tables import read_csv
+    from approver_gui.payloads.generic.csv_tables import read_csv
 
     return read_csv(source.text)
 

@@ -5,11 +5,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from itertools import zip_longest
 
-from approver_gui.payloads import amounts
 from approver_gui.payloads.display import grouped_account, grouped_address
 from approver_gui.payloads.formats import format_of
-from approver_gui.payloads.payment_history import LastAmount, LastAmounts
-from approver_gui.payloads.payment_runs import account_of, by_payee
+from approver_gui.payloads.history.payment_history import LastAmount, LastAmounts
+from approver_gui.payloads.history.payment_runs import account_of, by_payee
+from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.preview import (
     MOST_NAMED,
     PayloadPreview,

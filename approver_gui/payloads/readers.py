@@ -10,9 +10,10 @@ from dataclasses import replace
 from itertools import chain
 
 from approver_gui.incoming.text import plain_bytes
-from approver_gui.payloads import fixed_width, payments, plain_text
-from approver_gui.payloads.dates import unclear_dates_note
 from approver_gui.payloads.formats import PEM_START, READERS, RawPayload, format_of
+from approver_gui.payloads.generic import plain_text
+from approver_gui.payloads.payments import fixed_width, payment_checks
+from approver_gui.payloads.payments.dates import unclear_dates_note
 from approver_gui.payloads.preview import (
     HEAD_BYTES,
     MAX_DRAWN_BYTES,
@@ -108,7 +109,7 @@ def _with_certificates(preview: PayloadPreview, source: RawPayload) -> PayloadPr
     """Add the PEM certificates that appear inside text, a table, JSON or XML."""
     if not format_of(preview).has_free_text or PEM_START not in source.text:
         return preview
-    from approver_gui.payloads.x509 import certificates_in
+    from approver_gui.payloads.certificates.x509 import certificates_in
 
     texts = (*(part.text for part in preview.parts), *_displayed_fields(preview))
     values = [text for text in texts if PEM_START in text]
@@ -164,11 +165,11 @@ def _with_source_checks(
     if not (preview.traits.payments or looks_like_payments):
         text = source.text or _damaged_text(source)
         looks_like_payments = (
-            payments.resembles_payments(text)
+            payment_checks.resembles_payments(text)
             or fixed_width.is_bank_file(text)
             or (not source.magic[0] and fixed_width.is_ebcdic_bank_file(source.data))
         )
-        if looks_like_payments or (source.text and payments.has_account_numbers(text)):
+        if looks_like_payments or (source.text and payment_checks.has_account_numbers(text)):
             message = say(
                 "Payees and totals were not checked: the file contains account numbers or"
                 " payments, but is not a payment list that can be read."
@@ -191,9 +192,9 @@ def _checked(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
     """Check the whole content, add the raw content, and turn failed checks into warnings."""
     checks = [*preview.checks]
     if preview.traits.payments:
-        from approver_gui.payloads.bank_rules import check_decimals
+        from approver_gui.payloads.payments.bank_rules import check_decimals
 
-        checks += payments.check_duplicates(preview.traits.payments)
+        checks += payment_checks.check_duplicates(preview.traits.payments)
         checks += check_decimals(preview.traits.payments)
     if preview.is_understood:
         checks += _check_text(preview)

@@ -264,8 +264,8 @@ def stall(home: Path) -> None:
     from bench.cluster import PAYLOAD, WORD, BenchCluster
     from bench.merging import FILES, USERS
 
-    from approver_gui.flows import rehearsal_cluster
-    from approver_gui.flows.cluster_connection import Embedded
+    from approver_gui.flows.cluster.cluster_connection import Embedded
+    from approver_gui.flows.rehearsal import rehearsal_cluster
     from approver_gui.keys.roster import Roster, RosterUser
     from approver_gui.signing.messages import Secret
     from approver_gui.signing.token_file import Approval
@@ -321,8 +321,9 @@ def crowd(home: Path) -> None:
     from PySide6.QtTest import QTest
 
     from approver_gui import dependencies
-    from approver_gui.flows import cluster_connection, rehearsal_cluster
-    from approver_gui.flows.cluster_connection import Embedded
+    from approver_gui.flows.cluster import cluster_connection
+    from approver_gui.flows.cluster.cluster_connection import Embedded
+    from approver_gui.flows.rehearsal import rehearsal_cluster
     from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
     from approver_gui.settings import AppFolders
     from approver_gui.signing.messages import Secret
@@ -399,8 +400,9 @@ def session(home: Path) -> None:
     """
     from bench.cluster import FREE, PAYLOAD, QUORUM, WORD
 
-    from approver_gui.flows import cluster_connection, rehearsal_cluster
-    from approver_gui.flows.cluster_connection import Embedded
+    from approver_gui.flows.cluster import cluster_connection
+    from approver_gui.flows.cluster.cluster_connection import Embedded
+    from approver_gui.flows.rehearsal import rehearsal_cluster
     from approver_gui.hsm import requests, types
     from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
     from approver_gui.signing.messages import Secret

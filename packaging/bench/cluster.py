@@ -24,12 +24,13 @@ from cryptography.hazmat.primitives.asymmetric import padding
 from cryptography.hazmat.primitives.asymmetric import rsa as raw_rsa
 from cryptography.hazmat.primitives.hashes import SHA256
 
-from approver_gui.flows import cluster_connection, rehearsal_cluster
 from approver_gui.flows.ceremony.ceremony import Ceremony, Executed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import KeyName, SignPayload, of_data
-from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.rehearsal import rehearsal_cluster
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Session

@@ -13,8 +13,8 @@ from pathlib import Path
 
 from bench.figures import child, say
 
-from approver_gui.flows import rehearsal_cluster
 from approver_gui.flows.ceremony.collecting import ID_DIGITS
+from approver_gui.flows.rehearsal import rehearsal_cluster
 from approver_gui.hsm.embedded.access import place
 from approver_gui.hsm.embedded.state import Account, ClusterData, StoredKey
 from approver_gui.hsm.embedded.store import Store

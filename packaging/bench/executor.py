@@ -13,16 +13,16 @@ from approver_gui import dependencies
 from approver_gui.flows.ceremony.ceremony import Ceremony, Executed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import KeyName, SignPayload, of_data
-from approver_gui.flows.cluster_connection import Connection
-from approver_gui.flows.cluster_selection import ClusterRecognition
-from approver_gui.flows.rehearsal_cluster import (
+from approver_gui.flows.cluster.cluster_connection import Connection
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.rehearsal.rehearsal_cluster import (
     ADMINS,
     USERS,
     RehearsalCluster,
     role_of,
     signed_by,
 )
-from approver_gui.flows.rehearsal_executor import RehearsalExecutor
+from approver_gui.flows.rehearsal.rehearsal_executor import RehearsalExecutor
 from approver_gui.hsm.types import Hash, Mechanism, Role
 from approver_gui.keys.cluster_keys import REHEARSAL_COST
 from approver_gui.keys.operation_approvals import signature_of

@@ -35,7 +35,7 @@ from cryptography.hazmat.primitives.asymmetric.utils import Prehashed
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
-from approver_gui.flows.cluster_connection import Local, to_text
+from approver_gui.flows.cluster.cluster_connection import Local, to_text
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders, Settings, save
 from approver_gui.signing.checks import worst_verdict

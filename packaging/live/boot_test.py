@@ -36,7 +36,7 @@ from tooling import first_ceremony
 from tooling.machine import SetUpError, packages_of_missing_programs, require
 from tooling.processes import ROOT
 
-from approver_gui.flows import rehearsal_cluster
+from approver_gui.flows.rehearsal import rehearsal_cluster
 from approver_gui.keys.sealed import STANDARD_COST
 from approver_gui.keys.store import KeyStore, Protection, UnlockedKey, no_keyring
 from approver_gui.signing.messages import Secret

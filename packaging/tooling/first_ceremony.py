@@ -4,8 +4,8 @@
 from datetime import UTC, datetime
 from pathlib import Path
 
-from approver_gui.flows import rehearsal_cluster
-from approver_gui.flows.rehearsal_cluster import RehearsalCluster
+from approver_gui.flows.rehearsal import rehearsal_cluster
+from approver_gui.flows.rehearsal.rehearsal_cluster import RehearsalCluster
 from approver_gui.hsm.types import Role
 from approver_gui.keys.store import KeyStore, Protection, UnlockedKey, no_keyring
 from approver_gui.settings import AppFolders, Settings, save

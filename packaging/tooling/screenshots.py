@@ -57,7 +57,7 @@ from approver_gui.ui.controls.theme import (
     set_text_size,
     translate,
 )
-from approver_gui.ui.coordinator.certificate_dialogs import IssueCertificateDialog
+from approver_gui.ui.coordinator.certificates.certificate_dialogs import IssueCertificateDialog
 from approver_gui.ui.coordinator.controller import CEREMONY, CERTIFICATES, CLUSTER, SETUP
 from approver_gui.ui.practice.coordinator import ClusterPracticeGuide
 from approver_gui.ui.rehearsal.drivers import CoordinatorDriver

@@ -42,7 +42,7 @@ CORE = (
         "tests/incoming",
         "tests/payloads",
     ),
-    *("tests/flows/test_files.py", "tests/flows/test_key_management.py"),
+    *("tests/flows/test_files.py", "tests/flows/approving/test_key_management.py"),
     *(f"tests/test_{name}.py" for name in ("airgap", "app", "no_network", "text")),
     *(f"tests/headless/test_{name}.py" for name in _COMMANDS),
 )

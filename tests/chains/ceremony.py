@@ -5,7 +5,7 @@ import json
 from dataclasses import dataclass
 from pathlib import Path
 
-from approver_gui.flows import receipt_file
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.keys.algorithms import KeyKind
 from tests.chains.bitcoin_wallet import ORDER
 from tests.headless.codes import DONE

@@ -8,12 +8,12 @@ from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 
+from approver_gui.flows.approving.code_exchange import content_of, keep_received, pack_files
 from approver_gui.flows.approving.flow import ApproveFlow, TokenSigned
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
-from approver_gui.flows.code_exchange import content_of, keep_received, pack_files
 from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal

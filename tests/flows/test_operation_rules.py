@@ -37,7 +37,6 @@ from hypothesis.stateful import (
 )
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows import receipt, receipt_file
 from approver_gui.flows.approving.flow import PendingSignature, UnseenConsent
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.ceremony import receipts, sheets
@@ -46,6 +45,7 @@ from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.returned_files import FinalReader
 from approver_gui.flows.ceremony.review_requests import StoredRequest, file_name, unsigned_file
 from approver_gui.flows.exchange.watched_folder import MAX_FILES_A_LOOK
+from approver_gui.flows.receipts import receipt, receipt_file
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.sheet import PayloadFacts

@@ -3,8 +3,8 @@
 
 import pytest
 
-from tests.payloads.ach_files import ach_file, batch, entry
-from tests.payloads.test_bank_rules import CHASE, TRANSMISSION, routed_payees
+from tests.payloads.payments.ach_files import ach_file, batch, entry
+from tests.payloads.payments.test_bank_rules import CHASE, TRANSMISSION, routed_payees
 
 
 @pytest.mark.parametrize(

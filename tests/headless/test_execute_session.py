@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.exchange.watched_folder import MAX_FILES_A_LOOK
-from approver_gui.flows.receipt_file import parse as parse_receipt
+from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.keys.roster import dump
 from approver_gui.tokens.codec import parse
@@ -22,7 +22,7 @@ from tests.headless.test_execute_transaction import TransactionTerminal
 from tests.headless.test_request_command import request_signature
 from tests.hsm.approvers import approved_sheet
 from tests.pki.foreign_drafts import csr_draft
-from tests.ui.coordinator.test_objections import rejected
+from tests.ui.coordinator.ceremony.test_objections import rejected
 
 
 @pytest.fixture

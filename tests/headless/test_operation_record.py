@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.journal import Act
 from approver_gui.tokens import request_file
 from approver_gui.tokens.codec import parse

@@ -10,7 +10,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows import root_ca
+from approver_gui.flows.certificates import root_ca
 from approver_gui.incoming.file_types import SEQUENCE, element
 from approver_gui.pki.ca_folder import read_csr
 from approver_gui.pki.drafts import check_draft, extension

@@ -21,7 +21,7 @@ from approver_gui.errors import (
     HsmSessionLostError,
     RefusedError,
 )
-from approver_gui.flows.cluster_connection import Embedded, parse, tool
+from approver_gui.flows.cluster.cluster_connection import Embedded, parse, tool
 from approver_gui.flows.probe.users import unfinished_probes
 from approver_gui.headless.command_line import parse_arguments
 from approver_gui.headless.probe_command import ProbeCommand

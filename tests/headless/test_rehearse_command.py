@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import UsageError
-from approver_gui.flows.rehearsal_cluster import RehearsalStep
+from approver_gui.flows.rehearsal.rehearsal_cluster import RehearsalStep
 from approver_gui.headless import rehearse_command
 from tests.headless.codes import BUG, DONE
 from tests.headless.console import Ended, run_alone

@@ -11,8 +11,8 @@ from cryptography.hazmat.primitives import serialization
 
 from approver_gui.errors import RefusedError, UsageError
 from approver_gui.flows.ceremony.review_requests import RequestStore
-from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.headless import execute_command, request_command
 from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.hsm.requests import GenerateToken
@@ -32,7 +32,7 @@ from tests.headless.test_execute_admin import FIRST, AdminTerminal, root_pem
 from tests.headless.test_execute_command import Counter
 from tests.hsm.approvers import approved, key_of
 from tests.payloads.real_life import SUPPLIERS, payments
-from tests.ui.coordinator.test_objections import rejected
+from tests.ui.coordinator.ceremony.test_objections import rejected
 
 
 def create(terminal: Counter, *options: object, who: str = "user1") -> Path:

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import parse_operation
 from tests.flows.approving.receipts import a_receipt, write_request

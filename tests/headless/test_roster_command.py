@@ -7,9 +7,9 @@ import json
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.flows.cluster_connection import Local
-from approver_gui.flows.cluster_identity import ClusterIdentity
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_identity import ClusterIdentity
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.headless.roster_command import GivenRoster, read_roster
 from approver_gui.hsm.requests import Activate
 from approver_gui.keys.operation_approvals import signature_of, signature_over

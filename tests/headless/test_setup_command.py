@@ -17,7 +17,7 @@ from approver_gui.cluster.port import (
     HsmOfCluster,
 )
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.cluster_connection import Embedded, host
+from approver_gui.flows.cluster.cluster_connection import Embedded, host
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.signals import StoppedError

@@ -6,7 +6,7 @@ import json
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
 from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.tokens.voters import Policy

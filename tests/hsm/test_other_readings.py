@@ -12,7 +12,7 @@ from approver_gui.errors import (
     HsmRefusedError,
     HsmUnreachableError,
 )
-from approver_gui.flows.cluster_state import ask_cluster_state
+from approver_gui.flows.cluster.cluster_state import ask_cluster_state
 from approver_gui.headless.hsm_command import check
 from approver_gui.hsm import requests as r
 from approver_gui.hsm.embedded.state import Fault, FaultKind

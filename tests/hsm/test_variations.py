@@ -12,7 +12,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.checks import needed
 from approver_gui.flows.ceremony.operations import KeyName, ShareKeyWith
-from approver_gui.flows.cluster_state import ClusterState
+from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.hsm import answer_parser, requests
 from approver_gui.hsm.answers import FULL, HOLDER_FIELDS, INCONSISTENT, QUORUM_FIELDS, UserRef
 from approver_gui.hsm.embedded.state import Fault, FaultKind

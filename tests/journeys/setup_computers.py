@@ -8,8 +8,8 @@ from pytestqt.qtbot import QtBot
 
 from approver_gui.cluster.port import ControlPlane
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.cluster_connection import Connection, Embedded
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Connection, Embedded
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.flows.setup.target import AwsChoice
 from approver_gui.hsm.embedded.cluster import Cluster

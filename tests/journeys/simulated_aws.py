@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.hashes import SHA256
 
 from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root
 from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
-from approver_gui.flows.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from tests.cluster.aws_stand_in import CHANGES, CLUSTER, REGION, StandIn, answer
 from tests.hsm.embedded.owned import quick_foundry
 

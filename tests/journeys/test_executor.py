@@ -5,19 +5,22 @@ from collections.abc import Iterator
 
 import pytest
 
-from approver_gui.flows import receipt_file
 from approver_gui.flows.evidence.report import REHEARSAL
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.journal import Act
 from approver_gui.ui.approver.approve_dialogs import RejectDialog
-from approver_gui.ui.coordinator.certificate_dialogs import CreateRootDialog, PublishCrlDialog
+from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
+    CreateRootDialog,
+    PublishCrlDialog,
+)
 from tests.flows.executor.conftest import executor, make_executor
 from tests.flows.executor.harness import LABEL
 from tests.journeys.coordinator.conftest import approver
 from tests.journeys.test_review_first import Approver, ByDrive
 from tests.journeys.window_user import Effort, WindowUser
 from tests.payloads.real_life import SUPPLIERS, payments
+from tests.ui.coordinator.certificates.test_certificates_page import Operator, choose_key
 from tests.ui.coordinator.executor_stage import ExecutorStage
-from tests.ui.coordinator.test_certificates_page import Operator, choose_key
 from tests.ui.findings import told
 from tests.ui.onlooker import drop_on
 

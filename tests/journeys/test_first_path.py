@@ -4,8 +4,8 @@
 from datetime import UTC, datetime
 from pathlib import Path
 
-from approver_gui.flows.cluster_connection import Embedded, tool
-from approver_gui.flows.cluster_identity import KnownClusters
+from approver_gui.flows.cluster.cluster_connection import Embedded, tool
+from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.keys.signatures import verifies

@@ -7,8 +7,8 @@ from functools import partial
 import pytest
 
 from approver_gui.errors import KeyLossError
-from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.headless import execute_command, request_command, roster_command
 from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.headless.exit_codes import exit_code

@@ -15,9 +15,9 @@ from tests.ui.backup.steps import back_up, greet, restore, user_of, with_backups
 from tests.ui.stage import Stage
 
 if not IS_WINDOWS:
+    from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
     from tests.ui.coordinator.shown_pages import CoordinatorEnv
     from tests.ui.coordinator.stage import CoordinatorStage
-    from tests.ui.coordinator.test_objections import REASON, rejected
 
 
 def open_token(stage: Stage, folder: Path) -> dict[str, Verdict]:

@@ -19,7 +19,7 @@ from PySide6.QtWidgets import QListWidget
 
 from approver_gui.app import main
 from approver_gui.dependencies import Ports
-from approver_gui.flows.receipt_file import parse as parse_receipt
+from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
 from approver_gui.headless.terminal import Terminal
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.signing.rsa_key import APPROVER, require_ours

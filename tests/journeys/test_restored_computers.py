@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.flows.ceremony.record import index_of
-from approver_gui.flows.cluster_identity import KnownClusters
+from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.journal import Act
 from approver_gui.settings import AppFolders

@@ -23,9 +23,9 @@ from approver_gui.ui.controls.codes import (
     RejectionCodeDialog,
     as_png,
 )
-from approver_gui.ui.coordinator.ceremony_dialogs import CopyDialog, ShowCodeDialog
-from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
-from approver_gui.ui.coordinator.request_view import RequestCodeDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog, ShowCodeDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
+from approver_gui.ui.coordinator.ceremony.request_view import RequestCodeDialog
 from tests.flows.cluster_harness import USERS
 from tests.journeys.coordinator.conftest import approver
 from tests.keys.stand_ins import PASSPHRASE

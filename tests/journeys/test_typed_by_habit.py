@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.flows.key_management import GivenBackup, GivenKey
+from approver_gui.flows.approving.key_management import GivenBackup, GivenKey
 from approver_gui.ui.approver.approve_dialogs import RejectDialog
 from tests.builders import a_login_token
 from tests.flows.harness import pem_of

@@ -27,7 +27,10 @@ def test_sample_larger_than_the_population_contains_every_mutant():
 
 def test_every_target_exists_and_has_tests_without_windows():
     nearest = nearest_tests(ROOT)
-    assert "tests/flows/evidence/test_receipt.py" in nearest["approver_gui/flows/receipt.py"]
+    assert (
+        "tests/flows/evidence/test_receipt.py"
+        in nearest["approver_gui/flows/receipts/receipt.py"]
+    )
     assert not [file for files in nearest.values() for file in files if "/ui/" in file]
 
 

@@ -29,7 +29,7 @@ from approver_gui.flows.approving.sheet import SHEET_ENDING
 from approver_gui.flows.ceremony.sheets import propose_name
 from approver_gui.flows.files import numbered
 from approver_gui.signing import parse
-from approver_gui.ui.coordinator.connect_page import CHALLENGE_FILE
+from approver_gui.ui.coordinator.cluster.connect_page import CHALLENGE_FILE
 
 ROOT = Path(__file__).parents[2]
 ABOUT = Release("1.2.3", 1_700_000_000)

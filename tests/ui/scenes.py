@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from pytestqt.qtbot import QtBot
 
 from approver_gui.airgap import Airgap
-from approver_gui.flows.key_management import FirstSteps
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.approving.key_management import FirstSteps
+from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.settings import Settings
 from approver_gui.text import say
 from approver_gui.ui.approver.approve_dialogs import (

@@ -21,8 +21,8 @@ from typing import Annotated
 from approver_gui.flows.approving.history_types import ApprovedCrl, ApprovedPayload, ClusterKey
 from approver_gui.incoming import records
 from approver_gui.incoming.records import HEX
-from approver_gui.payloads import comparing, key_history
-from approver_gui.payloads.key_history import KeyHistory
+from approver_gui.payloads.history import comparing, key_history
+from approver_gui.payloads.history.key_history import KeyHistory
 
 FORMAT = "approver-gui/payloads/1"
 MOST_ENTRIES = 16

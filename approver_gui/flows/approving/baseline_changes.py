@@ -12,9 +12,9 @@ from approver_gui.flows.approving.history_log import EntryHeading
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_store import baseline_ranks
 from approver_gui.flows.approving.profiles import BaselineFile, KeyProfiles
-from approver_gui.payloads.comparing import EarlierPayees, PayeeState, salted_hash
-from approver_gui.payloads.payment_history import OlderPayments, standing_runs
-from approver_gui.payloads.payment_runs import PaymentRun, by_payee, payments_of
+from approver_gui.payloads.history.comparing import EarlierPayees, PayeeState, salted_hash
+from approver_gui.payloads.history.payment_history import OlderPayments, standing_runs
+from approver_gui.payloads.history.payment_runs import PaymentRun, by_payee, payments_of
 from approver_gui.payloads.preview import MOST_NAMED, Value
 from approver_gui.text import Sentence, say
 

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from approver_gui.flows.approving.profile_store import KeyProfile, SavedColumns
 from approver_gui.flows.approving.sheet import RelatedFiles
-from approver_gui.payloads.payment_columns import ColumnChoice
+from approver_gui.payloads.payments.payment_columns import ColumnChoice
 from approver_gui.payloads.preview import Value
 from approver_gui.text import Sentence, same_name, say
 
@@ -78,7 +78,7 @@ def with_chosen_columns(related: RelatedFiles, profile: KeyProfile | None) -> Re
         return related
     preview = attached.picture
     if preview.traits.kind == "csv":
-        from approver_gui.payloads import baseline_tables  # noqa: PLC0415
+        from approver_gui.payloads.history import baseline_tables  # noqa: PLC0415
 
         layout = TableLayout(baseline_tables.read_baseline(preview.raw).headings)
         recalled = layout.recall(saved) or ColumnChoice()

@@ -29,10 +29,10 @@ from approver_gui.files import open_regular, write_all, write_atomically
 from approver_gui.flows.approving.history_types import ApprovedCrl, ApprovedPayload, ClusterKey
 from approver_gui.incoming import records
 from approver_gui.incoming.records import HEX
-from approver_gui.payloads import key_history
-from approver_gui.payloads.comparing import SALT_BYTES, StoredFacts
-from approver_gui.payloads.key_history import KeyHistory
-from approver_gui.payloads.payment_history import MAX_REFERENCES
+from approver_gui.payloads.history import key_history
+from approver_gui.payloads.history.comparing import SALT_BYTES, StoredFacts
+from approver_gui.payloads.history.key_history import KeyHistory
+from approver_gui.payloads.history.payment_history import MAX_REFERENCES
 
 HISTORY_FORMAT = "approver-gui/history/1"
 MAX_ENTRY_BYTES = 512 * 1024

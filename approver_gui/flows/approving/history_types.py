@@ -5,9 +5,9 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from approver_gui.payloads.comparing import PayeeState, PayloadDifference, StoredFacts
-from approver_gui.payloads.payment_history import LastAmounts
-from approver_gui.payloads.payment_runs import RunDetails
+from approver_gui.payloads.history.comparing import PayeeState, PayloadDifference, StoredFacts
+from approver_gui.payloads.history.payment_history import LastAmounts
+from approver_gui.payloads.history.payment_runs import RunDetails
 from approver_gui.text import Sentence
 from approver_gui.tokens.sheet import (
     OperationRequest,

@@ -16,6 +16,7 @@ from enum import Enum
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from approver_gui.flows.approving.draft_titles import payload_title
 from approver_gui.flows.approving.record import (
     POLICY,
     AcceptedRequest,
@@ -27,7 +28,6 @@ from approver_gui.flows.approving.record import (
 from approver_gui.flows.approving.replies import ReplyStore
 from approver_gui.flows.approving.request_list import ListedRequest, NextStep, registration_name
 from approver_gui.flows.approving.token_queue import FileOutcome
-from approver_gui.flows.draft_titles import payload_title
 from approver_gui.flows.exchange.operation_names import (
     folder_id,
     labelled_id,

@@ -288,7 +288,7 @@ def _token_copy(path: Path, token: Token) -> _TokenCopy | None:
 
 
 def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
-    from approver_gui.flows import receipt_file  # noqa: PLC0415  # slow to import
+    from approver_gui.flows.receipts import receipt_file  # noqa: PLC0415  # slow to import
 
     try:
         file = receipt_file.parse(untrusted)
@@ -303,7 +303,7 @@ def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
 
 def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
     """Parse a receipt that is larger than a token may be, or return why it is not listed."""
-    from approver_gui.flows import receipt_file  # noqa: PLC0415  # slow to import
+    from approver_gui.flows.receipts import receipt_file  # noqa: PLC0415  # slow to import
 
     is_receipt = "receipt" in path.name.lower()
     if not (is_receipt or _is_expected(path, b"")):

@@ -7,12 +7,16 @@ from decimal import Decimal
 from textwrap import wrap
 
 from approver_gui.flows.approving.draft_summary import summarise_draft
+from approver_gui.flows.approving.draft_titles import (
+    draft_title,
+    is_named_after_title,
+    payload_title,
+)
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.flows.draft_titles import draft_title, is_named_after_title, payload_title
-from approver_gui.payloads import amounts
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN, grouped_account
-from approver_gui.payloads.payments import Sums, format_sums, sums_by_currency
-from approver_gui.payloads.plain_text import TEXT_SUMMARY
+from approver_gui.payloads.generic.plain_text import TEXT_SUMMARY
+from approver_gui.payloads.payments import amounts
+from approver_gui.payloads.payments.payment_checks import Sums, format_sums, sums_by_currency
 from approver_gui.payloads.preview import Coverage, PayloadPreview, Value, cut
 from approver_gui.text import Figures, Sentence, grouped, say, verbatim
 from approver_gui.tokens.findings import LabelledValue

@@ -9,8 +9,8 @@ from approver_gui.flows.approving.profile_options import PURPOSE_LABELS
 from approver_gui.flows.approving.profile_store import KeyProfile, ProfileStore, StoredProfile
 from approver_gui.flows.approving.record import values_of
 from approver_gui.flows.approving.record_checks import asked_facts
+from approver_gui.flows.approving.setup_test_file import is_setup_test
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
-from approver_gui.flows.setup_test_file import is_setup_test
 from approver_gui.payloads.formats import OPAQUE, Purpose, format_of_family, purpose_of
 from approver_gui.payloads.preview import urgent
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop

@@ -14,8 +14,8 @@ from approver_gui.flows.approving.profile_store import (
     NamedToken,
     PayeeLimit,
 )
-from approver_gui.payloads.amounts import currency_of
 from approver_gui.payloads.formats import Purpose
+from approver_gui.payloads.payments.amounts import currency_of
 from approver_gui.signing.checks import is_hsm_name
 from approver_gui.text import Sentence, is_one_line, misleading, say
 

@@ -23,7 +23,7 @@ from approver_gui.flows.files import writing
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Between, Form, Omitted, Text
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.payment_columns import ColumnChoice
+from approver_gui.payloads.payments.payment_columns import ColumnChoice
 
 PROFILE_FORMAT = "approver-gui/key-profile/1"
 MAX_DECIMALS = 36

@@ -39,20 +39,25 @@ from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.files import read_file
 from approver_gui.incoming import records
 from approver_gui.journal import Act, Fact, Journal
-from approver_gui.payloads import key_history
-from approver_gui.payloads.comparing import MOST_PAYEES, SALT_BYTES, remembered
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.key_history import KeyHistory
-from approver_gui.payloads.payment_columns import ColumnChoice
-from approver_gui.payloads.payment_history import MAX_REFERENCES
-from approver_gui.payloads.payment_runs import PaymentRun, RunDetails, due_day, payments_of
-from approver_gui.payloads.payments import summarise
+from approver_gui.payloads.history import key_history
+from approver_gui.payloads.history.comparing import MOST_PAYEES, SALT_BYTES, remembered
+from approver_gui.payloads.history.key_history import KeyHistory
+from approver_gui.payloads.history.payment_history import MAX_REFERENCES
+from approver_gui.payloads.history.payment_runs import (
+    PaymentRun,
+    RunDetails,
+    due_day,
+    payments_of,
+)
+from approver_gui.payloads.payments.payment_checks import summarise
+from approver_gui.payloads.payments.payment_columns import ColumnChoice
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, CheckOutcome, PayloadPreview
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_digest
 
 if TYPE_CHECKING:
-    from approver_gui.payloads.baseline_tables import BaselineReading
+    from approver_gui.payloads.history.baseline_tables import BaselineReading
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +134,7 @@ def read_baseline_files(
 
 
 def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFile:
-    from approver_gui.payloads.baseline_tables import read_baseline  # noqa: PLC0415
+    from approver_gui.payloads.history.baseline_tables import read_baseline  # noqa: PLC0415
 
     data = read_file(path, MAX_DRAWN_BYTES)
     reading, choice = read_baseline(data), None

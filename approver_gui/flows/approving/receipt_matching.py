@@ -18,8 +18,13 @@ from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.stored_payloads import ReviewedPayloads
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name, read_file
-from approver_gui.flows.receipt import SeenPayload, check_execution, claims_of, read_signed_file
-from approver_gui.flows.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
+from approver_gui.flows.receipts.receipt import (
+    SeenPayload,
+    check_execution,
+    claims_of,
+    read_signed_file,
+)
+from approver_gui.flows.receipts.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop, worst_verdict

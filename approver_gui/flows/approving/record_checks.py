@@ -31,7 +31,7 @@ from approver_gui.flows.approving.sheet import (
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name
 from approver_gui.journal import Act, Entry, Fact, Journal
-from approver_gui.payloads.payments import format_sums, sums_by_currency
+from approver_gui.payloads.payments.payment_checks import format_sums, sums_by_currency
 from approver_gui.signing.checks import (
     Finding,
     Record,

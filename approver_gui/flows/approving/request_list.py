@@ -16,6 +16,7 @@ from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError
+from approver_gui.flows.approving.draft_titles import payload_title
 from approver_gui.flows.approving.folder_search import related_files, sheets
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.record import AcceptedRequest, records_of
@@ -27,7 +28,6 @@ from approver_gui.flows.approving.token_queue import (
     with_batch_folders,
     with_folders,
 )
-from approver_gui.flows.draft_titles import payload_title
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
 from approver_gui.journal import Act, Journal
@@ -232,7 +232,7 @@ def list_chosen(
 
 def _is_awaited(path: Path, journal: Journal) -> bool:
     """Return whether a receipt is for a pending approval, or has an error to report."""
-    from approver_gui.flows import receipt_file  # noqa: PLC0415  # slow to import
+    from approver_gui.flows.receipts import receipt_file  # noqa: PLC0415  # slow to import
 
     with suppress(ApproverError):
         digest = receipt_file.parse(

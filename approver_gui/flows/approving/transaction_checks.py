@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from approver_gui.flows.approving.profile_store import KeyProfile
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
-from approver_gui.payloads.comparing import PayeeState
+from approver_gui.payloads.history.comparing import PayeeState
 from approver_gui.payloads.preview import MOST_NAMED, about_rows, capped
 from approver_gui.signing.checks import Finding, doubt, good, stop
 from approver_gui.text import say

@@ -9,8 +9,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows import receipt as receipts
-from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import (
     FileSource,
@@ -21,6 +19,8 @@ from approver_gui.flows.ceremony.payload import (
 )
 from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.flows.files import read_file
+from approver_gui.flows.receipts import receipt as receipts
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say

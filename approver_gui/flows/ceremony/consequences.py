@@ -24,8 +24,8 @@ from approver_gui.flows.ceremony.operations import (
     UnshareKeyFrom,
     join_names,
 )
-from approver_gui.flows.cluster_state import REGISTERED, ClusterState, registered_users
-from approver_gui.flows.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState, registered_users
+from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
 from approver_gui.hsm.answers import FULL, INCONSISTENT, User
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import (

@@ -23,7 +23,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.objections import Acknowledgement, acknowledge
 from approver_gui.flows.ceremony.operations import PasswordOperation
-from approver_gui.flows.cluster_state import Drill
+from approver_gui.flows.cluster.cluster_state import Drill
 
 
 def is_vetoed(ceremony: Ceremony) -> bool:

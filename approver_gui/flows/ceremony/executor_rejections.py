@@ -17,9 +17,9 @@ from approver_gui.errors import (
 )
 from approver_gui.flows.ceremony.record import RecordedRejection
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
-from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
-from approver_gui.flows.cluster_state import CanAsk
-from approver_gui.flows.receipt_file import RejectedFile
+from approver_gui.flows.cluster.cluster_identity import KnownCluster, cluster_of
+from approver_gui.flows.cluster.cluster_state import CanAsk
+from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.executor_protocol import ON_THE_HOST
 from approver_gui.hsm.requests import ListRejections, SendRejection
 from approver_gui.journal import Act, Journal

@@ -33,7 +33,7 @@ from approver_gui.flows.exchange.operation_names import folder_id
 from approver_gui.flows.exchange.places import Destination, ReplyPlaces, reply_places
 from approver_gui.flows.exchange.watched_folder import FolderContent, scan_folder
 from approver_gui.flows.files import drive_name, read_file
-from approver_gui.flows.receipt_file import RejectedFile
+from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from approver_gui.errors import FileAccessError
+from approver_gui.flows.approving.code_exchange import CodeContent, is_image_file
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.event_log import (
@@ -24,7 +25,6 @@ from approver_gui.flows.ceremony.request_groups import RequestGroup
 from approver_gui.flows.ceremony.returned_files import AddedReply, ReturnedFile, add_returned
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
 from approver_gui.flows.ceremony.sheets import answer_files, answered
-from approver_gui.flows.code_exchange import CodeContent, is_image_file
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
 from approver_gui.signing.checks import Verdict

@@ -21,7 +21,7 @@ from approver_gui.flows.ceremony.payload import read_source
 from approver_gui.flows.ceremony.receipts import save_receipt_next_to
 from approver_gui.flows.ceremony.signatures import KeptSignature, SignatureStore
 from approver_gui.flows.files import write_and_record
-from approver_gui.flows.receipt_file import parse as parse_receipt
+from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
 from approver_gui.journal import Act, Journal
 from approver_gui.text import say
 

@@ -12,9 +12,9 @@ from typing import ClassVar
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource
 from approver_gui.flows.ceremony.record import ID_DIGITS
-from approver_gui.flows.cluster_identity import KnownCluster
-from approver_gui.flows.cluster_selection import CLUSTER, ClusterJournal
-from approver_gui.flows.cluster_state import KeyName, number_in
+from approver_gui.flows.cluster.cluster_identity import KnownCluster
+from approver_gui.flows.cluster.cluster_selection import CLUSTER, ClusterJournal
+from approver_gui.flows.cluster.cluster_state import KeyName, number_in
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.payloads.formats import Purpose, format_of, purpose_of
 from approver_gui.payloads.preview import PayloadPreview

@@ -4,8 +4,8 @@
 from collections.abc import Iterator
 from heapq import merge
 
-from approver_gui.flows.cluster_identity import KnownCluster
-from approver_gui.flows.cluster_selection import CLUSTER
+from approver_gui.flows.cluster.cluster_identity import KnownCluster
+from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.hsm.answers import UserRef
 from approver_gui.journal import Act, Entry, Journal
 

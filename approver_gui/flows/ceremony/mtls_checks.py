@@ -15,7 +15,7 @@ from approver_gui.flows.ceremony.operations import (
     SetEnforcementOperation,
 )
 from approver_gui.flows.ceremony.trust_anchors import RegisteredAnchor, describe_anchor
-from approver_gui.flows.cluster_state import ClusterState
+from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.hsm.answers import INCONSISTENT, TrustAnchor, UserRef
 from approver_gui.hsm.types import DEFAULT_ADMIN, MAX_TRUST_ANCHORS, MtlsLevel
 from approver_gui.text import Sentence, say

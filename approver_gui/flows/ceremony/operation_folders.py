@@ -47,7 +47,7 @@ from approver_gui.flows.exchange.places import (
     reply_places,
 )
 from approver_gui.flows.files import write_file, writing
-from approver_gui.flows.receipt_file import dump, parse
+from approver_gui.flows.receipts.receipt_file import dump, parse
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import service_of
 from approver_gui.tokens.sheet import OperationRequest

@@ -23,7 +23,7 @@ from approver_gui.flows.ceremony.operations import (
     other_label_error,
 )
 from approver_gui.flows.ceremony.signatures import KeptSignature, OutputForm
-from approver_gui.flows.cluster_state import REGISTERED, ClusterState
+from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState
 from approver_gui.hsm.answers import KeyPair, Signature, TrustAnchor, UserRef
 from approver_gui.journal import Fact
 from approver_gui.keys.signatures import forms, verifies

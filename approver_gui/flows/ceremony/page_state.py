@@ -7,6 +7,7 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.draft_titles import title_of_data
 from approver_gui.flows.ceremony.batch import Batch, BatchStatus, Deed, overview
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -17,8 +18,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog, NewEvents, first_events
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
-from approver_gui.flows.cluster_state import Drill
-from approver_gui.flows.draft_titles import title_of_data
+from approver_gui.flows.cluster.cluster_state import Drill
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence
 

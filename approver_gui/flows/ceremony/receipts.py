@@ -11,7 +11,7 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.signatures import payload_name
 from approver_gui.flows.files import free_name, write_and_record
-from approver_gui.flows.receipt_file import (
+from approver_gui.flows.receipts.receipt_file import (
     MAX_TEXT_CHARACTERS,
     ReceiptFile,
     dump,

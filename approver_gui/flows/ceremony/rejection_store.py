@@ -24,7 +24,7 @@ from approver_gui.flows.ceremony.record import (
     index_of,
 )
 from approver_gui.flows.files import read_file, writing
-from approver_gui.flows.receipt_file import RejectedFile
+from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken

@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from approver_gui.flows.approving.draft_titles import title_in_name
 from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState, LoggedIn, VoidReason
 from approver_gui.flows.ceremony.page_state import RequestRow
 from approver_gui.flows.ceremony.record import RecordedToken, index_of
 from approver_gui.flows.ceremony.request_replies import ReviewStatus, review_status
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, needs_password
-from approver_gui.flows.draft_titles import title_in_name
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say

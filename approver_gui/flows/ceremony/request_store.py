@@ -31,7 +31,7 @@ from approver_gui.files import (
 )
 from approver_gui.flows.ceremony.payload import PIECE_BYTES, FileSource, changed, read_source
 from approver_gui.flows.ceremony.signatures import OutputForm
-from approver_gui.flows.cluster_identity import KnownCluster
+from approver_gui.flows.cluster.cluster_identity import KnownCluster
 from approver_gui.flows.exchange.operation_names import operation_id
 from approver_gui.flows.files import changing, read_file, read_in_pieces, writing
 from approver_gui.journal import Act, Journal

@@ -23,6 +23,11 @@ from pathlib import Path
 
 from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
+from approver_gui.flows.approving.code_exchange import (
+    CodeHandOut,
+    OptionalPayload,
+    pack_with_payloads,
+)
 from approver_gui.flows.approving.sheet import AttachedSheet, preview_for
 from approver_gui.flows.ceremony import operations, sheets
 from approver_gui.flows.ceremony.artefacts import require_finishable
@@ -63,12 +68,11 @@ from approver_gui.flows.ceremony.transactions import (
 )
 from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.flows.ceremony.via_executor import require_offered
-from approver_gui.flows.cluster_identity import KnownCluster, cluster_of
-from approver_gui.flows.code_exchange import CodeHandOut, OptionalPayload, pack_with_payloads
+from approver_gui.flows.cluster.cluster_identity import KnownCluster, cluster_of
 from approver_gui.flows.exchange.operation_names import request_name
 from approver_gui.flows.exchange.places import destination_facts
 from approver_gui.flows.files import names_in, portable_file_name, write_file
-from approver_gui.flows.receipt_file import RejectedFile
+from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.types import Hash, Mechanism, MtlsLevel, Role, Service
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.keys.roster import Roster

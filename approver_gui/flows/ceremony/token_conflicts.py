@@ -5,7 +5,7 @@ from approver_gui.flows.ceremony.ceremony import LoggedIn, ReviewLink
 from approver_gui.flows.ceremony.collecting import not_done
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.transactions import transaction_of
-from approver_gui.flows.cluster_state import Drill
+from approver_gui.flows.cluster.cluster_state import Drill
 from approver_gui.signing.checks import KEY_SERVICES
 from approver_gui.text import say
 

@@ -28,8 +28,8 @@ from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSour
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file, unreadable
-from approver_gui.flows.receipt_file import MAX_FILE_BYTES, ReceiptFile
-from approver_gui.flows.receipt_file import parse as parse_receipt
+from approver_gui.flows.receipts.receipt_file import MAX_FILE_BYTES, ReceiptFile
+from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Fact
 from approver_gui.payloads.preview import PayloadPreview

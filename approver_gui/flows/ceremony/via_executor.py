@@ -12,7 +12,7 @@ from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.rejection_store import rejection_id
-from approver_gui.flows.cluster_state import CanAsk
+from approver_gui.flows.cluster.cluster_state import CanAsk
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import ExecutorUser, UserRef
 from approver_gui.hsm.executor_protocol import (

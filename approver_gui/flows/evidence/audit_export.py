@@ -26,12 +26,11 @@ from approver_gui.files import (
     make_public_folder,
     sync_folder,
 )
-from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.cluster_identity import KnownClusters
-from approver_gui.flows.cluster_selection import CLUSTER
+from approver_gui.flows.cluster.cluster_identity import KnownClusters
+from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.evidence.history import transaction_ceremonies
 from approver_gui.flows.evidence.past_rosters import RosterHistory, journal_files
 from approver_gui.flows.evidence.period import (
@@ -57,7 +56,8 @@ from approver_gui.flows.files import (
     write_file,
     writing,
 )
-from approver_gui.flows.receipt import check_receipt
+from approver_gui.flows.receipts import receipt_file
+from approver_gui.flows.receipts.receipt import check_receipt
 from approver_gui.journal import MAX_LINE_BYTES, Act, Journal, copy
 from approver_gui.keys import roster as rosters
 from approver_gui.settings import AppFolders

@@ -15,12 +15,12 @@ from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.cluster_identity import KnownClusters
-from approver_gui.flows.cluster_selection import CLUSTER
+from approver_gui.flows.cluster.cluster_identity import KnownClusters
+from approver_gui.flows.cluster.cluster_selection import CLUSTER
+from approver_gui.flows.cluster.roster_keeper import earlier_rosters_folder
 from approver_gui.flows.files import read_file
-from approver_gui.flows.receipt import check_receipt
-from approver_gui.flows.receipt_file import ReceiptFile
-from approver_gui.flows.roster_keeper import earlier_rosters_folder
+from approver_gui.flows.receipts.receipt import check_receipt
+from approver_gui.flows.receipts.receipt_file import ReceiptFile
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterError, parse
 from approver_gui.settings import AppFolders

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from approver_gui.errors import UsageError
 from approver_gui.flows.ceremony.record import ID_DIGITS, CoordinatorIndex, CoordinatorRecord
-from approver_gui.flows.cluster_selection import CLUSTER
+from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.evidence.history import (
     CeremonyIndex,
     JournalledCeremony,

@@ -8,9 +8,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.cluster_identity import KnownClusters, is_embedded_id
-from approver_gui.flows.cluster_selection import CLUSTER
-from approver_gui.flows.cluster_state import number_in
+from approver_gui.flows.cluster.cluster_identity import KnownClusters, is_embedded_id
+from approver_gui.flows.cluster.cluster_selection import CLUSTER
+from approver_gui.flows.cluster.cluster_state import number_in
 from approver_gui.flows.evidence.history import Deed
 from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome

@@ -16,9 +16,9 @@ from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
 from approver_gui.files import make_backup_copy, sync_folder
 from approver_gui.flows.ceremony.record import RecordedRejection, index_of
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.files import changing, read_file
-from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say

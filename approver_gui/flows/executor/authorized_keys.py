@@ -13,7 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster_connection import own_command
+from approver_gui.flows.cluster.cluster_connection import own_command
 from approver_gui.flows.files import read_file
 from approver_gui.incoming.text import decode_text
 from approver_gui.settings import AppFolders

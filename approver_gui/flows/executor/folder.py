@@ -10,9 +10,9 @@ from typing import Annotated
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.files import TEMPORARY_PREFIX, TEMPORARY_SUFFIX, write_atomically
-from approver_gui.flows.cluster_state import ClusterState
+from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.files import changing, read_file, writing
-from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.hsm.types import Service
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Form, Omitted

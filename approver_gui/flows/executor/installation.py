@@ -10,12 +10,12 @@ from pathlib import Path
 
 from approver_gui.errors import HsmRefusedError, RefusedError
 from approver_gui.files import lock_folder, make_private_folder
-from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.checks import extraction_caution
 from approver_gui.flows.ceremony.operations import require_password
-from approver_gui.flows.cluster_comparison import earlier_hsms
-from approver_gui.flows.cluster_identity import identity_of
-from approver_gui.flows.cluster_state import (
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_comparison import earlier_hsms
+from approver_gui.flows.cluster.cluster_identity import identity_of
+from approver_gui.flows.cluster.cluster_state import (
     KeyName,
     all_keys,
     ask_cluster_state,

@@ -24,7 +24,7 @@ from approver_gui.errors import (
     RefusedError,
 )
 from approver_gui.files import sync_folder
-from approver_gui.flows.cluster_state import registered_users
+from approver_gui.flows.cluster.cluster_state import registered_users
 from approver_gui.flows.executor.folder import PASSWORD, ExecutorConfig, ExecutorFolder
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.setup.login import Login, journalled, log_in, log_out

@@ -19,7 +19,7 @@ from dataclasses import replace
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.files import lock_folder
 from approver_gui.flows.ceremony.collecting import effective_policy
-from approver_gui.flows.cluster_state import (
+from approver_gui.flows.cluster.cluster_state import (
     ClusterState,
     KeyName,
     registered_users,

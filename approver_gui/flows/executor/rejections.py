@@ -17,7 +17,7 @@ from approver_gui.flows.ceremony.rejection_store import (
     rejection_id,
 )
 from approver_gui.flows.executor.folder import ExecutorRefusalError
-from approver_gui.flows.receipt_file import RejectedFile
+from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.executor_protocol import ExecutorRequest
 from approver_gui.hsm.types import Service
 from approver_gui.journal import Journal

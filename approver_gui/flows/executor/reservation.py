@@ -7,9 +7,9 @@ from contextlib import ExitStack, contextmanager, suppress
 
 from approver_gui.errors import FileAccessError
 from approver_gui.files import locked, sync_folder, write_atomically
-from approver_gui.flows import receipt_file
 from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError
 from approver_gui.flows.files import changing, writing
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.text import say
 
 _SPARE_BYTES = 64 * 1024  # for the signature, the public key and the journal entry

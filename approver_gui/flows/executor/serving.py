@@ -20,11 +20,16 @@ from approver_gui.errors import (
     TokenFileError,
     UnexpectedAnswerError,
 )
-from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.collecting import export_public_key
-from approver_gui.flows.cluster_connection import Connection, Embedded
-from approver_gui.flows.cluster_identity import identity_of
-from approver_gui.flows.cluster_state import CanAsk, KeyName, all_keys, ask_cluster_state
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Connection, Embedded
+from approver_gui.flows.cluster.cluster_identity import identity_of
+from approver_gui.flows.cluster.cluster_state import (
+    CanAsk,
+    KeyName,
+    all_keys,
+    ask_cluster_state,
+)
 from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.archiving import recover_rejections
 from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError

@@ -27,7 +27,6 @@ from approver_gui.errors import (
     TokenFileError,
     UnexpectedAnswerError,
 )
-from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony import collecting, sheets
 from approver_gui.flows.ceremony.ceremony import Executed, VoidReason
 from approver_gui.flows.ceremony.operations import SignPayload
@@ -45,15 +44,16 @@ from approver_gui.flows.ceremony.via_executor import (
     is_other_name,
     other_name_words,
 )
-from approver_gui.flows.cluster_connection import ViaExecutor
-from approver_gui.flows.cluster_identity import identity_of, unique_serials
-from approver_gui.flows.cluster_state import (
+from approver_gui.flows.cluster.cluster_connection import ViaExecutor
+from approver_gui.flows.cluster.cluster_identity import identity_of, unique_serials
+from approver_gui.flows.cluster.cluster_state import (
     CanAsk,
     ClusterState,
     KeyName,
     refresh_for_key,
     roster_with_cluster,
 )
+from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import (
     ExecutorFolder,
@@ -62,7 +62,7 @@ from approver_gui.flows.executor.folder import (
 )
 from approver_gui.flows.executor.rejections import PinnedRejections, read_rejections
 from approver_gui.flows.executor.reservation import reserved
-from approver_gui.flows.roster_keeper import PolicyMemory
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.answers import Key, Signature
 from approver_gui.hsm.executor_protocol import ExecutorRequest, UnrecordedSignature
 from approver_gui.hsm.requests import GenerateToken

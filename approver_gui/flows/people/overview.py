@@ -9,8 +9,8 @@ from datetime import datetime
 from approver_gui.flows.ceremony.ceremony import CoordinateState, SignedOut
 from approver_gui.flows.ceremony.consequences import Consequence, standing
 from approver_gui.flows.ceremony.operations import join_names
-from approver_gui.flows.cluster_state import ClusterState, roster_with_cluster
-from approver_gui.flows.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.cluster.cluster_state import ClusterState, roster_with_cluster
+from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
 from approver_gui.flows.people.roster import shown, user_status, warnings
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster, RosterUser

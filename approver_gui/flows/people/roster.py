@@ -20,11 +20,11 @@ from approver_gui.flows.ceremony.consequences import (
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import LEAST_M, DeleteUserOperation, join_names
-from approver_gui.flows.cluster_state import ClusterState
+from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.cluster.known_keys import KnownKeys
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper, PolicyMemory, keys_at
 from approver_gui.flows.files import read_file
-from approver_gui.flows.known_keys import KnownKeys
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
-from approver_gui.flows.roster_keeper import FileRosterKeeper, PolicyMemory, keys_at
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import (

@@ -30,9 +30,9 @@ from approver_gui.flows.ceremony.review_requests import (
     StoredRequest,
 )
 from approver_gui.flows.ceremony.transactions import transaction_operations
-from approver_gui.flows.cluster_connection import Connection, Embedded
-from approver_gui.flows.cluster_selection import ClusterRecognition
-from approver_gui.flows.cluster_state import KeyName
+from approver_gui.flows.cluster.cluster_connection import Connection, Embedded
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.flows.exchange.operation_names import receipt_name, token_name
 from approver_gui.flows.files import read_file
 from approver_gui.flows.practice.samples import SampleFile
@@ -47,7 +47,12 @@ from approver_gui.flows.practice.session import (
     PracticeSession,
     PracticeStage,
 )
-from approver_gui.flows.rehearsal_cluster import FILE, NEEDED, RehearsalCluster, signed_by
+from approver_gui.flows.rehearsal.rehearsal_cluster import (
+    FILE,
+    NEEDED,
+    RehearsalCluster,
+    signed_by,
+)
 from approver_gui.flows.setup.login import Login
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import RefusedAnswer, Session

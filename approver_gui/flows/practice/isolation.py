@@ -6,12 +6,12 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.errors import OtherFileError, RefusedError
-from approver_gui.flows import receipt_file
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.folder_search import HashingProgress, find_related_files
 from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.key_management import KeyManager
 from approver_gui.flows.files import read_file
-from approver_gui.flows.key_management import KeyManager
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore
 from approver_gui.text import say

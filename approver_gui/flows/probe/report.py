@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from approver_gui import __version__
-from approver_gui.flows.cluster_connection import DirectConnection, Embedded, OverSsh
+from approver_gui.flows.cluster.cluster_connection import DirectConnection, Embedded, OverSsh
 from approver_gui.flows.probe.steps import Probe
 from approver_gui.hsm.answers import HsmInfo
 from approver_gui.hsm.transcript import Transcript

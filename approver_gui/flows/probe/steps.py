@@ -22,11 +22,17 @@ from approver_gui.errors import (
     RefusedError,
     UnexpectedAnswerError,
 )
-from approver_gui.flows import rehearsal_cluster
 from approver_gui.flows.ceremony.operations import NewKeyConfig
-from approver_gui.flows.cluster_state import REGISTERED
+from approver_gui.flows.cluster.cluster_state import REGISTERED
 from approver_gui.flows.probe.users import ProbeUsers
-from approver_gui.flows.rehearsal_cluster import ADMIN, NEEDED, Connect, easy_secret, signed_by
+from approver_gui.flows.rehearsal import rehearsal_cluster
+from approver_gui.flows.rehearsal.rehearsal_cluster import (
+    ADMIN,
+    NEEDED,
+    Connect,
+    easy_secret,
+    signed_by,
+)
 from approver_gui.flows.setup.facts import UNACTIVATED
 from approver_gui.flows.setup.login import Login, Sessions, log_in
 from approver_gui.hsm import requests

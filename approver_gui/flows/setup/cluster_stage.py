@@ -24,13 +24,13 @@ from approver_gui.errors import (
     RefusedError,
 )
 from approver_gui.files import make_private_folder
-from approver_gui.flows.authority_management import free_backup_path
+from approver_gui.flows.approving.key_management import require_written_down
 from approver_gui.flows.ceremony.session import wrong_state_error
-from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.cluster_selection import CLUSTER
+from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.files import names_in, read_file, writing
-from approver_gui.flows.key_management import require_written_down
 from approver_gui.flows.setup import by_hand
+from approver_gui.flows.setup.authority_management import free_backup_path
 from approver_gui.flows.setup.cluster import DEFAULT_LIMITS, LISTED_BY, awaits_activation
 from approver_gui.flows.setup.cluster_info import cluster_lock
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS

@@ -13,8 +13,8 @@ from approver_gui.cluster.certificates import (
     read_folder,
 )
 from approver_gui.errors import CertificateError, FileAccessError
-from approver_gui.flows.authority_management import AuthorityManager
 from approver_gui.flows.files import companion_file, read_file, require_writable, write_file
+from approver_gui.flows.setup.authority_management import AuthorityManager
 from approver_gui.flows.setup.cluster_info import ISSUER, SIGNED
 from approver_gui.flows.setup.steps import findings_text
 from approver_gui.keys.passphrase import FILE_NAME, refuse_secret_in

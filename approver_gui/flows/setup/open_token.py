@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.flows.setup.cluster_info import ClusterInfo
 from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.registration import (

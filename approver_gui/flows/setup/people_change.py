@@ -30,9 +30,14 @@ from approver_gui.flows.ceremony.operations import (
     join_names,
     name_fault,
 )
-from approver_gui.flows.cluster_selection import ClusterJournal
-from approver_gui.flows.cluster_state import REGISTERED, ClusterState, KeyName, number_in
-from approver_gui.flows.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.cluster.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster.cluster_state import (
+    REGISTERED,
+    ClusterState,
+    KeyName,
+    number_in,
+)
+from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
 from approver_gui.flows.people.policy import (
     former_approvers,
     renewed_policy,

@@ -7,7 +7,7 @@ Only additions, ``leaving`` and ``lost_key`` count. A name that the plan omits c
 from collections.abc import Iterator
 from contextlib import suppress
 
-from approver_gui.flows import cluster_connection
+from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.facts import Facts, KnownKey
 from approver_gui.flows.setup.flow import SetupFlow

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster_connection import Connection, ViaExecutor, parse
-from approver_gui.flows.cluster_identity import KnownCluster
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Connection, ViaExecutor, parse
+from approver_gui.flows.cluster.cluster_identity import KnownCluster
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup.people_change import PeopleChange, pending_change
 from approver_gui.settings import AppFolders
 from approver_gui.text import say

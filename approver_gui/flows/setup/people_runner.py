@@ -15,17 +15,22 @@ from typing import TYPE_CHECKING
 
 from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_public_folder
+from approver_gui.flows.approving.code_exchange import pack_with_payloads
 from approver_gui.flows.ceremony.ceremony import require_done
 from approver_gui.flows.ceremony.checks import needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import Operation, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
-from approver_gui.flows.cluster_connection import Connection, Embedded, ViaExecutor, to_text
-from approver_gui.flows.cluster_state import ClusterState, Drill
-from approver_gui.flows.code_exchange import pack_with_payloads
+from approver_gui.flows.cluster.cluster_connection import (
+    Connection,
+    Embedded,
+    ViaExecutor,
+    to_text,
+)
+from approver_gui.flows.cluster.cluster_state import ClusterState, Drill
+from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.flows.files import writing
-from approver_gui.flows.known_keys import KnownKeys
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import Facts

@@ -16,8 +16,8 @@ from approver_gui.cluster import reading
 from approver_gui.cluster.certificates import KNOWN_ROOTS, Root
 from approver_gui.cluster.port import Description
 from approver_gui.errors import ApproverError
-from approver_gui.flows import cluster_connection
-from approver_gui.flows.cluster_connection import Local, require_there
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Local, require_there
 from approver_gui.flows.files import read_file
 from approver_gui.flows.setup.cluster import HOPELESS
 from approver_gui.flows.setup.flow import SetupPorts, open_setup

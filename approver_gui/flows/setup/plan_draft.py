@@ -17,7 +17,6 @@ from pathlib import Path
 from approver_gui.cluster.authority import CaInfo
 from approver_gui.cluster.certificates import ISSUER_FILE_NAME, Root
 from approver_gui.errors import RefusedError
-from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.operations import (
     LEAST_M,
     MOST_M,
@@ -25,7 +24,8 @@ from approver_gui.flows.ceremony.operations import (
     NewKeyConfig,
     possible_kinds,
 )
-from approver_gui.flows.cluster_connection import (
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import (
     TOOL,
     Connection,
     Embedded,

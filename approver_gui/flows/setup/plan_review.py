@@ -14,8 +14,8 @@ from enum import Enum
 from approver_gui.cluster.authority import Subject, lifetime
 from approver_gui.cluster.certificates import Root
 from approver_gui.errors import ApproverError
-from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.operations import LEAST_M, MOST_M, label_fault, name_fault
+from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup.config import (
     FIRST_ADMIN,

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.cluster_connection import TOOL
+from approver_gui.flows.cluster.cluster_connection import TOOL
 from approver_gui.flows.setup import plan_review
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import CaInfo, SetupPorts

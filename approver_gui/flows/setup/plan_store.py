@@ -16,7 +16,7 @@ from pathlib import Path
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.files import PRIVATE, locked, make_private_folder, write_atomically
-from approver_gui.flows.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.setup import plan_review
 from approver_gui.flows.setup import target as targets

@@ -14,8 +14,8 @@ from pathlib import Path
 
 from approver_gui.errors import RefusedError
 from approver_gui.files import make_backup_copy, write_atomically
-from approver_gui.flows import cluster_connection
-from approver_gui.flows.cluster_connection import Embedded
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.files import read_file, write_file, writing
 from approver_gui.flows.setup.plan import (
     DEFAULT_REGISTRATIONS,

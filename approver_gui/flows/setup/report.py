@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import asdict
 from datetime import datetime
 
-from approver_gui.flows.cluster_state import DISAGREED, agreement, registration
+from approver_gui.flows.cluster.cluster_state import DISAGREED, agreement, registration
 from approver_gui.flows.evidence.report import (
     REHEARSAL,
     Report,

@@ -23,6 +23,7 @@ from typing import cast
 
 from approver_gui.errors import ApproverError, HsmOutcomeUnknownError, RefusedError
 from approver_gui.files import make_public_folder
+from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.final_check import FinalFindings
 from approver_gui.flows.ceremony.key_purposes import record_purpose
 from approver_gui.flows.ceremony.objections import (
@@ -34,7 +35,6 @@ from approver_gui.flows.ceremony.objections import (
 from approver_gui.flows.ceremony.operations import key_cautions, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
-from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.people.policy import has_rules

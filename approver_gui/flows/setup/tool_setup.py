@@ -15,7 +15,7 @@ from datetime import datetime
 from enum import Enum
 
 from approver_gui.errors import HsmRefusedError, RefusedError
-from approver_gui.flows import cluster_state
+from approver_gui.flows.approving.setup_test_file import setup_test
 from approver_gui.flows.ceremony.checks import is_extractable_quorum_key, unknown_quorum
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import (
@@ -31,15 +31,16 @@ from approver_gui.flows.ceremony.operations import (
     require_users,
 )
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.cluster_selection import ClusterJournal, ClusterRecognition
-from approver_gui.flows.cluster_state import (
+from approver_gui.flows.cluster import cluster_state
+from approver_gui.flows.cluster.cluster_selection import ClusterJournal, ClusterRecognition
+from approver_gui.flows.cluster.cluster_state import (
     CanAsk,
     ClusterState,
     all_keys,
     require_consistent,
     require_repaired_by_creation,
 )
-from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup import registration
 from approver_gui.flows.setup.facts import (
     UNACTIVATED,
@@ -48,7 +49,6 @@ from approver_gui.flows.setup.facts import (
     proved_admins,
 )
 from approver_gui.flows.setup.login import Login, Sessions, journalled, log_in, log_out
-from approver_gui.flows.setup_test_file import setup_test
 from approver_gui.hsm.answers import HOLDER_FIELDS, QUORUM_FIELDS, Key
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.refusals import Refusal

@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 
 from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.flow import ApproveFlow
-from approver_gui.flows.key_management import KeyManager
+from approver_gui.flows.approving.key_management import KeyManager
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyInfo, KeyList, KeyStore
 from approver_gui.settings import AppFolders, Settings

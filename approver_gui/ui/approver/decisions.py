@@ -353,7 +353,7 @@ class DecisionSteps:
             self._run(lambda: [save(entry, folder) for entry in row.causes], saved, dialog.fail)
 
     def show_stored(self, dialog: TaskDialog, row: InboxRow) -> None:
-        from approver_gui.flows.code_exchange import pack_files
+        from approver_gui.flows.approving.code_exchange import pack_files
         from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog
 
         def show(content: bytes) -> None:
@@ -387,7 +387,7 @@ class DecisionSteps:
 
     def _reject(self, dialog: "RejectDialog", reason: str) -> None:
 
-        from approver_gui.flows.code_exchange import pack_files
+        from approver_gui.flows.approving.code_exchange import pack_files
 
         opened, decision, secret = dialog.opened, dialog.decision, dialog.secret()
 

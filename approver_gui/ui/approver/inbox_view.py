@@ -9,8 +9,8 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
+from approver_gui.flows.approving.draft_titles import without_unverified_mark
 from approver_gui.flows.approving.inbox import InboxNote, InboxRow, InboxState
-from approver_gui.flows.draft_titles import without_unverified_mark
 from approver_gui.text import Figures, Sentence, safe_text, short_time
 from approver_gui.ui.approver.request_rows import shown_name
 from approver_gui.ui.controls.blocks import (

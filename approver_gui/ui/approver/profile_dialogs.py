@@ -31,7 +31,7 @@ from approver_gui.flows.approving.profile_store import KeyProfile, PayeeLimit, S
 from approver_gui.flows.approving.profiles import BaselineFile  # noqa: TC001
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.payment_columns import ColumnChoice
+from approver_gui.payloads.payments.payment_columns import ColumnChoice
 from approver_gui.payloads.preview import Value
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.context import ApproverContext

@@ -10,10 +10,10 @@ from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
+from approver_gui.flows.approving.code_exchange import ANSWER_VERSION, answer_to
 from approver_gui.flows.approving.flow import TokenSaved, TokenSigned
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.request_list import name_of
-from approver_gui.flows.code_exchange import ANSWER_VERSION, answer_to
 from approver_gui.signing.token_file import LoginToken, RegistrationToken
 from approver_gui.text import grouped_hex
 from approver_gui.ui.approver.drive_notices import EjectNotice, place_of

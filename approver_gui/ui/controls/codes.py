@@ -47,7 +47,7 @@ from approver_gui.codes.pictures import (
 )
 from approver_gui.codes.series import CodeSeries, ReadCodes, TypedCodes, split
 from approver_gui.errors import ApproverError, TokenFileError
-from approver_gui.flows.code_exchange import (
+from approver_gui.flows.approving.code_exchange import (
     ANSWER_VERSION,
     CodeContent,
     ScannedInput,

@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
-from approver_gui.flows.key_management import confirmation_problem
+from approver_gui.flows.approving.key_management import confirmation_problem
 from approver_gui.keys.sealed import GROUP_CHARACTERS, is_code
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog

@@ -15,8 +15,8 @@ from PySide6.QtWidgets import QApplication, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn, SignedOut
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.cluster_connection import Connection, Embedded
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Connection, Embedded
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     FolderContent,
@@ -34,7 +34,7 @@ from approver_gui.ui.shell.context import WindowContext
 if TYPE_CHECKING:
     from approver_gui.flows.ceremony.coordinator import CoordinateFlow
     from approver_gui.flows.ceremony.review_requests import ReviewRequests
-    from approver_gui.flows.roster_keeper import FileRosterKeeper
+    from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
     from approver_gui.flows.setup.flow import SetupPorts
     from approver_gui.flows.setup.runner import SetupRunner
     from approver_gui.hsm.port import HsmSession, Request
@@ -159,7 +159,7 @@ class CoordinatorContext(WindowContext):
         """Read the key references from the remembered CA folders. Safe in any thread."""
         if not (folders := self.settings.ca_folders):
             return []
-        from approver_gui.flows.root_ca import key_reference_in
+        from approver_gui.flows.certificates.root_ca import key_reference_in
 
         return [key_reference_in(Path(folder)) for folder in folders]
 

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from approver_gui.flows.evidence.journal_terms import LABELS, VALUES, VERDICTS, act_sentence
 from approver_gui.journal import Entry, Fact, JournalSummary
-from approver_gui.payloads.comparing import fact_name
+from approver_gui.payloads.history.comparing import fact_name
 from approver_gui.text import SHOWN_WORDS, local_time, to_pgp_words
 from approver_gui.ui.controls.theme import tr, translate
 

@@ -18,7 +18,7 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPoint, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu, QTableView
 
-from approver_gui.payloads import amounts
+from approver_gui.payloads.history.payment_history import LastAmount, LastAmounts
 from approver_gui.payloads.main_list import (
     MainList,
     RowMarks,
@@ -27,7 +27,7 @@ from approver_gui.payloads.main_list import (
     tick_groups,
     urgency_ranks,
 )
-from approver_gui.payloads.payment_history import LastAmount, LastAmounts
+from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.preview import Payment, RowMark, Value
 from approver_gui.text import safe_text
 from approver_gui.ui.controls.page_stack import font_scale, scaled

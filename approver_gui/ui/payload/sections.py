@@ -14,13 +14,13 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QSizePolicy, QWidget
 
 from approver_gui.flows.approving.history_types import Comparison
-from approver_gui.payloads.comparing import lists_no_content
 from approver_gui.payloads.display import (
     TAB_WIDTH,
     escape_lines,
     grouped_account,
     unescaped_text,
 )
+from approver_gui.payloads.history.comparing import lists_no_content
 from approver_gui.payloads.preview import (
     Field,
     PayloadPreview,

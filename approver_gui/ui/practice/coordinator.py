@@ -12,7 +12,7 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.blocks import show_button_icon
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import set_property
-from approver_gui.ui.coordinator.ceremony_parts import LiveView
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import LiveView
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.controller import CoordinatorController
 from approver_gui.ui.coordinator.window import CoordinatorWindow

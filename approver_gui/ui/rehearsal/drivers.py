@@ -15,13 +15,13 @@ from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.flow import TokenSaved
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.ceremony.ceremony import Ceremony, Connected, LoggedIn, SignedOut
-from approver_gui.flows.cluster_connection import Connection
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Connection
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.evidence.hsm_log import LogBesideJournal
 from approver_gui.flows.people.policy import PolicyChanging
 from approver_gui.flows.people.roster import read_roster
-from approver_gui.flows.receipt import verify
-from approver_gui.flows.rehearsal_cluster import NEEDED, role_of
+from approver_gui.flows.receipts.receipt import verify
+from approver_gui.flows.rehearsal.rehearsal_cluster import NEEDED, role_of
 from approver_gui.hsm.port import HsmSession
 from approver_gui.journal import Journal
 from approver_gui.keys.algorithms import KeyKind
@@ -39,7 +39,7 @@ from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.key_dialogs import CardDialog, NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.approver.window import ApproverController, MainWindow
-from approver_gui.ui.coordinator.ceremony_dialogs import HandOutDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import HandOutDialog
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.controller import EVIDENCE, CoordinatorController
 from approver_gui.ui.coordinator.window import CoordinatorWindow

@@ -9,8 +9,8 @@ from cryptography.hazmat.primitives.asymmetric.utils import decode_dss_signature
 from cryptography.hazmat.primitives.hashes import SHA256, SHA384
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from approver_gui.flows.receipt import key_fingerprint
-from approver_gui.flows.receipt_file import ReceiptFile
+from approver_gui.flows.receipts.receipt import key_fingerprint
+from approver_gui.flows.receipts.receipt_file import ReceiptFile
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens.sheet import SheetKey, SignedOperationRequest
 from tests.builders import NOW

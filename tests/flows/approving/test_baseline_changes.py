@@ -9,7 +9,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.baseline_changes import compare_baseline
 from approver_gui.flows.approving.profiles import read_baseline_files
-from approver_gui.payloads.payment_history import MAX_PAYEES, MAX_REFERENCES
+from approver_gui.payloads.history.payment_history import MAX_PAYEES, MAX_REFERENCES
 from tests.builders import NOW
 from tests.flows.approving.operation import Request, open_next
 from tests.flows.approving.test_profiles import KEY, approve

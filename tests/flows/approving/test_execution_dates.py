@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from approver_gui.payloads.execution_dates import past_dates_note
+from approver_gui.payloads.payments.execution_dates import past_dates_note
 from approver_gui.payloads.readers import build_preview
 from tests.flows.approving.test_reviews import accept, open_token
 from tests.payloads.real_life import OTHER_IBAN, order, payer, payment

@@ -8,12 +8,12 @@ import pytest
 
 from approver_gui.flows.approving.history_log import EntryHeading, HistoryEntry, HistoryLog
 from approver_gui.flows.approving.history_types import ClusterKey
-from approver_gui.payloads import key_history
-from approver_gui.payloads.payment_history import MAX_REFERENCES
+from approver_gui.payloads.history import key_history
+from approver_gui.payloads.history.payment_history import MAX_REFERENCES
 from tests.builders import NOW
 from tests.flows.approving.test_earlier_payloads import history_file
 from tests.flows.approving.test_record import approve_token, history_warnings
-from tests.payloads.test_key_history import START, file, pay
+from tests.payloads.history.test_key_history import START, file, pay
 
 KEY = ClusterKey("cluster-abc234", "0x220d", "release-key", "")
 SALT = bytes(16)

@@ -12,8 +12,8 @@ from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.inbox import close_row
 from approver_gui.flows.approving.inbox_reader import InboxReader
 from approver_gui.flows.approving.token_queue import with_batch_folders
-from approver_gui.flows.receipt import key_fingerprint
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.receipts.receipt import key_fingerprint
+from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.tokens import rejection, request_file

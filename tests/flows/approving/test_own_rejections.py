@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.flow import ApproveFlow
-from approver_gui.flows.key_management import KeyManager
+from approver_gui.flows.approving.key_management import KeyManager
 from approver_gui.journal import Act
 from approver_gui.tokens import rejection
 from tests.coins.wallet import bitcoin_payment

@@ -11,7 +11,7 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_options import ProfileChange, ProfileOptionError
 from approver_gui.flows.approving.profiles import read_baseline_files
-from approver_gui.flows.setup_test_file import setup_test
+from approver_gui.flows.approving.setup_test_file import setup_test
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import urgent_headlines
 from approver_gui.tokens.sheet import SheetCluster, SheetKey

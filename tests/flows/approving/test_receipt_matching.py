@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
 from approver_gui.flows.approving.record import OperationRecords
-from approver_gui.flows.receipt_file import ReceiptFile, dump
+from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump
 from approver_gui.journal import summarise
 from approver_gui.tokens.operation_file import new
 from tests.builders import NOW, a_login_token, a_registration_token

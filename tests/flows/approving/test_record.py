@@ -10,7 +10,7 @@ import pytest
 from approver_gui.errors import JournalError, RefusedError
 from approver_gui.flows.approving.flow import PendingSignature, TokenSigned
 from approver_gui.flows.approving.record import records_of
-from approver_gui.flows.receipt import key_fingerprint
+from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.journal import Act
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.operation_file import new

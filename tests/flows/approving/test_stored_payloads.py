@@ -3,11 +3,11 @@
 
 import pytest
 
+from approver_gui.flows.approving.code_exchange import CodeContent, keep_received
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
 from approver_gui.flows.approving.stored_payloads import delete_scanned, unrecorded_files
-from approver_gui.flows.code_exchange import CodeContent, keep_received
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.receipts.receipt_file import dump
 from tests.flows.approving.receipts import a_receipt
 from tests.flows.approving.test_record import INVOICE, KEY, withdraw
 from tests.flows.approving.test_reviews import (

@@ -16,7 +16,7 @@ from approver_gui.flows.approving.transaction_checks import (
     transaction_review,
     with_named_assets,
 )
-from approver_gui.flows.receipt_file import ReceiptFile, dump
+from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump
 from approver_gui.tokens.operation_file import new
 from tests.builders import NOW
 from tests.coins.batches import transfer

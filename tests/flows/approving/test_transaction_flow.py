@@ -11,10 +11,7 @@ from approver_gui.codes import parcel
 from approver_gui.codes.series import CodeError, ReadCodes, split
 from approver_gui.errors import BadSignatureError, RefusedError
 from approver_gui.flows.approving.batches import open_confirmable, save_all
-from approver_gui.flows.approving.request_list import NextStep, list_files, listed
-from approver_gui.flows.approving.retired_list import merged
-from approver_gui.flows.approving.token_queue import FileOutcome, with_folders
-from approver_gui.flows.code_exchange import (
+from approver_gui.flows.approving.code_exchange import (
     ANSWER_VERSION,
     OptionalPayload,
     answer_to,
@@ -22,6 +19,9 @@ from approver_gui.flows.code_exchange import (
     keep_received,
     pack_with_payloads,
 )
+from approver_gui.flows.approving.request_list import NextStep, list_files, listed
+from approver_gui.flows.approving.retired_list import merged
+from approver_gui.flows.approving.token_queue import FileOutcome, with_folders
 from approver_gui.journal import Act
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.codec import parse

@@ -9,7 +9,7 @@ import pytest
 from approver_gui.coins.transactions import finish_transaction
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.tokens.sheet import SheetKey
 from approver_gui.verify import verify_receipt
 from tests.coins.wallet import (

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from approver_gui.coins.transactions import read_transaction
-from approver_gui.flows.receipt_file import ReceiptFile
+from approver_gui.flows.receipts.receipt_file import ReceiptFile
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.sheet import SheetKey, SheetPayload
 from tests.builders import ISSUED_AT, KEY_HANDLE, NOW, a_file, a_record

@@ -26,7 +26,7 @@ from approver_gui.flows.ceremony.operations import (
     SignPayload,
     UnshareKeyFrom,
 )
-from approver_gui.flows.cluster_state import ClusterState, Drill, roster_with_cluster
+from approver_gui.flows.cluster.cluster_state import ClusterState, Drill, roster_with_cluster
 from approver_gui.hsm.answers import User
 from approver_gui.hsm.types import Role, Service
 from approver_gui.signing.checks import Verdict

@@ -23,7 +23,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.checks import require_allowed
 from approver_gui.flows.ceremony.operations import CreateUserOperation, KeyName
-from approver_gui.flows.cluster_state import (
+from approver_gui.flows.cluster.cluster_state import (
     MAX_PAGES,
     ClusterState,
     Drill,

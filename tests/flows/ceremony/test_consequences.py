@@ -22,9 +22,9 @@ from approver_gui.flows.ceremony.operations import (
     ShareKeyWith,
     UnshareKeyFrom,
 )
-from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.cluster_selection import ClusterRecognition
-from approver_gui.flows.known_keys import KnownKeys
+from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.hsm import requests
 from approver_gui.hsm.types import Role, Service
 from approver_gui.journal import Act, Task, TaskOutcome

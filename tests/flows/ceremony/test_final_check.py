@@ -22,7 +22,7 @@ from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.request_store import RequestState
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.ceremony.sheets import write_token_files
-from approver_gui.flows.receipt import check_receipt
+from approver_gui.flows.receipts.receipt import check_receipt
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Journal
@@ -30,7 +30,7 @@ from approver_gui.tokens.content import RejectionScope
 from tests.flows.ceremony.test_record import approval, current, deliver
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
 from tests.flows.cluster_harness import DOCUMENT, ecdsa
-from tests.ui.coordinator.test_objections import rejected
+from tests.ui.coordinator.ceremony.test_objections import rejected
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 

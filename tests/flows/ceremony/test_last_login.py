@@ -2,7 +2,7 @@
 """Tests for finding the user who last logged in to a cluster."""
 
 from approver_gui.flows.ceremony.last_login import last_login
-from approver_gui.flows.cluster_identity import ClusterPurpose, Colour, KnownCluster
+from approver_gui.flows.cluster.cluster_identity import ClusterPurpose, Colour, KnownCluster
 from approver_gui.hsm.answers import UserRef
 from approver_gui.journal import Act, Journal
 from tests.builders import NOW

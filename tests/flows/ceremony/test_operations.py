@@ -33,8 +33,8 @@ from approver_gui.flows.ceremony.operations import (
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, of_data, payload_of, read_source
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.cluster_state import ClusterState
-from approver_gui.flows.receipt import check_receipt, read_signed_file
+from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.receipts.receipt import check_receipt, read_signed_file
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import HsmInfo
 from approver_gui.hsm.requests import GenerateToken, Sign

@@ -21,7 +21,7 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of, reply
 from tests.flows.cluster_harness import ecdsa, word
 from tests.hsm.approvers import approved, approved_sheet
-from tests.ui.coordinator.test_objections import rejected
+from tests.ui.coordinator.ceremony.test_objections import rejected
 
 
 @pytest.fixture

@@ -11,6 +11,7 @@ import pytest
 
 from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.errors import HsmRefusedError, HsmSessionLostError, RefusedError
+from approver_gui.flows.approving.code_exchange import content_of
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.ceremony import objections, operations, sheets
 from approver_gui.flows.ceremony.ceremony import Collecting, Executed, OutcomeUnknown
@@ -29,7 +30,6 @@ from approver_gui.flows.ceremony.review_requests import (
     unsigned_file,
 )
 from approver_gui.flows.ceremony.trust_anchors import parse_anchor
-from approver_gui.flows.code_exchange import content_of
 from approver_gui.hsm import requests
 from approver_gui.hsm.types import Mechanism, MtlsLevel, Role, Service
 from approver_gui.journal import Journal

@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.sheets import (
     remove_token_file,
     write_token_files,
 )
-from approver_gui.flows.cluster_state import Drill
+from approver_gui.flows.cluster.cluster_state import Drill
 from approver_gui.flows.files import MAX_NAMES
 from approver_gui.hsm.requests import Sign
 from approver_gui.signing.token_file import Approval

@@ -25,7 +25,7 @@ from tests.coins import wallet
 from tests.flows import cluster_harness
 from tests.flows.ceremony.test_batch import BatchHarness
 from tests.flows.cluster_harness import CoordinatorHarness, answering, before, lost, refused
-from tests.ui.coordinator.test_objections import rejected
+from tests.ui.coordinator.ceremony.test_objections import rejected
 
 zeroed = answering(lambda answer: replace(answer, signature=bytes(64)))
 

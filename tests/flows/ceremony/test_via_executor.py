@@ -11,7 +11,7 @@ from approver_gui.flows.ceremony.ceremony import VoidReason
 from approver_gui.flows.ceremony.objections import blocked_words
 from approver_gui.flows.ceremony.operations import ShareKeyWith, SignPayload
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, of_data
-from approver_gui.flows.cluster_state import KeyName
+from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import ExecutorUser
 from approver_gui.hsm.executor_protocol import NO_OVERRIDE, ONLY_SIGNS, executor_refusal

@@ -16,12 +16,12 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.review_requests import ReviewRequests
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.cluster_connection import Local
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.evidence.period import file_sha256, usual_periods
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
-from approver_gui.flows.receipt_file import parse as parse_receipt
+from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
 from approver_gui.headless.roster_command import GivenRoster
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import dump

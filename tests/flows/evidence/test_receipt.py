@@ -19,14 +19,14 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.receipts import save_receipt_next_to
-from approver_gui.flows.receipt import (
+from approver_gui.flows.receipts.receipt import (
     CheckedReceipt,
     check_receipt,
     hash_payload,
     key_fingerprint,
     read_signed_file,
 )
-from approver_gui.flows.receipt_file import ReceiptFile, dump, parse
+from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump, parse
 from approver_gui.headless.roster_command import read_roster
 from approver_gui.journal import Journal
 from approver_gui.tokens import operation_file

@@ -15,8 +15,8 @@ from random import Random
 import pytest
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.receipt import check_receipt, claims_of
-from approver_gui.flows.receipt_file import ReceiptFile, dump, parse
+from approver_gui.flows.receipts.receipt import check_receipt, claims_of
+from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump, parse
 from approver_gui.keys.operation_approvals import signature_of, signature_over
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.checks import Verdict, worst_verdict

@@ -8,9 +8,9 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import TokenFileError
-from approver_gui.flows.code_exchange import pack_files
-from approver_gui.flows.receipt import check_receipt
-from approver_gui.flows.receipt_file import (
+from approver_gui.flows.approving.code_exchange import pack_files
+from approver_gui.flows.receipts.receipt import check_receipt
+from approver_gui.flows.receipts.receipt_file import (
     MAX_FILE_BYTES,
     RejectedFile,
     dump,

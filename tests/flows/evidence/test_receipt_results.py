@@ -12,14 +12,14 @@ import pytest
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import padding
 
-from approver_gui.flows import receipt as receipts
-from approver_gui.flows.receipt import (
+from approver_gui.flows.receipts import receipt as receipts
+from approver_gui.flows.receipts.receipt import (
     check_execution,
     check_receipt,
     hash_payload,
     key_fingerprint,
 )
-from approver_gui.flows.receipt_file import (
+from approver_gui.flows.receipts.receipt_file import (
     ReceiptFile,
     RejectedFile,
     dump,

@@ -3,8 +3,8 @@
 
 import pytest
 
-from approver_gui.flows.cluster_connection import Embedded, Local
-from approver_gui.flows.cluster_identity import (
+from approver_gui.flows.cluster.cluster_connection import Embedded, Local
+from approver_gui.flows.cluster.cluster_identity import (
     ClusterIdentity,
     ClusterPurpose,
     Colour,

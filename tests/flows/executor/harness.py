@@ -16,9 +16,9 @@ from pathlib import Path
 from approver_gui import dependencies
 from approver_gui.errors import ApproverError, HsmRefusedError
 from approver_gui.flows.ceremony import operations
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
-from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.headless import executor_command
 from approver_gui.headless.exit_codes import fail
 from approver_gui.hsm import requests

@@ -17,11 +17,11 @@ from typing import Any
 from approver_gui.flows.ceremony import operations, sheets
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import Payload, of_data
-from approver_gui.flows.cluster_state import KeyName
+from approver_gui.flows.cluster.cluster_state import KeyName
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.executor.folder import PASSWORD, ExecutorConfig, ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
-from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.hsm import executor_protocol as protocol
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Signature, UserRef

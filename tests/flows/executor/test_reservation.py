@@ -7,7 +7,7 @@ from contextlib import ExitStack, closing, contextmanager
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError
-from approver_gui.flows import receipt_file
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm import executor_protocol as protocol
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Signature

@@ -9,7 +9,7 @@ import pytest
 from approver_gui import dependencies
 from approver_gui.errors import FileAccessError, HsmRefusedError, JournalError
 from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.cluster_state import ClusterState, KeyName
+from approver_gui.flows.cluster.cluster_state import ClusterState, KeyName
 from approver_gui.flows.executor.folder import (
     CONFIG,
     PASSWORD,

@@ -15,7 +15,6 @@ from cryptography import x509
 from approver_gui import verify
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import finish_transaction
-from approver_gui.flows import receipt_file
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import (
     MAX_KEPT_BYTES,
@@ -25,6 +24,7 @@ from approver_gui.flows.ceremony.payload import (
     read_source,
 )
 from approver_gui.flows.ceremony.transactions import transaction_operations
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm import executor_protocol as protocol
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Signature

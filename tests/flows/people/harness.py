@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test harness with a roster file, its journal and files to import."""
 
-from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.keys.roster import Roster, dump
 from tests.flows.harness import FailingJournal
 from tests.keys.stand_ins import Clock

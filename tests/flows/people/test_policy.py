@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, policy_warnings
-from approver_gui.flows.roster_keeper import PolicyMemory
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import MOST_STEPS
 from approver_gui.keys.roster import Roster, RosterError, dump, parse

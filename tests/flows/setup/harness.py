@@ -16,12 +16,12 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from approver_gui.cluster.authority import CaStore
 from approver_gui.cluster.certificates import ROOT_FILE_NAMES
 from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
-from approver_gui.flows import cluster_connection
 from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
-from approver_gui.flows.cluster_connection import Embedded, Local
-from approver_gui.flows.cluster_selection import ClusterJournal
-from approver_gui.flows.embedded_cluster import EmbeddedPlane
-from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Embedded, Local
+from approver_gui.flows.cluster.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.cluster_info import SetupServices
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import Facts

@@ -8,7 +8,7 @@ from random import Random
 
 from approver_gui.cluster.certificates import Root
 from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
-from approver_gui.flows.cluster_connection import TOOL, Embedded, Local, OverSsh
+from approver_gui.flows.cluster.cluster_connection import TOOL, Embedded, Local, OverSsh
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.flows.setup.plan import (

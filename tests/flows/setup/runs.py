@@ -10,9 +10,9 @@ from pathlib import Path
 
 from approver_gui.cluster.certificates import Root
 from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
-from approver_gui.flows import cluster_connection
-from approver_gui.flows.cluster_connection import Embedded
-from approver_gui.flows.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.flow import SetupFlow, open_setup
 from approver_gui.flows.setup.plan import SetupPlan, parse_plan

@@ -5,7 +5,7 @@ import pytest
 
 from approver_gui.cluster.certificates import ClusterCertificates, Root, fingerprint
 from approver_gui.errors import CertificateError
-from approver_gui.flows.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster.cluster_selection import ClusterJournal
 from approver_gui.flows.setup.facts import (
     InitialisationAttempt,
     JournalFacts,

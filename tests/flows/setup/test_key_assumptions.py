@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.setup_test_file import is_setup_test
 from approver_gui.flows.ceremony.operations import KeyKind
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.steps import SetupStep, StepStatus, view
-from approver_gui.flows.setup_test_file import is_setup_test
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import GenerateKeyPair

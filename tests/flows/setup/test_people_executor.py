@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.cluster_connection import to_text
+from approver_gui.flows.cluster.cluster_connection import to_text
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.tokens import operation_file

@@ -33,7 +33,7 @@ from approver_gui.tokens.sheet import SheetSignature
 from approver_gui.tokens.voters import Policy
 from tests.flows.setup.runs import Run, password_of
 from tests.hsm.approvers import approved, key_of, public_pem, signed
-from tests.ui.coordinator.test_objections import rejected
+from tests.ui.coordinator.ceremony.test_objections import rejected
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from approver_gui.cluster.certificates import Root
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
-from approver_gui.flows.cluster_connection import Embedded, Local, OverSsh
+from approver_gui.flows.cluster.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import (
     MAX_BYTES,

@@ -13,7 +13,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.key_purposes import read_key_purposes, record_purpose
 from approver_gui.flows.ceremony.operations import KeyKind, KeyName
-from approver_gui.flows.cluster_connection import OverSsh
+from approver_gui.flows.cluster.cluster_connection import OverSsh
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import ClusterConfig
 from approver_gui.flows.setup.flow import open_setup

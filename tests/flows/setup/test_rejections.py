@@ -13,7 +13,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import parse_operation
 from tests.flows.setup.runs import Run
 from tests.hsm.approvers import approved_sheet
-from tests.ui.coordinator.test_objections import REASON, rejected
+from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.evidence.report import report_html
 from approver_gui.flows.setup.facts import AcceptedDoubts, Facts, JournalFacts
 from approver_gui.flows.setup.report import of_setup

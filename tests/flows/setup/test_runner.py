@@ -14,8 +14,8 @@ from approver_gui.errors import (
     RefusedError,
     WrongPassphraseError,
 )
-from approver_gui.flows.code_exchange import CodeContent, content_of
-from approver_gui.flows.receipt_file import parse
+from approver_gui.flows.approving.code_exchange import CodeContent, content_of
+from approver_gui.flows.receipts.receipt_file import parse
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import AuthorityConfig, HostConfig

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.cluster_connection import Embedded, Local, OverSsh
+from approver_gui.flows.cluster.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.flows.setup.target import (
     AwsChoice,
     ByHandChoice,

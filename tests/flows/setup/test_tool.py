@@ -21,7 +21,7 @@ from approver_gui.flows.ceremony.operations import (
     require_possible,
     require_users,
 )
-from approver_gui.flows.cluster_state import MAX_PAGES, ClusterState
+from approver_gui.flows.cluster.cluster_state import MAX_PAGES, ClusterState
 from approver_gui.flows.setup.facts import keys_sent, proved_admins
 from approver_gui.flows.setup.tool_setup import (
     ToolSetup,

@@ -10,8 +10,8 @@ from copy import copy
 from pathlib import Path
 
 from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
-from approver_gui.flows.cluster_selection import ClusterJournal
-from approver_gui.flows.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.tool import Login
 from approver_gui.flows.setup.tool_setup import ToolSetup
 from approver_gui.hsm.answers import User

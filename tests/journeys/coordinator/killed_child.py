@@ -14,7 +14,7 @@ from typing import TypeVar
 
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import KeyName, Operation, ShareKeyWith, SignPayload
-from approver_gui.flows.cluster_connection import Embedded, tool
+from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.requests import Activate, CreateUser, GenerateToken, Request

@@ -4,8 +4,8 @@
 from pathlib import Path
 
 from approver_gui.flows.ceremony.ceremony import Ceremony
-from approver_gui.ui.coordinator.ceremony_dialogs import HandOutDialog
-from approver_gui.ui.coordinator.operation_page import OperationPage
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import HandOutDialog
+from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from tests.flows.cluster_harness import DOCUMENT
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.coordinator.stage import CoordinatorStage

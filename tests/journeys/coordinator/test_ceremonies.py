@@ -19,7 +19,7 @@ from approver_gui.tokens.codec import dump as dump_token
 from approver_gui.tokens.codec import parse as parse_token
 from approver_gui.tokens.operation_file import dump, encoding, parse_operation
 from approver_gui.ui.approver.approve_dialogs import RejectDialog
-from approver_gui.ui.coordinator.evidence_page import ReceiptDialog
+from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.builders import a_login_token
 from tests.flows.cluster_harness import DOCUMENT, after, unknown
 from tests.hsm.approvers import approved_sheet

@@ -16,8 +16,8 @@ from approver_gui.ui.controls.codes import (
     as_png,
 )
 from approver_gui.ui.controls.theme import set_appearance
-from approver_gui.ui.coordinator.ceremony_dialogs import ShowCodeDialog
-from approver_gui.ui.coordinator.receipt_code_dialog import ReceiptCodeDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
+from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
 from tests.codes.photographs import photograph
 from tests.flows.approving.operation import SALARIES, lay
 from tests.keys.stand_ins import PASSPHRASE

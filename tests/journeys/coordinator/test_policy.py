@@ -9,7 +9,10 @@ from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.keys.roster import Roster, parse
 from approver_gui.tokens.voters import Policy
-from approver_gui.ui.coordinator.people_dialogs import PolicyApprovalsDialog, PolicyDialog
+from approver_gui.ui.coordinator.people.people_dialogs import (
+    PolicyApprovalsDialog,
+    PolicyDialog,
+)
 from tests.flows.cluster_harness import a_roster
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told

@@ -8,10 +8,10 @@ from itertools import count
 from pathlib import Path
 
 from approver_gui import settings
+from approver_gui.flows.approving.code_exchange import content_of, keep_received, pack_files
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.inbox import InboxNote, InboxState
 from approver_gui.flows.approving.judging import TokenOpened
-from approver_gui.flows.code_exchange import content_of, keep_received, pack_files
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.journal import Journal
 from approver_gui.keys.store import no_keyring

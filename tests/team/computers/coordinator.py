@@ -24,13 +24,13 @@ from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.ceremony.transactions import transaction_operations
-from approver_gui.flows.cluster_connection import Embedded, ViaExecutor, to_text
-from approver_gui.flows.cluster_identity import ClusterPurpose, Colour, cluster_of
-from approver_gui.flows.cluster_selection import ClusterRecognition
-from approver_gui.flows.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.cluster.cluster_connection import Embedded, ViaExecutor, to_text
+from approver_gui.flows.cluster.cluster_identity import ClusterPurpose, Colour, cluster_of
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.evidence.history import CeremonyIndex
 from approver_gui.flows.evidence.rejections import past_requests
-from approver_gui.flows.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.flows.setup.runner import SetupRunner
@@ -53,7 +53,7 @@ from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.worker import ignore
-from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
+from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.operation_computers import PreloadedKeyStore, key_file, write_files

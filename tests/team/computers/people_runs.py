@@ -29,7 +29,7 @@ from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import policy as policy_file
 from approver_gui.tokens.operation_file import parse_operation
-from approver_gui.ui.coordinator.operation_page import preview_of
+from approver_gui.ui.coordinator.ceremony.operation_page import preview_of
 from tests.hsm.approvers import approved, approved_sheet, key_of, public_pem, signed
 from tests.keys.stand_ins import PASSPHRASE
 from tests.team.people_ledger import Change, Move, Verb, role_of

@@ -7,12 +7,12 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMessageBox
 
+from approver_gui.flows.approving.code_exchange import content_of
 from approver_gui.flows.approving.inbox import build_inbox, close_without_receipt
 from approver_gui.flows.approving.record import OperationRecords, records_of
-from approver_gui.flows.code_exchange import content_of
 from approver_gui.flows.exchange.operation_names import folder_name
 from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
-from approver_gui.flows.receipt_file import dump
+from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.approver.inbox_dialogs import OperationDialog, ReplyCodeDialog

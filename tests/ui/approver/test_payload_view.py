@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.approving.history_types import Comparison
-from approver_gui.payloads.comparing import PayloadDifference
+from approver_gui.payloads.history.comparing import PayloadDifference
 from approver_gui.payloads.preview import PreviewSection
 from approver_gui.payloads.readers import build_large_preview
 from approver_gui.text import grouped_hex, say

@@ -5,8 +5,8 @@ import pytest
 from PySide6.QtWidgets import QMessageBox, QPlainTextEdit
 
 from approver_gui.codes.series import split
+from approver_gui.flows.approving.code_exchange import content_of, pack_files
 from approver_gui.flows.approving.flow import NoToken, TokenSaved, TokenSigned
-from approver_gui.flows.code_exchange import content_of, pack_files
 from approver_gui.ui.approver.approve_dialogs import (
     OldScansDialog,
     RejectDialog,

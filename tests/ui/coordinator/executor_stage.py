@@ -8,7 +8,7 @@ from pytestqt.qtbot import QtBot
 
 from approver_gui import dependencies
 from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.cluster_connection import Connection, parse
+from approver_gui.flows.cluster.cluster_connection import Connection, parse
 from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.hsm.port import HsmSession
 from approver_gui.keys.roster import Roster, RosterUser

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test drivers for single coordinator pages with a logged-in user."""
 
-from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
-from approver_gui.ui.coordinator.ceremony_page import CeremonyPage
-from approver_gui.ui.coordinator.operation_page import OperationPage
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
+from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from tests.ui.findings import column, told
 
 

@@ -11,11 +11,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.flows.ceremony.ceremony import SignedOut
-from approver_gui.flows.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.hsm.requests import DeleteTokens, ListUsers
 from approver_gui.text import say
-from approver_gui.ui.coordinator.ceremony_words import time_of_day
-from approver_gui.ui.coordinator.cluster_page import DeleteTokensDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.cluster.cluster_page import DeleteTokensDialog
 from approver_gui.ui.coordinator.controller import (
     CEREMONY,
     CLUSTER,

@@ -6,11 +6,11 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.ceremony.collecting import public_key
-from approver_gui.flows.cluster_connection import Local
-from approver_gui.flows.cluster_identity import ClusterPurpose, Colour
+from approver_gui.flows.cluster.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_identity import ClusterPurpose, Colour
 from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel
-from approver_gui.ui.coordinator.cluster_page import ClusterNameDialog, shade
+from approver_gui.ui.coordinator.cluster.cluster_page import ClusterNameDialog, shade
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.flows.cluster_harness import answering
 

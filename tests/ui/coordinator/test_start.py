@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.cluster_connection import to_text
+from approver_gui.flows.cluster.cluster_connection import to_text
 from approver_gui.settings import AppFolders, Settings, save
 from approver_gui.ui.coordinator.controller import SETUP
 
@@ -43,8 +43,8 @@ NOT_FOR_CONNECTING = (
     "approver_gui.tokens.codec",
     "approver_gui.tokens.sheet",
     "approver_gui.ui.payload.content_view",
-    "approver_gui.ui.coordinator.ceremony_page",
-    "approver_gui.ui.coordinator.operation_page",
+    "approver_gui.ui.coordinator.ceremony.ceremony_page",
+    "approver_gui.ui.coordinator.ceremony.operation_page",
     "approver_gui.ui.practice",
     "boto3",
     "cryptography",

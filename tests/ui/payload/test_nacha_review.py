@@ -2,11 +2,11 @@
 """Tests for the review of NACHA files: the history, the headline and the table."""
 
 from approver_gui.flows.approving.overview import overview
+from approver_gui.payloads.history.stated_figures import contradictions
 from approver_gui.payloads.readers import build_preview
-from approver_gui.payloads.stated_figures import contradictions
 from tests.flows.approving.operation import Request, open_next
-from tests.payloads.ach_files import OTHER_BANK, ach_file, batch, entry
-from tests.payloads.test_bank_rules import AMERICA, routed_csv
+from tests.payloads.payments.ach_files import OTHER_BANK, ach_file, batch, entry
+from tests.payloads.payments.test_bank_rules import AMERICA, routed_csv
 from tests.ui.payload.test_content_view import column, flow, review
 
 __all__ = ["flow", "review"]

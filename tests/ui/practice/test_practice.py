@@ -17,7 +17,7 @@ from approver_gui.airgap import detect_airgap
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.ceremony.transactions import finished_transaction
-from approver_gui.flows.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.practice.session import PracticeStage
 from approver_gui.journal import Act
 from approver_gui.keys.store import Protection

@@ -8,7 +8,7 @@ from pathlib import Path
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit
 
-from approver_gui.flows.cluster_connection import Connection
+from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.people_change import PeopleChange
 from approver_gui.flows.setup.people_runner import PeopleRunner

@@ -43,7 +43,7 @@ from approver_gui.ui.controls.widgets import (
     set_property,
 )
 from approver_gui.ui.controls.worker import ignore
-from approver_gui.ui.coordinator.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.fields import (
     FIELD_PX,
     ChecksTable,

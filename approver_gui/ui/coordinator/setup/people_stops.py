@@ -9,9 +9,9 @@ from typing import TypeVar
 from PySide6.QtWidgets import QLayout, QMenu, QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
+from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.objections import Acknowledgement, rejection_words
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
-from approver_gui.flows.code_exchange import CodeContent
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
@@ -37,8 +37,8 @@ from approver_gui.ui.controls.panels import DropArea, MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button, button_words
 from approver_gui.ui.controls.worker import Timer
-from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
-from approver_gui.ui.coordinator.ceremony_parts import (
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     ApprovalSegments,
     ApproverCards,
     ApproverLine,

@@ -38,7 +38,7 @@ from approver_gui.ui.controls.widgets import (
     button,
     with_accessible_name,
 )
-from approver_gui.ui.coordinator.operation_forms import cosigner_advice
+from approver_gui.ui.coordinator.ceremony.operation_forms import cosigner_advice
 from approver_gui.ui.coordinator.setup import plan_fields as fields
 from approver_gui.ui.coordinator.setup.plan_fields import (
     ChoiceField,

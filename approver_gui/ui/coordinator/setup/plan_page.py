@@ -11,7 +11,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.cluster_connection import Connection
+from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.setup import plan_review
 from approver_gui.flows.setup.cost import hsm_words, price_of
 from approver_gui.flows.setup.facts import Facts
@@ -41,8 +41,8 @@ from approver_gui.ui.controls.panels import EdgeFrame, MessageBar
 from approver_gui.ui.controls.theme import colours, language_of, tr, translate
 from approver_gui.ui.controls.widgets import Heading, Icon, Label, button, set_property
 from approver_gui.ui.controls.worker import Worker, ignore
-from approver_gui.ui.coordinator.authority_dialogs import AuthoritiesDialog
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
 from approver_gui.ui.coordinator.setup.plan_form import PlanForm
 from approver_gui.ui.shell.window import Page

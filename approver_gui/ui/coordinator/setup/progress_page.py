@@ -47,8 +47,8 @@ from approver_gui.ui.controls.widgets import (
     button,
     set_property,
 )
-from approver_gui.ui.coordinator.ceremony_parts import Footer, StepBar, side_margin
-from approver_gui.ui.coordinator.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import Footer, StepBar, side_margin
+from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import alert_user
 from approver_gui.ui.coordinator.setup.cluster_stops import CLUSTER_VIEWS
 from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog

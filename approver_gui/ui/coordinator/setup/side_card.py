@@ -28,8 +28,8 @@ from approver_gui.ui.controls.panels import MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button, plain_tip, with_accessible_name
 from approver_gui.ui.controls.worker import Timer
-from approver_gui.ui.coordinator.ceremony_parts import ApproverCards, ApproverLine
-from approver_gui.ui.coordinator.evidence_page import ReportBrowser
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import ApproverCards, ApproverLine
+from approver_gui.ui.coordinator.evidence.evidence_page import ReportBrowser
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
 from approver_gui.ui.coordinator.setup.people_stops import joined, names_of, role_name

@@ -4,8 +4,8 @@
 from approver_gui.flows.setup import stops
 from approver_gui.keys.roster import RosterUser
 from approver_gui.ui.coordinator.controller import PEOPLE
-from approver_gui.ui.coordinator.people_form import PeopleAction, PeopleChangeDialog
-from approver_gui.ui.coordinator.people_page import PeoplePage
+from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
+from approver_gui.ui.coordinator.people.people_page import PeoplePage
 from tests.ui.coordinator.setup.stage import SetupStage
 
 NEWCOMER = "user9"

@@ -16,9 +16,9 @@ from approver_gui.hsm.host import HostPlan, HostStep
 from approver_gui.keys.store import Protection
 from approver_gui.signing.checks import doubt
 from approver_gui.text import say
-from approver_gui.ui.coordinator.authority_dialogs import AuthoritiesDialog
-from approver_gui.ui.coordinator.people_form import PeopleAction
+from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from approver_gui.ui.coordinator.setup import dialogs
+from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
 from approver_gui.ui.coordinator.setup.plan_page import StartDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
 from tests.flows.setup.harness import USERS, WISHES

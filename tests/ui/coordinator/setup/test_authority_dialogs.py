@@ -7,7 +7,7 @@ The root CA and the subordinate CA are on separate computers.
 import pytest
 
 from approver_gui.ui.controls.recovery_code import RecoveryCodeDialog
-from approver_gui.ui.coordinator.authority_dialogs import (
+from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportCaCertificateDialog,
     ImportDialog,
     MakeDialog,

@@ -11,7 +11,7 @@ from approver_gui.flows.setup import stops
 from approver_gui.hsm.types import Role
 from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.coordinator.fields import CommandLines
-from approver_gui.ui.coordinator.people_form import PeopleAction, PeopleChangeDialog
+from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from tests.flows.cluster_harness import word
 from tests.flows.setup.harness import USERS, WISHES
 from tests.hsm.approvers import key_of

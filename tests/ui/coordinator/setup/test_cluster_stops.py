@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root, read_folder
 from approver_gui.cluster.port import CertificateRole
-from approver_gui.flows.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.csr_signing import review_csr, sign_and_save
 from approver_gui.flows.setup.flow import authority_manager

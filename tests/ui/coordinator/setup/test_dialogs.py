@@ -9,7 +9,7 @@ from approver_gui.cluster.port import CertificateRole
 from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.keys.store import Protection
 from approver_gui.settings import load, save
-from approver_gui.ui.coordinator.authority_dialogs import SignCsrDialog
+from approver_gui.ui.coordinator.setup.authority_dialogs import SignCsrDialog
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog, TearDownDialog
 from tests.flows.setup.harness import SetupHarness, authority_pair
 from tests.keys.stand_ins import PASSPHRASE, secret

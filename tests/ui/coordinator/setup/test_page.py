@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QDialog
 
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.ceremony.operations import CreateUserOperation
-from approver_gui.flows.cluster_connection import parse_connection
+from approver_gui.flows.cluster.cluster_connection import parse_connection
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.cost import price_of
 from approver_gui.flows.setup.plan_store import PlanStore

@@ -9,7 +9,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QFileDialog, QMenu, QPushButton
 
 from approver_gui.errors import HsmOutcomeUnknownError
-from approver_gui.flows.code_exchange import content_of, last_answer
+from approver_gui.flows.approving.code_exchange import content_of, last_answer
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.hsm.requests import CreateUser, RegisterQuorumKey
@@ -18,15 +18,15 @@ from approver_gui.text import say
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.dialogs import SecretField
-from approver_gui.ui.coordinator.ceremony_dialogs import ConfirmExecutionDialog
-from approver_gui.ui.coordinator.drive_watch import DriveWatch
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
 from tests.flows.cluster_harness import after
 from tests.flows.setup.harness import USERS, WISHES
 from tests.hsm.approvers import approved, key_of
 from tests.journeys.test_accessibility import unheard
+from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.coordinator.test_objections import REASON, rejected
 from tests.ui.findings import told
 from tests.ui.layout_checks import layout_problems
 

@@ -10,7 +10,7 @@ from PySide6.QtGui import QWheelEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QLabel, QLineEdit
 
-from approver_gui.flows.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup.config import ClusterConfig
 from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.plan import HostConfig
@@ -22,8 +22,8 @@ from approver_gui.keys.algorithms import KeyKind
 from approver_gui.settings import Settings
 from approver_gui.ui.controls.theme import apply_style_sheet
 from approver_gui.ui.controls.worker import workers_of
-from approver_gui.ui.coordinator.authority_dialogs import AuthoritiesDialog, ImportDialog
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog, ImportDialog
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
 from approver_gui.ui.coordinator.setup.plan_page import PlanPage, StartDialog
 from tests.cluster.aws_stand_in import CLUSTER, a_cluster, answer, denial, plane_at, stand_in

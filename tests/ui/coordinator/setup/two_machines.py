@@ -2,7 +2,7 @@
 """Helpers that create a root CA and an issuing CA on two computers via the UI."""
 
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.coordinator.authority_dialogs import (
+from approver_gui.ui.coordinator.setup.authority_dialogs import (
     AuthoritiesDialog,
     ImportCaCertificateDialog,
     MakeDialog,

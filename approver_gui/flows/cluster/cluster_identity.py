@@ -1,0 +1,586 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The list of known clusters, each with its own roster and ID in the journal.
+
+User names, key labels and key handles can be the same on different clusters. A cluster is
+therefore identified by its HSM serial numbers and, if cloudhsm-cli is configured for several
+clusters, by its ID. HSMs are added and removed, so a cluster is considered the same as long as
+one known HSM remains. The ID is only the value passed to cloudhsm-cli, so it can confirm the
+serial numbers but never override them. If a connection reaches a different cluster than before,
+everything stops until the user confirms the change.
+
+An uninitialised embedded cluster reports neither an ID nor serial numbers, so its record is
+anonymous until it does. Earlier versions then created a second record. Such pairs are merged.
+"""
+
+import re
+import secrets
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from enum import StrEnum
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+from approver_gui.errors import (
+    FileAccessError,
+    OtherClusterError,
+    RefusedError,
+    UnknownHsmsError,
+)
+from approver_gui.files import write_atomically
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import (
+    Connection,
+    Embedded,
+    OverSsh,
+    ViaExecutor,
+)
+from approver_gui.flows.files import changing, numbered, read_file
+from approver_gui.incoming import records
+from approver_gui.incoming.records import Most, Omitted, Text
+from approver_gui.text import Sentence, say
+
+if TYPE_CHECKING:
+    from approver_gui.hsm.answers import HsmInfo
+    from approver_gui.tokens.sheet import SheetCluster
+
+FORMAT = "approver-gui/clusters/1"
+MAX_FILE_BYTES = 8 * 1024 * 1024
+MAX_TEXT_CHARACTERS = 4_096
+MAX_NAME_CHARACTERS = 60
+MOST_CLUSTERS, MOST_WAYS, MOST_HSMS, MOST_KEYS = 500, 20, 100, 20_000
+
+MOST_USERS = 5_000
+# The first serial numbers are in the policy, and the latest are in approvers' journals.
+_FIRST_HSMS, _LATEST_HSMS = 4, 4
+_IDENT = r"[a-z0-9][a-z0-9-]{0,63}"
+_Text = Annotated[str, Text(MAX_TEXT_CHARACTERS)]
+_Serials = Annotated[tuple[_Text, ...], Most(MOST_HSMS)]
+_Names = Annotated[frozenset[_Text], Most(MOST_USERS)]
+_EMBEDDED_SERIAL = re.compile(r"EMBEDDED-([A-Z]{8})-[0-9]{4,}")
+# serial numbers shared by all embedded clusters of the first version
+_ALIKE = re.compile(r"EMBEDDED-[0-9]{4,}")
+
+
+class Colour(StrEnum):
+    """The colour that marks a cluster's pages. The values are stored in a file."""
+
+    RED = "red"
+    ORANGE = "orange"
+    GREEN = "green"
+    TEAL = "teal"
+    BLUE = "blue"
+    VIOLET = "violet"
+    GREY = "grey"
+
+    def words(self) -> Sentence:
+        return _COLOURS[self]
+
+
+_COLOURS = {
+    Colour.RED: say("red"),
+    Colour.ORANGE: say("orange"),
+    Colour.GREEN: say("green"),
+    Colour.TEAL: say("teal"),
+    Colour.BLUE: say("blue"),
+    Colour.VIOLET: say("violet"),
+    Colour.GREY: say("grey"),
+}
+
+
+class ClusterPurpose(StrEnum):
+    """The purpose of a cluster. The values are stored in a file."""
+
+    PRODUCTION = "production"
+    TEST = "test"
+    REHEARSAL = "rehearsal"
+
+    def words(self) -> Sentence:
+        return _PURPOSES[self]
+
+
+_PURPOSES = {
+    ClusterPurpose.PRODUCTION: say("production"),
+    ClusterPurpose.TEST: say("test"),
+    ClusterPurpose.REHEARSAL: say("rehearsal, not an HSM"),
+}
+USUAL_COLOUR = {
+    ClusterPurpose.PRODUCTION: Colour.RED,
+    ClusterPurpose.TEST: Colour.BLUE,
+    ClusterPurpose.REHEARSAL: Colour.GREY,
+}
+"""The default colour of a cluster, by purpose."""
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterIdentity:
+    """The values reported by a cluster that distinguish it from others."""
+
+    cluster_id: str = ""  # such as ``cluster-abc234``; empty if not reported
+    # HSM serial numbers, excluding those that are not unique to one cluster
+    hsms: frozenset[str] = frozenset()
+    users: frozenset[str] = frozenset()  # names in lower case; empty if not reported
+
+
+@dataclass(frozen=True, slots=True)
+class SeenKey:
+    """The fingerprint of a public key, recorded on its first use on this computer."""
+
+    # the private key's reference, without leading zeros
+    reference: Annotated[str, Text(18, "0x[0-9a-f]+")]
+    sha256: Annotated[str, Text(64, "[0-9a-f]{64}")]  # SHA-256 of the DER-encoded public key
+    seen_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class KnownCluster:
+    """The locally stored record of a cluster."""
+
+    # permanent ID used in the journal and in file names
+    ident: Annotated[str, Text(64, _IDENT)]
+    name: Annotated[str, Text(MAX_NAME_CHARACTERS)]
+    colour: Colour
+    purpose: ClusterPurpose
+    met_at: datetime
+    # the AWS cluster ID or an embedded cluster's own ID; empty if unknown
+    cluster_id: _Text = ""
+    hsms: Annotated[frozenset[_Text], Most(MOST_HSMS)] = frozenset()
+    # connection strings in ``cluster_connection`` format, most recent first
+    ways: Annotated[tuple[_Text, ...], Most(MOST_WAYS)] = ()
+    keys: Annotated[tuple[SeenKey, ...], Most(MOST_KEYS)] = field(default=(), repr=False)
+    # serial numbers of replaced HSMs, oldest first
+    former_hsms: Annotated[_Serials | None, Omitted()] = None
+    users: Annotated[_Names | None, Omitted()] = field(default=None, repr=False)
+    # the HSMs that were accepted without a key, which is compared at the next opportunity
+    unproven_hsms: Annotated[_Serials | None, Omitted()] = None
+
+    @property
+    def idents(self) -> frozenset[str]:
+        """The IDs under which journal entries may refer to this cluster."""
+        return frozenset(name for name in (self.ident, self.cluster_id) if name)
+
+    @property
+    def is_anonymous(self) -> bool:
+        """Whether the cluster has not yet reported an ID or an HSM serial number."""
+        return not self.cluster_id and not self.hsms
+
+    @property
+    def is_embedded(self) -> bool:
+        """Whether the cluster is an embedded one, whatever purpose it was given."""
+        return is_embedded_id(self.cluster_id) or _embedded_connection(self) is not None
+
+    def with_former_hsms(self, serials: Iterable[str]) -> "KnownCluster":
+        known = dict.fromkeys((*(self.former_hsms or ()), *sorted(serials)))
+        former = [serial for serial in known if serial not in self.hsms]
+        del former[_FIRST_HSMS:-_LATEST_HSMS]
+        return replace(self, former_hsms=tuple(former) or None)
+
+    def words(self) -> Sentence | str:
+        """Return the cluster's name and ID, for display on a page or in a report."""
+        identifier = self.cluster_id or ", ".join(sorted(self.hsms)[:1])
+        if not identifier or identifier == self.name:
+            return self.name
+        return say("{name} ({cluster})").put(name=self.name, cluster=identifier)
+
+
+def is_embedded_id(cluster_id: str) -> bool:
+    """Return whether an ID is an embedded cluster's. AWS's IDs have only one hyphen."""
+    return cluster_id.startswith("cluster-embedded-")
+
+
+def cluster_of(face: KnownCluster | None) -> "SheetCluster":
+    from approver_gui.tokens.sheet import MAX_HSMS, SheetCluster
+
+    if face is None:
+        return SheetCluster("")
+    name = face.name.encode("utf-8", "replace").decode()  # replaces unpaired surrogates
+    # The former HSMs link a sheet to earlier approvals, and the cluster to its policy.
+    hsms = [*sorted(face.hsms), *(face.former_hsms or ())][:MAX_HSMS]
+    return SheetCluster(name, face.cluster_id or face.ident, tuple(sorted(hsms)))
+
+
+def unique_serials(hsms: "Iterable[HsmInfo]") -> frozenset[str]:
+    """Return the serial numbers that distinguish a cluster from others."""
+    return frozenset(
+        hsm.serial_number.strip()
+        for hsm in hsms
+        if hsm.serial_number.strip() and not _ALIKE.fullmatch(hsm.serial_number)
+    )
+
+
+def identity_of(connection: Connection, hsms: "Iterable[HsmInfo]") -> ClusterIdentity:
+    serials = unique_serials(hsms)
+    if isinstance(connection, Embedded | ViaExecutor):
+        letters = {
+            match[1] for serial in serials if (match := _EMBEDDED_SERIAL.fullmatch(serial))
+        }
+        own = f"cluster-embedded-{letters.pop().lower()}" if len(letters) == 1 else ""
+        return ClusterIdentity(own, serials)
+    return ClusterIdentity(connection.cluster_id or "", serials)
+
+
+def recognise(
+    known: Sequence[KnownCluster], way: str, marks: ClusterIdentity
+) -> KnownCluster | None:
+    """Return the known cluster that matches an identity, or None if it is new.
+
+    Raises OtherClusterError if the connection previously reached a different cluster, or if the
+    ID and HSMs match different known clusters.
+    """
+    expected = next((cluster for cluster in known if way in cluster.ways), None)
+    matches = [
+        cluster
+        for cluster in known
+        if marks.hsms & cluster.hsms
+        or (marks.cluster_id and marks.cluster_id == cluster.cluster_id)
+    ]
+    if marks.cluster_id:  # Two clusters can share a serial number.
+        own = [cluster for cluster in matches if cluster.cluster_id == marks.cluster_id]
+        matches = own if own and marks.hsms & own[0].hsms else matches
+    elif len(matches) > 1:
+        most = max(len(marks.hsms & cluster.hsms) for cluster in matches)
+        matches = [cluster for cluster in matches if len(marks.hsms & cluster.hsms) == most]
+        matches = [cluster for cluster in matches if cluster is expected] or matches
+    if len(matches) > 1:
+        message = say(
+            "The connected cluster matches several known clusters: {clusters}. Its ID is"
+            " {cluster}, and its HSMs are {hsms}."
+        )
+        raise OtherClusterError(
+            say("Cannot identify the cluster"),
+            message.put(
+                clusters=tuple(cluster.words() for cluster in matches),
+                cluster=marks.cluster_id or say("not reported"),
+                hsms=tuple(sorted(marks.hsms)) or say("not listed"),
+            ),
+            say("Nothing was changed. Check which cluster cloudhsm-cli is configured for."),
+        )
+    if expected is None:
+        return matches[0] if matches else None
+    if expected in matches:
+        # the ID is only the value passed to cloudhsm-cli, so check the HSMs too
+        require_same(expected, marks)
+        return expected
+    if matches:
+        raise other_cluster_error(
+            expected, say("the connection reached {name}").put(name=matches[0].words())
+        )
+    if not marks.hsms and not marks.cluster_id:
+        return expected  # only the connection identifies this cluster
+    # An anonymous cluster whose keys were used was already initialised. If it now has serial
+    # numbers, its file was re-created.
+    if expected.is_anonymous and not (expected.keys and marks.hsms):
+        return expected
+    if expected.purpose is ClusterPurpose.REHEARSAL:
+        return None  # the cluster file was re-created
+    if not expected.hsms and not (expected.cluster_id and marks.cluster_id):
+        return expected
+    raise _unknown_hsms_error(expected, marks)
+
+
+def require_same(face: KnownCluster, marks: ClusterIdentity) -> None:
+    """Raise OtherClusterError if none of the cluster's known HSMs is present."""
+    if marks.hsms and face.hsms and not marks.hsms & face.hsms:
+        raise _unknown_hsms_error(face, marks)
+
+
+def _unknown_hsms_error(expected: KnownCluster, marks: ClusterIdentity) -> OtherClusterError:
+    serials = tuple(sorted(marks.hsms)) or marks.cluster_id
+    reached = say("the connection reached a cluster with {hsms}").put(hsms=serials)
+    error = other_cluster_error(expected, reached)
+    if len({marks.cluster_id, expected.cluster_id} - {""}) > 1:
+        return error
+    return offering_new_hsms(error)
+
+
+def offering_new_hsms(error: OtherClusterError) -> UnknownHsmsError:
+    """Return an error to which the user can reply that the HSMs were replaced."""
+    hint = say(
+        "{hint} If it is the same cluster with new HSMs, say so there, or add --new-hsms to the"
+        " command. Its keys and users are then compared, and its roster and policy are kept."
+    )
+    return UnknownHsmsError(error.title, error.detail, hint.put(hint=error.hint))
+
+
+def other_cluster_error(
+    expected: KnownCluster, actual: Sentence, why: Sentence | None = None
+) -> OtherClusterError:
+    detail = say("{expected} was expected, but {told}.")
+    detail = detail.put(expected=expected.words(), told=actual)
+    return OtherClusterError(
+        say("Connected to a different cluster"),
+        Sentence("{first} {second}").put(first=detail, second=why) if why else detail,
+        say(
+            "Nothing was changed. Check which cluster cloudhsm-cli is configured for. If the"
+            " change is intended, confirm it on the connection page and connect again."
+        ),
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _File:
+    clusters: Annotated[tuple[KnownCluster, ...], Most(MOST_CLUSTERS)]
+
+
+class KnownClusters:
+    """The known clusters, stored in a file that several processes may share."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+
+    def faces(self) -> tuple[KnownCluster, ...]:
+        """Return all known clusters, most recently used first."""
+        if not self.path.exists():
+            return ()
+        data = read_file(self.path, MAX_FILE_BYTES)
+        try:
+            return records.load(_File, data, format=FORMAT).clusters
+        except ValueError as error:
+            raise FileAccessError(
+                say("Cannot read the list of clusters"),
+                say("The file is not in the format that this version of Approver GUI writes."),
+                say(
+                    "Update Approver GUI, or move clusters.json elsewhere. You will then have"
+                    " to name the clusters again, but no roster is lost."
+                ),
+            ) from error
+
+    def expected(self, connection: Connection) -> KnownCluster | None:
+        """Return the cluster that a connection last reached, or None."""
+        address = cluster_connection.to_text(connection)
+        return next((cluster for cluster in self.faces() if address in cluster.ways), None)
+
+    def meet(
+        self, connection: Connection, marks: ClusterIdentity, now: datetime
+    ) -> tuple[KnownCluster, bool]:
+        """Record the connected cluster, and return it and whether it is new."""
+        address = cluster_connection.to_text(connection)
+        with self._changing() as kept:
+            known = recognise(kept, address, marks)
+            cluster = known or _new(connection, marks, now, kept)
+            return _store(kept, cluster, address, marks), known is None
+
+    def assign(
+        self, ident: str, connection: Connection, marks: ClusterIdentity, now: datetime
+    ) -> KnownCluster:
+        """Record that a connection reached a certain cluster, or a new one if that is ""."""
+        with self._changing() as kept:
+            cluster = kept[_place(kept, ident)] if ident else _new(connection, marks, now, kept)
+            return _store(kept, cluster, cluster_connection.to_text(connection), marks)
+
+    def update(self, ident: str, edit: Callable[[KnownCluster], KnownCluster]) -> KnownCluster:
+        with self._changing() as kept:
+            at = _place(kept, ident)
+            kept[at] = edit(kept[at])
+            return kept[at]
+
+    def remove(self, ident: str) -> None:
+        with self._changing() as kept:
+            del kept[_place(kept, ident)]
+
+    def name(
+        self, ident: str, name: str, colour: Colour, purpose: ClusterPurpose
+    ) -> KnownCluster:
+        """Set a cluster's name, colour and purpose.
+
+        Raises RefusedError if the name is invalid or already in use.
+        """
+        wanted = " ".join(name.split())
+        with self._changing() as kept:
+            if not 0 < len(wanted) <= MAX_NAME_CHARACTERS or not wanted.isprintable():
+                raise _invalid_name_error(say("A name must have 1 to {count} characters."))
+            taken = (cluster.name.casefold() for cluster in kept if cluster.ident != ident)
+            if wanted.casefold() in taken:
+                raise _invalid_name_error(say("Another cluster already has this name."))
+            at = _place(kept, ident)
+            kept[at] = replace(kept[at], name=wanted, colour=colour, purpose=purpose)
+            return kept[at]
+
+    def part(self, connection: Connection) -> None:
+        """Forget which cluster a connection reached, so that it may reach another."""
+        address = cluster_connection.to_text(connection)
+        with self._changing() as kept:
+            kept[:] = [_without_connection(cluster, address) for cluster in kept]
+
+    def merge(
+        self,
+        anonymous: KnownCluster,
+        identified: KnownCluster,
+        merge_rosters: Callable[[], None],
+    ) -> bool:
+        """Replace two records of one cluster with a single record.
+
+        ``merge_rosters`` is called first, while the list of clusters is locked.
+        Returns False, and changes nothing, if another process has changed either record.
+        """
+        with self._changing() as clusters:
+            if anonymous not in clusters or identified not in clusters:
+                return False
+            merge_rosters()
+            clusters[clusters.index(identified)] = _merged_record(anonymous, identified)
+            clusters.remove(anonymous)
+        return True
+
+    def remember_key(self, ident: str, key: SeenKey) -> KnownCluster:
+        """Store a public key's fingerprint, replacing any with the same reference."""
+        return self._keep_keys(ident, key.reference, (key,))
+
+    def forget_key(self, ident: str, reference: str) -> KnownCluster:
+        """Forget a public key, so that the key seen on its next use is trusted."""
+        return self._keep_keys(ident, reference, ())
+
+    def _keep_keys(
+        self, cluster_id: str, reference: str, new: Collection[SeenKey]
+    ) -> KnownCluster:
+        def edit(cluster: KnownCluster) -> KnownCluster:
+            others = (key for key in cluster.keys if key.reference != reference)
+            return replace(cluster, keys=(*new, *others)[:MOST_KEYS])
+
+        return self.update(cluster_id, edit)
+
+    @contextmanager
+    def _changing(self) -> Iterator[list[KnownCluster]]:
+        """Yield the list of clusters for editing, and save it if it has changed."""
+        with changing(self.path):
+            before = self.faces()
+            kept = list(before)
+            yield kept
+            if tuple(kept) != before:
+                data = records.dump(_File(tuple(kept)), format=FORMAT)
+                write_atomically(self.path, data, replace=True)
+
+
+def _store(
+    kept: list[KnownCluster], cluster: KnownCluster, address: str, marks: ClusterIdentity
+) -> KnownCluster:
+    """Update a cluster with what a connection reported, and move it to the top of the list."""
+    hsms = frozenset(sorted(marks.hsms)[:MOST_HSMS]) or cluster.hsms
+    seen = replace(
+        cluster,
+        cluster_id=marks.cluster_id or cluster.cluster_id,
+        hsms=hsms,
+        ways=(address, *(other for other in cluster.ways if other != address))[:MOST_WAYS],
+        users=frozenset(sorted(marks.users)[:MOST_USERS]) or cluster.users,
+    )
+    seen = seen.with_former_hsms(cluster.hsms)
+    others = (_without_connection(it, address) for it in kept if it.ident != cluster.ident)
+    kept[:] = [seen, *others][:MOST_CLUSTERS]
+    return seen
+
+
+def _place(kept: Sequence[KnownCluster], cluster_id: str) -> int:
+    for at, cluster in enumerate(kept):
+        if cluster.ident == cluster_id:
+            return at
+    raise RefusedError(
+        say("Unknown cluster"),
+        say("The cluster has since been removed from the list of clusters."),
+        say("Connect to the cluster again."),
+    )
+
+
+def _without_connection(cluster: KnownCluster, address: str) -> KnownCluster:
+    return replace(cluster, ways=tuple(other for other in cluster.ways if other != address))
+
+
+def _new(
+    connection: Connection, marks: ClusterIdentity, now: datetime, known: list[KnownCluster]
+) -> KnownCluster:
+    is_rehearsal = isinstance(connection, Embedded) or is_embedded_id(marks.cluster_id)
+    purpose = ClusterPurpose.REHEARSAL if is_rehearsal else ClusterPurpose.PRODUCTION
+    local_id = marks.cluster_id.lower()
+    if not re.fullmatch(_IDENT, local_id) or any(
+        cluster.ident == local_id for cluster in known
+    ):
+        local_id = f"cluster-here-{secrets.token_hex(6)}"
+    taken, names = (
+        {cluster.name.casefold() for cluster in known},
+        _default_name(connection, marks),
+    )
+    free = next(name for name in numbered(names, by=" ") if name.casefold() not in taken)
+    return KnownCluster(local_id, free, USUAL_COLOUR[purpose], purpose, met_at=now)
+
+
+def _default_name(connection: Connection, marks: ClusterIdentity) -> str:
+    match connection:
+        case Embedded(state_file):
+            name = state_file.stem
+        case OverSsh(prefix) if not marks.cluster_id:
+            name = prefix[-1]
+        case ViaExecutor(destination) if destination:
+            name = destination
+        case _:
+            name = marks.cluster_id or min(marks.hsms, default="cluster")
+    printable = "".join(char for char in name if char.isprintable())
+    return " ".join(printable.split())[: MAX_NAME_CHARACTERS - 4] or "cluster"
+
+
+def _invalid_name_error(detail: Sentence) -> RefusedError:
+    return RefusedError(
+        say("Invalid cluster name"),
+        detail.put(count=MAX_NAME_CHARACTERS),
+        say("Choose another name."),
+    )
+
+
+# --- Duplicate records written by earlier versions ---
+
+
+def _embedded_connection(cluster: KnownCluster) -> Embedded | None:
+    with suppress(ValueError):
+        for connection in map(cluster_connection.parse, cluster.ways):
+            if isinstance(connection, Embedded):
+                return connection
+    return None
+
+
+def _is_default_name(name: str, connection: Embedded) -> bool:
+    default = _default_name(connection, ClusterIdentity())
+    return re.fullmatch(rf"{re.escape(default)}( [0-9]+)?", name) is not None
+
+
+def is_later_duplicate(cluster: KnownCluster, anonymous: KnownCluster, first_name: str) -> bool:
+    """Return whether ``cluster`` may be a later duplicate of an anonymous record.
+
+    Such a duplicate has taken over the anonymous record's connection, so that record no longer
+    has the path of the cluster file. The records match if the anonymous one was originally
+    named after that file, and was created after the embedded cluster but before ``cluster``.
+    """
+    # Imported here because the import is slow and most home folders have no duplicates.
+    from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
+
+    connection = _embedded_connection(cluster)
+    if connection is None or cluster.ident != cluster.cluster_id:
+        return False
+    if not _is_default_name(first_name, connection):
+        return False
+    return any(
+        description.cluster_id == cluster.cluster_id
+        and description.created_at is not None
+        and description.created_at <= anonymous.met_at <= cluster.met_at
+        for description in EmbeddedPlane(
+            connection.state_file, lambda: cluster.met_at
+        ).clusters()
+    )
+
+
+def _merged_record(anonymous: KnownCluster, identified: KnownCluster) -> KnownCluster:
+    """Combine two records. The identified one takes precedence if they conflict.
+
+    The result keeps the anonymous record's ``ident``. The other ``ident`` equals the cluster
+    ID, so journal entries written under either one still refer to the merged record.
+    """
+    connection = _embedded_connection(identified)
+    is_renamed = connection is None or not _is_default_name(identified.name, connection)
+    default = ClusterPurpose.REHEARSAL
+    keys = {key.reference: key for key in (*anonymous.keys, *identified.keys)}
+    return replace(
+        identified,
+        ident=anonymous.ident,
+        name=(identified if is_renamed else anonymous).name,
+        colour=(anonymous if identified.colour is USUAL_COLOUR[default] else identified).colour,
+        purpose=(anonymous if identified.purpose is default else identified).purpose,
+        met_at=anonymous.met_at,
+        keys=tuple(keys.values())[-MOST_KEYS:],
+    )

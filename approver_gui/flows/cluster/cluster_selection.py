@@ -1,0 +1,594 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Identify the connected cluster, and select its roster and journal.
+
+Two clusters can share a serial number. If a cluster has an unknown HSM and no ID, its keys or
+users must therefore also be the remembered ones. The same comparison applies if the user states
+that all HSMs were replaced.
+
+The single roster of earlier versions is left in place. Each of its keys is copied to the
+cluster on which it was registered, or else to the first cluster seen that has the user.
+"""
+
+import hashlib
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from datetime import datetime
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from approver_gui.errors import (
+    ApproverError,
+    ChangedKeyError,
+    OtherClusterError,
+    RefusedError,
+    UnknownHsmsError,
+)
+from approver_gui.files import make_backup_copy, write_atomically
+from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster.cluster_connection import Connection
+from approver_gui.flows.cluster.cluster_identity import (
+    MOST_USERS,
+    ClusterIdentity,
+    ClusterPurpose,
+    Colour,
+    KnownCluster,
+    KnownClusters,
+    SeenKey,
+    cluster_of,
+    identity_of,
+    is_later_duplicate,
+    offering_new_hsms,
+    other_cluster_error,
+    recognise,
+    require_same,
+)
+from approver_gui.flows.files import changing, read_file, writing
+from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskAct, TaskOutcome
+from approver_gui.settings import AppFolders
+from approver_gui.text import Sentence, say
+
+if TYPE_CHECKING:
+    from approver_gui.flows.cluster.cluster_state import ClusterState
+    from approver_gui.flows.cluster.known_keys import KnownKeysStore
+    from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+    from approver_gui.hsm.answers import HsmInfo, User
+    from approver_gui.keys.roster import Roster, RosterUser
+
+CLUSTER = "cluster"  # name of the fact that identifies the cluster in each journal entry
+
+
+class ClusterJournal(Journal):
+    """A view of the shared journal that tags each entry with one cluster."""
+
+    cluster_id = ""  # empty until the cluster is known; entries are untagged until then
+
+    def record(self, act: Act | TaskAct, **facts: Fact) -> Entry:
+        return super().record(act, **{**self._named, **facts})
+
+    def about(self, **facts: Fact) -> tuple[Entry, ...]:
+        """Return this cluster's journal entries that have the given facts.
+
+        Raises the same errors as ``find``.
+        """
+        return self.find(**{**self._named, **facts})
+
+    @property
+    def _named(self) -> dict[str, Fact]:
+        return {CLUSTER: self.cluster_id} if self.cluster_id else {}
+
+
+class ClusterRecognition:
+    """Identifies the coordinator's current cluster and selects its roster and journal.
+
+    Use an instance from one thread at a time. Each public key is remembered on first use, so
+    that a later change is detected. This is needed because the key comes from the same
+    cloudhsm-cli as the signature that it verifies.
+    """
+
+    def __init__(self, places: AppFolders, clock: Callable[[], datetime]) -> None:
+        self.book = KnownClusters(places.clusters_file)
+        # tags every entry with the cluster, once it is known
+        self.journal = ClusterJournal(places.journal_file, clock)
+        self._places = places
+        self._clock = clock
+        self._last_connection: Connection | None = None
+        self.face: KnownCluster | None = None  # the current or most recently connected cluster
+        self._unproven: ClusterIdentity | None = None  # reported, but not yet compared
+        self._is_replaced = self._is_other = False  # what the user stated about a connection
+        self._given: Roster | None = None
+        self.is_first_meeting = False  # whether ``met`` last added the cluster to the list
+        self._foreign: tuple[str, ...] = ()  # HSMs with another key, until that is recorded
+
+    @cached_property
+    def keeper(self) -> "FileRosterKeeper":
+        """The ``FileRosterKeeper`` that loads and saves the selected cluster's roster."""
+        from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+
+        return FileRosterKeeper(self._places.roster_file, self.journal)
+
+    @property
+    def known_keys(self) -> "KnownKeysStore":
+        """The record of the selected cluster's keys. It is empty if no cluster is selected."""
+        from approver_gui.flows.cluster.known_keys import KnownKeysStore
+
+        face, folder = self.face, self._places.clusters_file.with_name("known-keys")
+        path = folder / f"{face.ident}.json" if face else None
+        return KnownKeysStore(path, self.journal, face.idents if face else frozenset())
+
+    def approach(self, connection: Connection) -> KnownCluster | None:
+        """Select the cluster that a connection last reached, before connecting."""
+        self._merge_duplicates()
+        if connection != self._last_connection:
+            self._is_replaced = self._is_other = False
+        self._last_connection, self._unproven = connection, None
+        self._turn(self.book.expected(connection))
+        return self.face
+
+    def turn_to(self, name: str = "") -> KnownCluster:
+        """Select a known cluster by name or ID.
+
+        Raises RefusedError unless exactly one cluster matches.
+        """
+        self._merge_duplicates()
+        faces = self.book.faces()
+        wanted = name.casefold()
+        matches = [
+            cluster
+            for cluster in faces
+            if wanted in ("", cluster.name.casefold(), *cluster.idents)
+        ]
+        if len(matches) != 1:
+            known = ", ".join(cluster.name for cluster in faces) or say("none")
+            raise RefusedError(
+                say("Cannot determine which cluster to use"),
+                say("Known clusters: {clusters}.").put(clusters=known),
+                say(
+                    "Specify one of these clusters. A new cluster is added when you first"
+                    " connect to it."
+                ),
+            )
+        self._turn(matches[0])
+        return matches[0]
+
+    def met(
+        self, survey: "ClusterState", cluster_id: str = "", *, has_login: bool = False
+    ) -> KnownCluster:
+        """Identify the connected cluster and switch the journal and roster to it.
+
+        Pass ``cluster_id`` if it is known from a source other than cloudhsm-cli. With
+        ``has_login``, the result is provisional until :meth:`compare` is called after a login.
+        Raises OtherClusterError if the cluster is not the expected one.
+        """
+        connection, self.is_first_meeting = self._connection, False
+        marks = replace(identity_of(connection, survey.hsms), users=_names(survey.users))
+        if not marks.cluster_id:
+            marks = replace(marks, cluster_id=cluster_id)
+        with self._recording_other():
+            if candidate := self._candidate(marks):
+                self._turn(candidate)
+                self._unproven = marks
+                return candidate if has_login else self._settle(marks, {})
+            self._unproven = None
+            cluster, is_new = self.book.meet(connection, marks, self._clock())
+        self._turn(cluster)
+        if is_new:
+            self._record_new(cluster)
+        self._migrate_roster(cluster, survey)
+        return cluster
+
+    def expect_new_hsms(self, roster: "Roster | None" = None) -> None:
+        """Note the user's statement that the cluster is the same, but its HSMs were replaced.
+
+        ``roster`` is a roster file that was given for the cluster.
+        """
+        self._is_replaced, self._is_other, self._given = True, False, roster
+
+    def compare(
+        self, survey: "ClusterState", export: Callable[[Iterable[str]], Mapping[str, str]]
+    ) -> tuple[Sentence, ...]:
+        """Complete the identification with the keys of a login, and return any notices.
+
+        ``export`` returns the user's key fingerprints by reference, the given ones first.
+        Raises OtherClusterError if the keys or users are not the remembered ones.
+        """
+        face, marks, notices = self.face, self._unproven, []
+        if face and marks:
+            keys = export(_keys_of(face)) if face.keys else {}
+            with self._recording_other():
+                settled = self._settle(marks, keys)
+            is_blind = not face.keys and face.hsms.isdisjoint(marks.hsms)
+            if settled.ident == face.ident and (settled.unproven_hsms or is_blind):
+                notices.append(_ONLY_USERS)
+        elif face and (self._is_replaced or not face.keys) and not self.keeper.stored().steps:
+            others = [it for it in self.book.faces() if it.keys and it.ident != face.ident]
+            keys = export(()) if others else {}
+            earlier = (it for it in others if {*_keys_of(it).values()} & {*keys.values()})
+            if cluster := next(earlier, None):
+                notices.append(self._resume(face, cluster, keys))
+        self._accept_given_roster(survey)
+        self._is_replaced = self._is_other = False
+        return tuple(notices)
+
+    def note_users(self, users: "Iterable[User]") -> None:
+        """Remember the users of an identified cluster, because a session may change them."""
+        names = frozenset(sorted(_names(users))[:MOST_USERS])
+        if self.face and names and names != self.face.users and not self._unproven:
+            self.face = self.book.update(self.face.ident, lambda it: replace(it, users=names))
+
+    @property
+    def _connection(self) -> Connection:
+        if self._last_connection is None:
+            raise AssertionError("a connection must be selected before a cluster is identified")
+        return self._last_connection
+
+    @contextmanager
+    def _recording_other(self) -> Iterator[None]:
+        try:
+            yield
+        except OtherClusterError as error:
+            # An admin cannot export keys, so the HSMs that had another key are remembered.
+            facts = {"hsms": self._foreign} if self._foreign else {}
+            self._foreign = ()
+            self.journal.record(Act.OTHER_CLUSTER_ANSWERED, why=str(error.detail), **facts)
+            raise
+
+    def _record_new(self, cluster: KnownCluster) -> None:
+        self.is_first_meeting = True
+        self.journal.record(
+            Act.CLUSTER_MET, name=cluster.name, hsms=tuple(sorted(cluster.hsms))
+        )
+
+    def _candidate(self, marks: ClusterIdentity) -> KnownCluster | None:
+        """Return the known cluster that this may be, if its serial numbers cannot show that."""
+        known, way = self.book.faces(), cluster_connection.to_text(self._connection)
+        try:
+            cluster = recognise(known, way, marks)
+        except UnknownHsmsError:
+            if not self._is_replaced:
+                raise
+            return next(it for it in known if way in it.ways)
+        if cluster is None:
+            return None
+        has_id = marks.cluster_id == cluster.cluster_id != ""
+        if has_id and (marks.hsms & cluster.hsms or self._is_other):
+            return None
+        return cluster if cluster.hsms and _doubtful(cluster, marks) else None
+
+    def _settle(self, marks: ClusterIdentity, keys: Mapping[str, str]) -> KnownCluster:
+        """Accept or refuse the candidate. ``keys`` has fingerprints by reference."""
+        from approver_gui.flows.cluster.cluster_comparison import compare
+
+        face, connection = cast("KnownCluster", self.face), self._connection
+        members = {member.username for member in self.keeper.stored().members}
+        result = compare(_keys_of(face), keys, face.users or (), members, marks.users)
+        if self._is_replaced:  # Another computer may have changed the users.
+            missing = result.missing_users if face.hsms.isdisjoint(marks.hsms) else ()
+            result = replace(result, added_users=(), missing_users=missing)
+        doubtful, why = _doubtful(face, marks), result.difference
+        refusals = self.journal.find(
+            Act.OTHER_CLUSTER_ANSWERED, cluster=self.journal.cluster_id
+        )
+        if not result.has_key and any({*it.texts("hsms")} & {*doubtful} for it in refusals):
+            why = why or say("They had another public key earlier.")
+            result = replace(result, other_keys=result.other_keys or tuple(_keys_of(face)))
+        is_expected = cluster_connection.to_text(connection) in face.ways
+        has_other_id = len({marks.cluster_id, face.cluster_id} - {""}) > 1
+        is_other = has_other_id or (why and (result.other_keys or self._is_other))
+        if is_other and not is_expected:  # It only shares a serial number with the candidate.
+            self._unproven = None
+            cluster = self.book.assign("", connection, marks, self._clock())
+            self._turn(cluster)
+            self._record_new(cluster)
+            return cluster
+        if why:
+            reached = say("the cluster has unknown HSMs: {hsms}").put(hsms=doubtful)
+            error = other_cluster_error(face, reached, why)
+            if not result.other_keys:
+                raise offering_new_hsms(error)
+            self._foreign = doubtful
+            raise error
+        return self._accept(face, marks, keys)
+
+    def _accept(
+        self, cluster: KnownCluster, marks: ClusterIdentity, keys: Mapping[str, str]
+    ) -> KnownCluster:
+        """Record that a known cluster has new HSMs. A restore may also have moved its keys."""
+        moved = {sha256: reference for reference, sha256 in keys.items()}
+        doubtful = _doubtful(cluster, marks) or None
+
+        def with_references(it: KnownCluster) -> KnownCluster:
+            found = [
+                replace(k, reference=moved[k.sha256]) for k in it.keys if k.sha256 in moved
+            ]
+            others = [k for k in it.keys if k.sha256 not in moved]
+            taken = {key.reference for key in found}
+            kept = (*found, *(key for key in others if key.reference not in taken))
+            return replace(it, keys=kept, unproven_hsms=None if found or not kept else doubtful)
+
+        self._turn(cluster)
+        serials = {"old": tuple(sorted(cluster.hsms)), "new": tuple(sorted(marks.hsms))}
+        if marks.hsms != cluster.hsms:
+            self.journal.record(Act.HSMS_CHANGED, **serials)
+        self.book.assign(cluster.ident, self._connection, marks, self._clock())
+        self._unproven, accepted = None, self.book.update(cluster.ident, with_references)
+        self._turn(accepted)
+        return accepted
+
+    def _resume(
+        self, new: KnownCluster, earlier: KnownCluster, keys: Mapping[str, str]
+    ) -> Sentence:
+        """Handle a cluster that is recorded as new, but has an earlier cluster's keys.
+
+        It may be a copy, unless the user says otherwise or the earlier one has no connection.
+        """
+        if earlier.ways and not self._is_replaced:
+            return _SAME_KEYS.put(cluster=earlier.words())
+        marks = ClusterIdentity(new.cluster_id, new.hsms, new.users or frozenset())
+        self._accept(earlier, marks, keys)
+        self.book.remove(new.ident)
+        return _RESUMED.put(cluster=earlier.words())
+
+    def _accept_given_roster(self, survey: "ClusterState") -> None:
+        """Link a cluster to a roster's policy that names only HSMs unknown to this computer."""
+        from approver_gui.flows.cluster.cluster_comparison import earlier_hsms
+
+        roster = self._given if self._is_replaced else None
+        if self.face and roster and (serials := earlier_hsms(roster, survey)):
+            self._turn(
+                self.book.update(self.face.ident, lambda it: it.with_former_hsms(serials))
+            )
+
+    def name(self, name: str, colour: Colour, purpose: ClusterPurpose) -> KnownCluster:
+        if self.face is None:
+            raise AssertionError("a cluster must be identified before it is named")
+        self.face = self.book.name(self.face.ident, name, colour, purpose)
+        self.journal.record(
+            Act.CLUSTER_NAMED, name=self.face.name, colour=colour.value, purpose=purpose.value
+        )
+        return self.face
+
+    def trust_anew(self, reference: str) -> None:
+        """Forget the public key that is stored for a key reference.
+
+        The next public key seen for that reference is trusted. Call this only after the user
+        has confirmed that the key was replaced.
+        """
+        if self.face is not None:
+            self.face = self.book.forget_key(self.face.ident, reference)
+            self.journal.record(Act.PUBLIC_KEY_TRUSTED_ANEW, key=reference)
+
+    def mean_other(self, connection: Connection) -> None:
+        """Allow a connection to reach a different cluster, as confirmed by the user."""
+        self.book.part(connection)
+        self._is_replaced, self._is_other = False, True
+        self.journal.record(Act.OTHER_CLUSTER_MEANT, way=cluster_connection.to_text(connection))
+
+    def require_same(self, hsms: "Iterable[HsmInfo]") -> None:
+        """Raise OtherClusterError if the HSMs belong to a different cluster than before."""
+        if self.face is None or self._last_connection is None:
+            return
+        with self._recording_other():
+            if self._unproven:  # There was no login, so only the users can be compared.
+                self._settle(self._unproven, {})
+            require_same(self.face, identity_of(self._last_connection, hsms))
+
+    def require_same_key(self, reference: str, public_pem: bytes) -> None:
+        """Remember a public key, or raise ChangedKeyError if it has changed."""
+        if self.face is None:
+            return
+        from approver_gui.keys.pem import public_der
+
+        fingerprint = hashlib.sha256(public_der(public_pem)).hexdigest()
+        known = next((key for key in self.face.keys if key.reference == reference), None)
+        if known is None:
+            seen = SeenKey(reference, fingerprint, self._clock())
+            self.journal.record(Act.PUBLIC_KEY_SEEN, key=reference, fingerprint=fingerprint)
+            self.face = self.book.remember_key(self.face.ident, seen)
+        elif known.sha256 != fingerprint:
+            self.journal.record(
+                Act.PUBLIC_KEY_CHANGED, key=reference, old=known.sha256, new=fingerprint
+            )
+            raise ChangedKeyError(
+                say("The public key has changed"),
+                say(
+                    "The cluster returned a different public key for {key} than it did on"
+                    " {date}. Signatures would be verified with a key that has not been"
+                    " checked."
+                ).put(key=reference, date=f"{known.seen_at:%Y-%m-%d}"),
+                say(
+                    "Nothing was executed. If the key was deleted and generated again, confirm"
+                    " this in the window where you request the token. Otherwise, find out who"
+                    " changed it."
+                ),
+            )
+
+    def _turn(self, cluster: KnownCluster | None) -> None:
+        self.face = cluster
+        self.journal.cluster_id = cluster.cluster_id or cluster.ident if cluster else ""
+        self.keeper.path = self.roster_of(cluster)
+        self.keeper.cluster = cluster_of(cluster) if cluster else None
+
+    def roster_of(self, face: KnownCluster | None) -> Path:
+        """Return the path of a cluster's roster, or of the legacy roster for None."""
+        if face is None:
+            return self._places.roster_file
+        return self._places.rosters_folder / f"{face.ident}.json"
+
+    def _merge_duplicates(self) -> None:
+        """Merge anonymous cluster records into the records that replaced them.
+
+        Only anonymous records without a connection are merged. A record is left unchanged if
+        the match is ambiguous or a file cannot be read. That does not prevent connecting, and
+        the merge is tried again next time.
+        """
+        clusters = self.book.faces()
+        for anonymous in (c for c in clusters if c.is_anonymous and not c.ways):
+            with suppress(ApproverError):
+                created = self.journal.find(Act.CLUSTER_MET, cluster=anonymous.ident)
+                name = created[0].text("name") if created else anonymous.name
+                matches = [c for c in clusters if is_later_duplicate(c, anonymous, name)]
+                if len(matches) == 1:
+                    self._merge(anonymous, matches[0])
+
+    def _merge(self, anonymous: KnownCluster, identified: KnownCluster) -> None:
+        """Merge two records and their rosters. An interrupted merge can be repeated safely."""
+        from approver_gui.flows.cluster.roster_keeper import (
+            FileRosterKeeper,
+            earlier_rosters_folder,
+            keep_roster_version,
+        )
+        from approver_gui.keys.roster import MAX_FILE_BYTES, dump
+
+        journal = ClusterJournal(self._places.journal_file, self._clock)
+        journal.cluster_id = identified.cluster_id
+        source, target = self.roster_of(identified), self.roster_of(anonymous)
+        keeper = FileRosterKeeper(source, journal)
+        keeper.cluster = cluster_of(identified)
+
+        def merge_rosters() -> None:
+            roster = keeper.load()
+            if target.exists():
+                other = FileRosterKeeper(target, journal).stored()
+                roster = _merged_roster(roster, other)
+                # The coordinator has already confirmed every key in both rosters.
+                keeper.save(roster, {user.ident for user in roster.members})
+                replaced = read_file(target, MAX_FILE_BYTES)
+                keep_roster_version(earlier_rosters_folder(target), replaced)
+                with writing(target):
+                    backup = make_backup_copy(target, "merged", self._clock())
+                users = tuple(user.ident for user in other.members if user.key)
+                journal.record(Act.PEOPLE_TAKEN_OVER, users=users, file=str(backup))
+            if source.exists():
+                with changing(target):
+                    write_atomically(target, dump(roster), replace=True)
+
+        if self.book.merge(anonymous, identified, merge_rosters):
+            with writing(source):
+                source.unlink(missing_ok=True)
+
+    def _migrate_roster(self, cluster: KnownCluster, cluster_state: "ClusterState") -> None:
+        """Create a cluster's roster from the single roster of earlier versions."""
+        from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+
+        if self.keeper.path.exists() or not self._places.roster_file.exists():
+            return
+        if not cluster_state.users:
+            return  # The cluster is not set up yet; try again when it lists its users.
+        earlier = FileRosterKeeper(self._places.roster_file, self.journal).load()
+        taken = {
+            member.ident
+            for other in self.book.faces()
+            if other.ident != cluster.ident
+            for member in FileRosterKeeper(self.roster_of(other), self.journal).stored().members
+            if member.key
+        }
+        sent = sent_to(
+            entry
+            for member in earlier.members
+            if member.key
+            for entry in self.journal.find(fingerprint=member.key.fingerprint().hex())
+        )
+        roster = first_roster(earlier, cluster_state.users, cluster.idents, sent, taken)
+        self.keeper.load()
+        self.keeper.save(roster, {member.ident for member in roster.members})
+        self.journal.record(
+            Act.PEOPLE_TAKEN_OVER,
+            users=tuple(member.ident for member in roster.members if member.key),
+            file=str(self._places.roster_file),
+        )
+
+
+def _doubtful(cluster: KnownCluster, marks: ClusterIdentity) -> tuple[str, ...]:
+    """Return the reported serial numbers that are not known to be the cluster's."""
+    known = {*cluster.hsms, *(cluster.former_hsms or ())} - {*(cluster.unproven_hsms or ())}
+    return tuple(sorted(marks.hsms - known))
+
+
+def _keys_of(cluster: KnownCluster) -> dict[str, str]:
+    return {key.reference: key.sha256 for key in cluster.keys}
+
+
+_ONLY_USERS = say(
+    "The cluster has new HSMs, and no key could be compared. It was accepted because it has the"
+    " remembered users. If another cluster has the same users, check the configuration of"
+    " cloudhsm-cli before you change anything."
+)
+_SAME_KEYS = say(
+    "This cluster has the keys of {cluster}, but not its roster and policy on this computer. If"
+    " it is the same cluster with new HSMs, run a command with --new-hsms."
+)
+_RESUMED = say("This cluster has the keys of {cluster}, so its roster and policy still apply.")
+
+
+def _names(users: "Iterable[User]") -> frozenset[str]:
+    return frozenset(user.username.lower() for user in users)
+
+
+def _merged_roster(current: "Roster", other: "Roster") -> "Roster":
+    """Merge two rosters, preferring the values in ``current``.
+
+    Users, keys, persons and shares that exist only in ``other`` are added.
+    """
+    users = {user.ident: user for user in other.members}
+    for user in current.members:
+        other_user = users.get(user.ident, user)
+        with_key = other_user if other_user.key and not user.key else user
+        users[user.ident] = replace(with_key, person=user.person or other_user.person)
+    shares = {**other.shares, **current.shares}
+    return replace(current, members=tuple(users.values()), shares=shares)
+
+
+# --- Migration of the single roster used by earlier versions ---
+
+Sent = Mapping[tuple[str, str], Collection[str]]
+"""The clusters that each key was sent to, by ``role/username`` and hex fingerprint."""
+
+
+def sent_to(entries: Iterable[Entry]) -> Sent:
+    """Return the clusters that each key was sent to, according to the journal."""
+    clusters: dict[tuple[str, str], set[str]] = defaultdict(set)
+    for entry in entries:
+        if entry.act == f"{Task.REGISTRATION}_{TaskOutcome.BEGUN}" and entry.text("cluster"):
+            user_id = f"{entry.text('role')}/{entry.text('username').lower()}"
+            clusters[user_id, entry.text("fingerprint")].add(entry.text("cluster"))
+    return clusters
+
+
+def first_roster(
+    earlier: "Roster",
+    users: "Iterable[User]",
+    idents: Collection[str],
+    sent: Sent,
+    taken: Collection[str],
+) -> "Roster":
+    """Derive a cluster's first roster from the ``earlier`` roster for all clusters.
+
+    ``idents`` are the cluster's IDs in the journal. ``taken`` lists, as ``role/username``, the
+    users whose key has already been assigned to another cluster.
+    """
+    from approver_gui.flows.cluster.cluster_state import REGISTERED
+    from approver_gui.keys.roster import Roster
+
+    existing = {
+        (cluster_user.username.lower(), cluster_user.role): cluster_user
+        for cluster_user in users
+    }
+
+    def own(member: "RosterUser") -> "RosterUser | None":
+        user = existing.get((member.username, member.role))
+        if user is None:
+            return None
+        if member.key is None:
+            return member
+        clusters = sent.get((member.ident, member.key.fingerprint().hex()))
+        if clusters is None:
+            is_own = REGISTERED in user.quorum and member.ident not in taken
+        else:
+            is_own = any(cluster_id in idents for cluster_id in clusters)
+        return member if is_own else replace(member, key=None, proven_at=None)
+
+    members = (own(member) for member in earlier.members)
+    return Roster(tuple(member for member in members if member), policy=earlier.policy)

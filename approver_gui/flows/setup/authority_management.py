@@ -1,0 +1,494 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Management of issuing CAs, with a journal entry before and after each action.
+
+The methods mirror those of ``cluster.authority.CaStore``, but take files instead of bytes.
+"""
+
+import os
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+
+from approver_gui.cluster import chains, issuing, reading
+from approver_gui.cluster.authority import YEARS, AuthorityInventory, CaInfo, CaStore, Subject
+from approver_gui.cluster.certificates import ClusterCertificates, TrustedRoots, fingerprint
+from approver_gui.errors import JournalError, RefusedError
+from approver_gui.flows.approving.key_management import (
+    NOT_WRITTEN_DOWN,
+    GivenBackup,
+    LastBackup,
+    ShowCode,
+    inspect_backup,
+    journalled_task,
+    record_backup,
+    require_typed,
+    show_or_discard,
+)
+from approver_gui.flows.files import (
+    companion_file,
+    names_in,
+    read_file,
+    require_free,
+    write_file,
+    write_private_file,
+    writing,
+)
+from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
+from approver_gui.keys.inserted_cards import Card
+from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, SUBJECT, refuse_secret_in
+from approver_gui.keys.sealed import AUTHORITY
+from approver_gui.keys.smart_cards import SmartCardKey
+from approver_gui.keys.store import Protection
+from approver_gui.signing.checks import Finding
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, say
+
+
+class SubordinateCaManager:
+    """Actions on subordinate CAs. Raises the same errors as ``AuthorityManager``."""
+
+    def __init__(self, authorities: CaStore, journal: Journal) -> None:
+        self._authorities = authorities
+        self._journal = journal
+
+    def ask(
+        self,
+        name: str,
+        passphrase: Secret,
+        protection: Protection,
+        subject: Subject,
+        path: Path,
+        *,
+        bits: int | None = None,
+    ) -> issuing.CaRequest:
+        """Generate a key and write its CSR, for a parent CA to sign, to a new file."""
+        refuse_secret_in(
+            passphrase, (KEY_NAME, name), (FILE_NAME, path.name), *texts_of(subject)
+        )
+        require_free(path)
+        with journalled_task(self._journal, Task.AUTHORITY_REQUEST, authority=name):
+            self._authorities.requests.make(name, passphrase, protection, subject, bits)
+        return self.save_request(name, path)
+
+    def ask_again(
+        self, name: str, passphrase: Secret, subject: Subject, path: Path
+    ) -> issuing.CaRequest:
+        """Write a CSR for an existing key that does not have one yet."""
+        refuse_secret_in(passphrase, (FILE_NAME, path.name), *texts_of(subject))
+        require_free(path)
+        with journalled_task(self._journal, Task.AUTHORITY_REQUEST, authority=name):
+            self._authorities.requests.ask(name, passphrase, subject)
+        return self.save_request(name, path)
+
+    def ask_with_card(
+        self, kept: SmartCardKey, pin: Secret, subject: Subject, path: Path
+    ) -> issuing.CaRequest:
+        """Write a CSR for a smart card key, which must not be used for anything else."""
+        refuse_secret_in(pin, (KEY_NAME, kept.name), (FILE_NAME, path.name), *texts_of(subject))
+        require_free(path)
+        facts = {"authority": kept.name, "card": kept.serial}
+        with journalled_task(self._journal, Task.AUTHORITY_REQUEST, **facts):
+            self._authorities.use_card_below(kept, pin, subject)
+        return self.save_request(kept.name, path)
+
+    def save_request(self, name: str, path: Path) -> issuing.CaRequest:
+        """Write a CA's pending CSR to a new file."""
+        pem = self._authorities.requests.find(name)
+        if pem is None:
+            raise RefusedError(
+                say("The CA has no pending CSR"),
+                say("'{name}' is not waiting for a certificate.").put(name=name),
+                say("Check the list of CAs."),
+            )
+        write_file(path, pem)
+        request = issuing.inspect_csr(pem)
+        facts = {"authority": name, "file": str(path), **_marks(request)}
+        self._journal.record(Act.AUTHORITY_REQUESTED, **facts)
+        return request
+
+    def certify(
+        self,
+        name: str,
+        passphrase: Secret,
+        request_path: Path,
+        key_words: str,
+        path: Path,
+        *,
+        years: int | None = None,
+    ) -> tuple[issuing.ParentCertificate, ...]:
+        """Sign another CA's CSR, then write and return the certificate chain.
+
+        ``key_words`` identifies the CSR's public key, as read by a person on the computer that
+        created the CSR.
+        """
+        refuse_secret_in(passphrase, (FILE_NAME, path.name))
+        csr_pem = read_file(request_path, reading.MAX_FILE_BYTES)
+        request = issuing.inspect_csr(csr_pem, request_path.name)
+        issuing.require_sound(request)
+        chains.require_compared(key_words, request.key_fingerprint)
+        require_free(path)
+        facts = {**_marks(request), "key_proven_by": chains.Proof.COMPARED.value}
+        with journalled_task(self._journal, Task.AUTHORITY_CERTIFYING, authority=name, **facts):
+            pem = self._authorities.certify(name, passphrase, csr_pem, years)
+            write_file(path, pem)
+        chain = tuple(issuing.parent_certificates(pem))
+        self._journal.record(
+            Act.AUTHORITY_CERTIFIED,
+            authority=name,
+            **facts,
+            signed=chain[0].fingerprint.hex(),
+            file=str(path),
+        )
+        return chain
+
+
+def _marks(request: issuing.CaRequest) -> dict[str, str]:
+    key = request.key_fingerprint.hex()
+    return {"request": request.fingerprint.hex(), "key_fingerprint": key}
+
+
+def texts_of(subject: Subject) -> tuple[tuple[Sentence, str], ...]:
+    """Return the subject's values, to check that none contains the passphrase."""
+    return tuple((SUBJECT, text) for _kind, text in subject.attributes())
+
+
+MAX_KEY_FILE_BYTES = 64 * 1024
+BACKUP_SUFFIX = ".ca-backup.json"
+_NEW_CA = (
+    Act.AUTHORITY_MADE,
+    Act.AUTHORITY_COMPLETED,
+    Act.AUTHORITY_IMPORTED,
+    Act.AUTHORITY_DELETED,
+)
+"""The events after which earlier backups with the same name belong to another CA."""
+
+
+class AuthorityManager:
+    """Actions on issuing CAs. Use an instance from one thread at a time.
+
+    If the journal cannot be written, each action raises JournalError and changes nothing.
+    """
+
+    def __init__(self, authorities: CaStore, journal: Journal) -> None:
+        self._authorities = authorities
+        self._journal = journal
+        self.below = SubordinateCaManager(authorities, journal)
+
+    def inventory(self) -> AuthorityInventory:
+        """Return the usable, incomplete and unusable CAs."""
+        return self._authorities.inventory()
+
+    def cards(self) -> tuple[CaInfo, ...]:
+        return self._authorities.cards()
+
+    def card(self, name: str) -> CaInfo:
+        return self._authorities.card(name)
+
+    def keyring_name(self) -> str:
+        return self._authorities.keyring_name()
+
+    def make(
+        self,
+        name: str,
+        passphrase: Secret,
+        protection: Protection,
+        subject: Subject,
+        *,
+        years: int = YEARS,
+        bits: int | None = None,
+    ) -> CaInfo:
+        """Create a CA with a new key and a self-signed certificate."""
+        refuse_secret_in(passphrase, (KEY_NAME, name), *texts_of(subject))
+        with journalled_task(self._journal, Task.AUTHORITY_MAKING, authority=name):
+            ca_info = self._authorities.make(
+                name, passphrase, protection, subject, years=years, bits=bits
+            )
+        return self._done(Act.AUTHORITY_MADE, ca_info)
+
+    def complete(
+        self, name: str, passphrase: Secret, subject: Subject, years: int = YEARS
+    ) -> CaInfo:
+        """Create the certificate for a CA key that does not have one yet."""
+        refuse_secret_in(passphrase, *texts_of(subject))
+        with journalled_task(self._journal, Task.AUTHORITY_COMPLETION, authority=name):
+            ca_info = self._authorities.complete(name, passphrase, subject, years)
+        return self._done(Act.AUTHORITY_COMPLETED, ca_info)
+
+    def cards_put_in(self, module: str) -> tuple[Card, ...]:
+        return self._authorities.cards_put_in(module)
+
+    def use_card(
+        self, kept: SmartCardKey, pin: Secret, subject: Subject, years: int = YEARS
+    ) -> CaInfo:
+        """Create a CA from a smart card key, which must not be used for anything else."""
+        refuse_secret_in(pin, (KEY_NAME, kept.name), *texts_of(subject))
+        with journalled_task(
+            self._journal, Task.AUTHORITY_MAKING, authority=kept.name, card=kept.serial
+        ):
+            ca_info = self._authorities.use_card(kept, pin, subject, years)
+        return self._done(Act.AUTHORITY_MADE, ca_info)
+
+    def attach(
+        self, name: str, certificate_path: Path, chain_path: Path | None = None
+    ) -> CaInfo:
+        """Store the certificate for an existing CA key.
+
+        The certificate's chain may be in a separate file.
+        """
+        pem = read_file(certificate_path, reading.MAX_FILE_BYTES)
+        if chain_path is not None:
+            above = read_file(chain_path, reading.MAX_FILE_BYTES)
+            pem = reading.with_chain(pem, certificate_path.name, above, chain_path.name)
+        with journalled_task(self._journal, Task.AUTHORITY_COMPLETION, authority=name):
+            ca_info = self._authorities.attach(name, pem)
+        return self._done(Act.AUTHORITY_COMPLETED, ca_info)
+
+    def import_pair(
+        self,
+        name: str,
+        key_path: Path,
+        key_passphrase: Secret | None,
+        certificate_path: Path,
+        *,
+        passphrase: Secret,
+        protection: Protection,
+    ) -> CaInfo:
+        """Import a CA's private key and certificate. The source files are not changed."""
+        for secret in (key_passphrase, passphrase):
+            refuse_secret_in(secret, (KEY_NAME, name))
+        key_pem = read_file(key_path, MAX_KEY_FILE_BYTES)
+        certificate_pem = read_file(certificate_path, reading.MAX_FILE_BYTES)
+        with journalled_task(self._journal, Task.AUTHORITY_IMPORT, authority=name):
+            ca_info = self._authorities.import_pair(
+                name,
+                key_pem,
+                key_passphrase,
+                certificate_pem,
+                passphrase=passphrase,
+                protection=protection,
+            )
+        return self._done(Act.AUTHORITY_IMPORTED, ca_info)
+
+    def judge_origin(
+        self, csr_pem: bytes, papers: ClusterCertificates, trust: TrustedRoots
+    ) -> tuple[Finding, ...]:
+        """Return findings on whether the cluster certificates prove the CSR's origin.
+
+        Raises the same errors as ``CaStore.judge_origin``.
+        """
+        return self._authorities.judge_origin(csr_pem, papers, trust)
+
+    def was_handed_out(self, request: issuing.CaRequest) -> bool:
+        """Return whether an embedded cluster on this computer created this exact CSR."""
+        return is_from_here(self._journal, request.fingerprint)
+
+    def proven_before(self, request: issuing.CaRequest) -> Entry | None:
+        """Return the journal entry that proves the origin of this CSR's key.
+
+        The entry always has a ``key_proven_by`` fact, even if an earlier version omitted it.
+        Returns None if the key's origin was never proven on this computer.
+        """
+        events, mark = (Act.SIGNATURE_ASKED, Act.CSR_SIGNED), request.fingerprint.hex()
+        proofs = {chains.Proof.PAPERS.value, chains.Proof.COMPARED.value}
+        entries = map(_with_implied_proof, self._journal.find(*events, request=mark))
+        return next(
+            (entry for entry in entries if entry.facts.get("key_proven_by") in proofs), None
+        )
+
+    def sign_csr(
+        self,
+        name: str,
+        passphrase: Secret,
+        csr_pem: bytes,
+        years: int | None = None,
+        *,
+        proof: chains.Proof | None = None,
+    ) -> bytes:
+        """Sign a CSR and return the verified certificate in PEM format.
+
+        ``proof`` is recorded in the journal. It states how the CSR's key was shown to belong to
+        the HSM.
+        """
+        request = issuing.inspect_csr(csr_pem)
+        facts = {**_marks(request), **({"key_proven_by": proof.value} if proof else {})}
+        with journalled_task(self._journal, Task.CSR_SIGNING, authority=name, **facts):
+            pem = self._authorities.sign_csr(name, passphrase, csr_pem, years)
+        self._journal.record(
+            Act.CSR_SIGNED,
+            authority=name,
+            **facts,
+            issuer=self._authorities.card(name).fingerprint.hex(),
+            signed=fingerprint(pem).hex(),
+        )
+        return pem
+
+    def export(self, name: str, path: Path) -> CaInfo:
+        ca_info = self._authorities.card(name)
+        with journalled_task(self._journal, Task.AUTHORITY_EXPORT, authority=name):
+            write_file(path, ca_info.certificate)
+        self._journal.record(Act.AUTHORITY_EXPORTED, authority=name, file=str(path))
+        return ca_info
+
+    def last_backups(self) -> Mapping[str, LastBackup]:
+        """Return the last confirmed or restored backup of every CA that has one, by name."""
+        backups: dict[str, LastBackup] = {}
+        events = (*_NEW_CA, Act.AUTHORITY_BACKED_UP, Act.AUTHORITY_RESTORED)
+        for entry in self._journal.find(*events):
+            name = entry.text("authority")
+            if entry.act in _NEW_CA:
+                backups.pop(name, None)
+            else:
+                was_used = entry.act == Act.AUTHORITY_RESTORED
+                backups[name] = LastBackup(entry.at, was_used=was_used)
+        return backups
+
+    def known_backups(self) -> Mapping[str, LastBackup]:
+        """Return :meth:`last_backups`, or no backups if the journal cannot be read."""
+        with suppress(JournalError):
+            return self.last_backups()
+        return {}
+
+    def needs_backup(self, name: str) -> bool:
+        """Return whether a CA has a key file but no confirmed backup."""
+        if self._authorities.card(name).protection is Protection.CARD:
+            return False
+        return name not in self.known_backups()
+
+    def back_up(
+        self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
+    ) -> Secret:
+        """Write a backup with the CA certificate next to it, and return the recovery code.
+
+        The backup is kept and recorded only if ``show_code`` succeeds.
+        """
+        code = self.begin_backup(name, passphrase, path, show_code)
+        self.confirm_backup(name, path)
+        return code
+
+    def begin_backup(
+        self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
+    ) -> Secret:
+        """Write a backup like :meth:`back_up`, but do not record it as complete.
+
+        The certificate file includes the chain, so the two files are enough to sign on another
+        computer. Call :meth:`confirm_backup` or :meth:`discard_backup` next.
+        """
+        ca_info = self._authorities.card(name)
+        refuse_secret_in(passphrase, (FILE_NAME, path.name))
+        require_free(path)
+        with journalled_task(self._journal, Task.AUTHORITY_BACKUP, authority=name):
+            backup = self._authorities.backup(name, passphrase)
+            with companion_file(backup_certificate_path(path), ca_info.certificate):
+                write_private_file(path, backup.data)
+                show_or_discard(show_code, backup.code, path)
+        return backup.code
+
+    def confirm_backup(self, name: str, path: Path) -> None:
+        """Record a backup in the journal once its recovery code is written down."""
+        record_backup(self._journal, Act.AUTHORITY_BACKED_UP, path, authority=name)
+
+    def discard_backup(self, name: str, path: Path) -> None:
+        """Delete both files of a backup whose recovery code was not written down."""
+        failed = act_of(Task.AUTHORITY_BACKUP, TaskOutcome.FAILED)
+        self._journal.record(failed, authority=name, why=str(NOT_WRITTEN_DOWN))
+        with writing(path):
+            path.unlink(missing_ok=True)
+            backup_certificate_path(path).unlink(missing_ok=True)
+
+    def restore(
+        self,
+        path: Path,
+        certificate_path: Path,
+        passphrase: Secret,
+        recovery_code: Secret,
+        *,
+        name: str | None,
+        protection: Protection,
+    ) -> CaInfo:
+        """Restore a CA from a backup file and its certificate."""
+        for secret in (passphrase, recovery_code):
+            refuse_secret_in(secret, (KEY_NAME, name or ""))
+        untrusted = read_file(path, MAX_KEY_FILE_BYTES)
+        certificate_pem = read_file(certificate_path, reading.MAX_FILE_BYTES)
+        with journalled_task(
+            self._journal, Task.AUTHORITY_RESTORE, authority=name or path.name
+        ):
+            ca_info = self._authorities.restore(
+                untrusted,
+                certificate_pem,
+                passphrase,
+                recovery_code,
+                name=name,
+                protection=protection,
+            )
+        return self._done(Act.AUTHORITY_RESTORED, ca_info)
+
+    def delete(self, name: str, typed_name: str) -> Sentence | None:
+        """Permanently delete a CA if the user has typed its name to confirm."""
+        require_typed(
+            name,
+            typed_name,
+            say("The CA was not deleted"),
+            say("Type the exact name to delete the CA permanently."),
+        )
+        with journalled_task(self._journal, Task.AUTHORITY_DELETION, authority=name):
+            remark = self._authorities.delete(name)
+        self._journal.record(Act.AUTHORITY_DELETED, authority=name)
+        return remark
+
+    def _done(self, event: Act, ca_info: CaInfo) -> CaInfo:
+        self._journal.record(
+            event,
+            authority=ca_info.name,
+            fingerprint=ca_info.fingerprint.hex(),
+            key_fingerprint=ca_info.key_fingerprint.hex(),
+            protection=ca_info.protection.value,
+        )
+        return ca_info
+
+
+def _with_implied_proof(entry: Entry) -> Entry:
+    """Add ``key_proven_by`` to a ``csr_signed`` entry written by the first release.
+
+    In that release, the set-up signed a CSR only after verifying the cluster certificates,
+    whereas ``cluster sign-csr`` verified nothing. The set-up's entries are the only ones that
+    name a cluster.
+    """
+    if entry.act != Act.CSR_SIGNED or not entry.text("cluster"):
+        return entry
+    return replace(entry, facts={"key_proven_by": chains.Proof.PAPERS.value, **entry.facts})
+
+
+def inspect_ca_backup(path: Path) -> GivenBackup:
+    """Read the metadata of a CA backup without decrypting it."""
+    return inspect_backup(path, AUTHORITY)
+
+
+def free_backup_path(folder: Path, name: str) -> Path:
+    """Return an unused path for a CA's backup and its certificate. Raises FileAccessError."""
+    return next(
+        path
+        for path in names_in(folder, name, BACKUP_SUFFIX)
+        if not (os.path.lexists(path) or os.path.lexists(backup_certificate_path(path)))
+    )
+
+
+def backup_certificate_path(backup: Path) -> Path:
+    """Return the path of the certificate that goes with a backup: ``<backup>.crt``."""
+    return backup.with_name(backup.name + ".crt")
+
+
+# --- CSRs created by an embedded cluster on this computer ---
+# An embedded cluster's root certificates are not trusted, so its certificates cannot prove a
+# CSR's origin. The local journal entry proves it instead.
+
+
+def record_csr_written(journal: Journal, cluster_id: str, csr: bytes) -> None:
+    request = fingerprint(csr).hex()
+    journal.record(Act.REHEARSAL_REQUEST_WRITTEN, cluster=cluster_id, request=request)
+
+
+def is_from_here(journal: Journal, request: bytes) -> bool:
+    """Return whether a local embedded cluster created the CSR with this fingerprint."""
+    return bool(journal.find(Act.REHEARSAL_REQUEST_WRITTEN, request=request.hex()))

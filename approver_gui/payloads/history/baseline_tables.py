@@ -1,0 +1,253 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Reads a payee list, a payment run or a bank statement for a baseline.
+
+Unlike a preview, this leaves out the rows that say nothing about whom the company pays, and
+reports each of them.
+"""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import NamedTuple
+
+from approver_gui.payloads.formats import RawPayload
+from approver_gui.payloads.generic.csv_tables import CsvTable, find_table
+from approver_gui.payloads.history.payment_runs import payments_of
+from approver_gui.payloads.payments import amounts, headings
+from approver_gui.payloads.payments.dates import DATE, certain_dates, unclear_dates_note
+from approver_gui.payloads.payments.headings import AmountRank, ColumnRole
+from approver_gui.payloads.payments.payment_checks import format_sums
+from approver_gui.payloads.payments.payment_columns import (
+    ColumnChoice,
+    Columns,
+    Row,
+    has_iban_form,
+    plain_account,
+)
+from approver_gui.payloads.payments.payment_lists import (
+    READ_BY_CURRENCY,
+    EntryTable,
+    ListReading,
+    first_cell,
+)
+from approver_gui.payloads.preview import Payee, PayloadPreview, Value
+from approver_gui.payloads.readers import build_preview, with_checks
+from approver_gui.text import Sentence, say
+
+_SAMPLES = 5
+_MAY_BE_MONEY = (ColumnRole.AMOUNT, ColumnRole.UNKNOWN)
+_OUTGOING = re.compile(
+    "s|soll|d|dr|db|dbit|debit|debet|af|(?:money |paid )?out(?:going|bound|flow)?"
+    "|sent|withdrawal|belastung|ausgang|ausgabe"
+)
+_INCOMING = re.compile(
+    "h|haben|c|cr|crdt|[ck]redit|bij|(?:money |paid )?in(?:coming|bound|flow)?"
+    "|received|deposit|gutschrift|eingang|einnahme"
+)
+_DIRECTION = re.compile("soll haben|^s h|debit credit|credit debit|dr cr|cr dr|cdt dbt|af bij")
+_PAID_OUT = re.compile(r"\b(?:debits?|soll|out|withdrawals?|belastung|lastschrift|ausgang)\b")
+_PAID_IN = re.compile(r"\b(?:credits?|haben|(?:paid|money) in|deposits?|gutschrift|eingang)\b")
+_BALANCE = re.compile("balance|saldo|kontostand|solde")
+_STATEMENT = re.compile(
+    "buchungstag|kontostand|kontoauszug|saldo nach|zahlungsbeteiligt|running balance"
+    "|(?:bank|account) statement|(?:opening|closing) balance"
+)
+_BOOKED = re.compile("buchung|book|posted|posting|transaction|valuta|completed")
+_BIC_HEADING = re.compile(r"\bbic|swift")
+_NO_ACCOUNT, _RECEIVED = say("no account number"), say("not an outgoing payment")
+
+
+class SkippedRow(NamedTuple):
+    """A row that is not learned. Its text is untrusted."""
+
+    number: int
+    text: str
+    reason: Sentence
+
+
+@dataclass(frozen=True, slots=True)
+class BaselineReading:
+    """A file as a baseline would learn it. Only a CSV file has headings and columns."""
+
+    preview: PayloadPreview  # Its payees and payments are the ones to learn.
+    headings: tuple[Value, ...] = ()
+    columns: ColumnChoice = ColumnChoice((), (), (), ())  # noqa: RUF009 - immutable
+    skipped: tuple[SkippedRow, ...] = ()
+    is_statement: bool = False
+
+    @property
+    def samples(self) -> tuple[tuple[str, str, str, str], ...]:
+        """The name, account, amount and date of the first few entries."""
+        return tuple(
+            (
+                it.payee.name,
+                it.payee.whole,
+                "" if it.amount is None else format_sums({it.currency: it.amount}),
+                it.due,
+            )
+            for it in payments_of(self.preview.traits)[:_SAMPLES]
+        )
+
+    @property
+    def notes(self) -> tuple[Sentence, ...]:
+        """The assumptions that the approver should check before confirming."""
+        statement = say("This is a bank statement, so only its outgoing payments are learned.")
+        unclear = unclear_dates_note(payment.due for payment in self.preview.traits.payments)
+        amount = (it for it in self.preview.notes if it.template == READ_BY_CURRENCY.template)
+        payments = self.preview.traits.payments if self.headings else ()
+        doubt = say(
+            "Negative amounts are read as credit notes. If this is a bank statement, remove its"
+            " incoming payments first."
+        )
+        has_credits = any((it.amount or 0) < 0 for it in payments)
+        is_doubtful = has_credits and len({it.due for it in payments}) > 1
+        kind = [statement] * self.is_statement + [doubt] * is_doubtful
+        return (*kind, *filter(None, [unclear]), *amount)
+
+
+def preview_with_columns(untrusted: bytes, choice: ColumnChoice) -> PayloadPreview:
+    """Build the preview of a payload with every row, using the chosen columns if it is CSV."""
+    source, preview = RawPayload(untrusted, len(untrusted)), build_preview(untrusted)
+    found = find_table(source.text, choice) if preview.traits.kind == "csv" else None
+    return with_checks(found.preview(), source) if found else preview
+
+
+def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> BaselineReading:
+    """Read a file for a baseline. This succeeds for any input."""
+    source, preview = RawPayload(untrusted, len(untrusted)), build_preview(untrusted)
+    choice = choice or ColumnChoice()
+    found = find_table(source.text, choice) if preview.traits.kind == "csv" else None
+    if found is None:
+        return BaselineReading(preview)
+    if choice.amount is None and _has_occasional_numbers(found.table):
+        found = find_table(source.text, replace(choice, amount=())) or found
+    table = found.table if choice.date is not None else _with_booking_date(found.table)
+    statement = _as_statement(found, table, choice) if table.columns.accounts else None
+    table, outgoing = statement or (table, [True] * len(table.rows))
+    columns = table.columns
+    needs_account = bool(columns.accounts and (statement or not columns.amounts))
+    reasons = {
+        at: _NO_ACCOUNT if outgoing[at] else _RECEIVED
+        for at, row in enumerate(table.rows)
+        if not outgoing[at] or (needs_account and not any(_accounts(row, columns)))
+    }
+    kept = [at for at in range(len(table.rows)) if at not in reasons]
+    preview = found.preview(table, kept if needs_account else None)
+    traits = preview.traits
+    if statement:
+        # The skipped rows also show whether the day or the month comes first.
+        days = certain_dates(first_cell(row, columns.due) for row in table.rows)
+        paid = (
+            replace(it, amount=it.amount and abs(it.amount), due=str(days.get(it.due, it.due)))
+            for it in traits.payments
+        )
+        traits = replace(traits, payments=tuple(paid))
+    elif needs_account:
+        payees = (
+            Payee(columns.name_in(table.rows[at]), *account)
+            for at in kept
+            for account in _accounts(table.rows[at], columns)
+        )
+        traits = replace(traits, payees=tuple(dict.fromkeys(payees)))
+    skipped = [(found.data[at], reason) for at, reason in reasons.items()]
+    skipped += [(line, say("a title, total or remark")) for line in found.other_lines]
+    return BaselineReading(
+        with_checks(replace(preview, traits=traits), source),
+        tuple(table.titles),
+        columns.taken,
+        tuple(sorted(SkippedRow(line.number, line.text, reason) for line, reason in skipped)),
+        bool(statement),
+    )
+
+
+def _has_occasional_numbers(table: EntryTable) -> bool:
+    """Return whether the supposed amounts are only a rarely used column of a payee list."""
+    titles = [table.columns.headings[index] for index in table.columns.amounts]
+    is_guess = titles and all(it.role is ColumnRole.UNKNOWN and it.words for it in titles)
+    filled = sum(bool(first_cell(row, table.columns.amounts)) for row in table.rows)
+    return bool(is_guess) and 2 * filled <= len(table.rows)
+
+
+def _with_booking_date(table: EntryTable) -> EntryTable:
+    columns = table.columns
+    dated = [index for index, cell in enumerate(table.rows[0]) if DATE.fullmatch(cell)]
+    booked = [index for index in dated if _BOOKED.search(columns.headings[index].words)]
+    return replace(table, columns=replace(columns, due=columns.due or booked))
+
+
+def _accounts(row: Row, columns: Columns) -> Iterator[tuple[str, str]]:
+    """Yield each account of a row with its bank code. "Account 2" takes "Sort code 2"."""
+
+    def number(index: int) -> str:
+        return re.sub("[^2-9]", "", columns.headings[index].words)
+
+    cells = {i: plain_account(row[i]) for i in columns.accounts if re.search("[1-9@]", row[i])}
+    for index, account in cells.items():
+        codes = [i for i in columns.bank_codes if row[i] and number(i) == number(index)]
+        ibans = [i for i in cells if has_iban_form(cells[i]) and number(i) == number(index)]
+        if index in ibans:
+            yield account, ""
+            continue
+        if ibans:  # The BIC belongs to the IBAN, and a number without a bank is not an account.
+            codes = [i for i in codes if not _BIC_HEADING.search(columns.headings[i].words)]
+        if codes or not ibans:
+            yield account, " ".join(row[i] for i in codes)
+
+
+# --- Bank statements ---
+
+
+def _as_statement(
+    found: CsvTable, table: EntryTable, choice: ColumnChoice
+) -> tuple[EntryTable, list[bool]] | None:
+    """Return a statement with its column of amounts, and whether each row is outgoing.
+
+    Returns None for other tables, such as a payment run with a few credit notes.
+    """
+    columns, titles = table.columns, [heading.words for heading in table.columns.headings]
+    cells = [[cell for cell in column if cell] for column in zip(*table.rows, strict=True)]
+    numeric = [i for i, it in enumerate(cells) if all(map(amounts.parse, it))]
+    numeric = [i for i in numeric if columns.headings[i].role in _MAY_BE_MONEY]
+    money = [i for i in numeric if columns.headings[i].rank is not AmountRank.SECONDARY]
+    paid_out = [i for i in money if _PAID_OUT.search(titles[i])]
+    paid_in = [i for i in money if _PAID_IN.search(titles[i]) and i not in paid_out]
+    has_two_columns = bool(paid_out and paid_in and cells[paid_out[0]] + cells[paid_in[0]])
+    has_two_columns &= choice.amount in (None, (*paid_out[:1],))
+    candidates = paid_out if has_two_columns else columns.amounts
+    if not candidates:
+        return None
+    index = max(candidates, key=lambda i: len(cells[i]))
+    columns = replace(columns, amounts=[index], summed=[index], is_debit=False)
+    table = replace(table, columns=columns)
+    values = ListReading(table).amounts[index].values
+    # An unreadable amount counts as outgoing, so that it is reported.
+    if has_two_columns:
+        outgoing = [bool(row[index].strip("-")) for row in table.rows]
+        return table, [it and value != 0 for it, value in zip(outgoing, values, strict=True)]
+    negative = [value is not None and value < 0 for value in values]
+    for at, title in enumerate(titles if not any(negative) else ()):
+        marks = {headings.words_of(cell) for cell in cells[at]}
+        out, received = ({*filter(it.fullmatch, marks)} for it in (_OUTGOING, _INCOMING))
+        if out and marks == out | received and (received or _DIRECTION.search(title)):
+            return table, [headings.words_of(row[at]) in out for row in table.rows]
+    texts = (*titles, *(headings.words_of(line.text) for line in found.other_lines))
+    balances = [i for i in numeric if _BALANCE.search(titles[i])]
+    is_labelled = any(map(_STATEMENT.search, texts))
+    # A payment run has few credit notes, and a balance next to them is weak evidence.
+    if sum(negative) * (4 if balances else 2) > len(values) or (
+        (is_labelled and any(negative)) or any(_is_running(table, i) for i in balances)
+    ):
+        return table, [value is None or value < 0 for value in values]
+    return None
+
+
+def _is_running(table: EntryTable, index: int) -> bool:
+    """Return whether a balance changes by each row's amount, in either order of the rows."""
+    balances, values = (
+        amounts.read_column([row[i] for row in table.rows]).values
+        for i in (index, table.columns.amounts[0])
+    )
+    known = [balance for balance in balances if balance is not None]
+    steps = [after - before for before, after in pairwise(known)]
+    return bool(steps) and (steps == values[1:] or [-it for it in steps] == values[:-1])

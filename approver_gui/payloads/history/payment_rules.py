@@ -1,0 +1,803 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Compare a file's payees and amounts with the earlier runs for the same key.
+
+The terms follow Verification of Payee and payroll variance reports:
+
+- Two runs are of one *kind* if they share payees and pay them similar amounts. Sharing payees
+  is not enough, because salaries and expenses go to the same people.
+- A payee's *usual* total is the upper median of their latest totals in this kind of run or, if
+  there are none, in any kind.
+- A run is *steady* if many of its payees changed by the same factor. A payee is steady in such
+  a run, or if many of their totals are close to the last one.
+
+For a key without a profile, a finding is a warning only if version 0.2.0 also warned of it, so
+that existing scripts keep working.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from functools import cached_property, partial
+from heapq import merge
+from itertools import chain, pairwise
+from statistics import median
+from typing import NamedTuple
+
+from approver_gui.payloads.history.comparing import (
+    EarlierPayees,
+    PayeeState,
+    payee_warnings,
+    salted_hash,
+)
+from approver_gui.payloads.history.payee_names import PayeeIndex
+from approver_gui.payloads.history.payment_history import (
+    MAX_PAYEES,
+    MAX_REFERENCES,
+    AccountChecks,
+    LastAmount,
+    LastAmounts,
+    OlderPayments,
+    Salted,
+    standing_runs,
+)
+from approver_gui.payloads.history.payment_runs import (
+    NewPayeeLimit,
+    PayeePayments,
+    PaymentRun,
+    RunDetails,
+    by_payee,
+    cut_forms,
+    due_day,
+    may_be_same_currency,
+    name_words,
+    payments_of,
+    plain_name,
+    possible_days,
+    series_of,
+)
+from approver_gui.payloads.payments.payment_checks import format_sums
+from approver_gui.payloads.preview import (
+    MOST_NAMED,
+    ComparableFacts,
+    Payee,
+    Payment,
+    about_rows,
+    cut,
+    standing_for,
+    urgent,
+)
+from approver_gui.text import Figures, Sentence, say
+
+KIND_RATIO = 4
+TOTALS_COMPARED = 12
+STEADY_BAND, STEADY_PAYEES, STEADY_TOTALS = Decimal("0.02"), 5, 3
+STEADY_FACTOR, STEADY_INCREASE = Decimal("1.3"), 500
+RUN_FACTOR = 2
+VARIABLE_FACTOR, VARIABLE_INCREASE = 5, 1000
+_HIGHEST_FACTOR, _LIMIT_FACTOR = 2, 10
+EARLY_DAYS, FIRST_EARLY_DAYS = 14, 5
+MISSED_RUNS = 13
+CAP_DAYS = 30
+_MOST_LOOKS = 500  # After this many look-alike checks, further payees are reported as new.
+_NOT_RECORDED = say(
+    "Payees were not compared: an older version did not record them for files like this one."
+)
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentOptions:
+    """The parts of a key's profile, and of the operation's own entry, that affect the rules."""
+
+    has_profile: bool = False
+    new_payees: NewPayeeLimit | None = None
+    is_first: bool = False  # The history has only later files, so only conflicts are reported.
+    day: int | None = None  # the day recorded when this operation was accepted
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentFindings:
+    """The result of comparing a file's payments with the history."""
+
+    warnings: tuple[Sentence, ...] = ()
+    notes: tuple[Sentence, ...] = ()
+    known: frozenset[tuple[str, str]] = frozenset()  # the names and accounts paid before
+    last_amounts: LastAmounts | None = None  # None if no earlier payments are recorded
+    within_limit: Sentence | None = None  # the note about new payees within the limit
+    details: RunDetails = field(default_factory=RunDetails)  # to be stored with this file
+
+
+def compare_payments(
+    traits: ComparableFacts,
+    histories: Sequence[Salted],
+    older_payees: Callable[[], EarlierPayees],
+    today: date,
+    *,
+    is_repeat: bool,
+    options: PaymentOptions | None = None,
+) -> PaymentFindings:
+    """Compare a file's payments with the history. A key's first payments cause no finding.
+
+    Args:
+        traits: The facts of the file.
+        histories: The key's histories with their salts, the most recent first.
+        older_payees: A slow function that returns the names stored with the payloads.
+        today: The date to assume for payments that have none.
+        is_repeat: Whether the history includes this very file.
+        options: The settings from the key's profile.
+    """
+    payments, options = payments_of(traits), options or PaymentOptions()
+    if not payments:
+        return PaymentFindings()
+    notes = []
+    if len(traits.payees) > MAX_PAYEES or any(it.is_truncated for _salt, it in histories):
+        message = say(
+            "For each key, the history keeps only the last {payments} payments, and {payees}"
+            " payees from one file. Older ones are not compared."
+        )
+        notes.append(message.put(payments=MAX_REFERENCES, payees=MAX_PAYEES))
+    if not any(history.directions for _salt, history in histories):
+        notes += [_NOT_RECORDED] * any(history.unrecorded for _salt, history in histories)
+        details = RunDetails(due_day(payments) or today.toordinal())
+        return PaymentFindings(notes=tuple(notes), details=details)
+    payees = by_payee(payments)
+    accounts = AccountChecks(traits.kind, histories, today, has_profile=options.has_profile)
+    accounts.run(payments, payees, is_repeat=is_repeat, is_first=options.is_first)
+    older = OlderPayments(histories, older_payees)
+    rules = _RunComparison(payees, histories, older, options, accounts, kind=traits.kind)
+    rules.run(rules.day_of(payments, today), is_repeat=is_repeat)
+    return PaymentFindings(
+        (*rules.warnings, *accounts.warnings),
+        (*rules.notes, *accounts.notes, *notes),
+        frozenset(rules.known),
+        rules.last_amounts,
+        rules.within_limit,
+        rules.details(),
+    )
+
+
+class _Run(NamedTuple):
+    source: int  # the index of its history, which determines the salt
+    stored: PaymentRun
+
+
+class _Payee:
+    """A payee in the file, and the earlier runs that paid them.
+
+    Attributes:
+        keys: The hash that identifies the payee in each history.
+        runs: The indices of the runs, oldest first.
+        is_known: Whether the payee was found, in a run or in the history of an older version.
+    """
+
+    __slots__ = ("is_known", "keys", "paid", "runs")
+
+    def __init__(self, paid: PayeePayments, salts: Sequence[bytes]) -> None:
+        self.paid, self.is_known = paid, False
+        self.keys = [salted_hash(salt, paid.identity) for salt in salts]
+        self.runs: list[int] = []
+
+    @property
+    def name(self) -> str:
+        payee = self.paid.payments[0].payee
+        return cut(payee.name or payee.whole) or "-"
+
+
+class _Amounts(NamedTuple):
+    """A payee's total in one series, and the earlier totals that it is compared with."""
+
+    payee: _Payee
+    total: Decimal
+    earlier: list[Decimal]  # oldest first
+    usual: Decimal
+    same_kind: list[int]  # the indices of the payee's runs of this kind
+    has_kind: bool  # whether ``earlier`` is from this kind of run
+    highest: Decimal  # in any kind of run; exact only if ``total`` is above ``usual``
+
+
+class _RunComparison:
+    """Collects the findings for one file."""
+
+    def __init__(
+        self,
+        payees: Sequence[PayeePayments],
+        histories: Sequence[Salted],
+        older: OlderPayments,
+        options: PaymentOptions,
+        accounts: AccountChecks,
+        *,
+        kind: str,
+    ) -> None:
+        self._is_nacha = kind == "nacha"
+        self._older, self._options, self._accounts = older, options, accounts
+        sources = [item for item in histories if item[1].runs][::-1]
+        self._salts = [salt for salt, _history in sources]
+        by_source = (
+            [_Run(at, run) for run in it.runs or ()] for at, (_salt, it) in enumerate(sources)
+        )
+        self._runs = list(merge(*by_source, key=lambda run: run.stored.day or 0))
+        self._payees = [_Payee(paid, self._salts) for paid in payees]
+        self._by_key = [{it.keys[at]: it for it in self._payees} for at in range(len(sources))]
+        self._states: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
+        self._numbers: dict[Payee, list[int]] = {}
+        self._evidence: dict[Payee, Sentence] = {}
+        self._unverified: set[_Payee] = set()
+        self._warned: set[int] = set()  # payment numbers
+        self._first: dict[_Payee, Decimal] = {}
+        self._possible_days: list[int] = []  # of a file with ambiguous dates
+        self._day, self._looks_left = 0, _MOST_LOOKS
+        self.warnings: list[Sentence] = []
+        self.notes: list[Sentence] = []
+        self.known: set[tuple[str, str]] = set()
+        self.last_amounts: dict[int, LastAmount] = {}
+        self.within_limit: Sentence | None = None
+
+    def day_of(self, payments: Sequence[Payment], today: date) -> int:
+        """Return the file's execution date, or else today, as an ordinal number.
+
+        A bank executes a backdated file at once, so it is not placed before the latest run.
+        """
+        latest = max((run.stored.day or 0 for run in self._runs), default=0)
+        due, earliest = due_day(payments), min(latest, today.toordinal())
+        if due is None:
+            self._possible_days = [max(day, earliest) for day in possible_days(payments)]
+        return self._options.day or max(due or today.toordinal(), earliest)
+
+    def _days_since(self, day: int) -> int:
+        """Return the days between a run and this file, in the reading that gives the most."""
+        return max(abs(it - day) for it in self._possible_days or [self._day])
+
+    def run(self, day: int, *, is_repeat: bool) -> None:
+        self._day = day
+        for index, (source, run) in enumerate(self._runs):
+            payees = self._by_key[source]
+            for key in run.accounts.keys() & payees.keys():
+                payees[key].runs.append(index)
+        for source in range(len(self._salts)):
+            self._match_cut_names(source)
+        series = {name: None for payee in self._payees for name in payee.paid.totals}
+        totals = {name: [run.stored.totals_in(name) for run in self._runs] for name in series}
+        kinds = {name: self._runs_of_this_kind(name, totals[name]) for name in series}
+        same_kind, new = set[int]().union(*kinds.values()), []
+        for payee in self._payees:
+            if not (
+                payee.runs or self._find_by_older_name(payee) or self._match(payee, same_kind)
+            ):
+                new.append(payee)
+            if payee.runs:
+                self._check_known(payee, same_kind)
+            if payee.paid.credits:
+                self._check_credits(payee)
+        for name in series:
+            amounts = list(self._amounts(name, totals[name], kinds[name]))
+            if not self._options.is_first:
+                self._check_variance(name, amounts, kinds[name])
+            if not is_repeat:
+                self._check_timing(name, amounts)
+        if not self._options.is_first:
+            self._check_new(new)
+            if self._looks_left < 0:
+                message = say(
+                    "Only the first {limit} unknown names were checked for typing errors."
+                )
+                self.notes.append(message.put(limit=_MOST_LOOKS))
+        self.warnings[:0] = payee_warnings(self._states, self._numbers, self._evidence)
+
+    def details(self) -> RunDetails:
+        """Return the day and the unverified payees. Accepting a warning verifies a payee."""
+        warned = self._warned | self._accounts.warned
+        unverified = [
+            payee
+            for payee in self._unverified
+            if warned.isdisjoint(payment.number for payment in payee.paid.payments)
+        ]
+        first_total = sum(
+            (self._first.get(payee, Decimal()) for payee in unverified), Decimal()
+        )
+        identities = frozenset(payee.paid.identity for payee in unverified)
+        return RunDetails(self._day, unverified=identities, first_total=first_total)
+
+    # --- Reporting ---
+
+    def _report(
+        self,
+        payee: _Payee,
+        label: Sentence,
+        message: Sentence,
+        *,
+        is_warning: bool,
+        is_urgent: bool = False,
+        series: str = "",
+    ) -> None:
+        numbers = [it.number for it in payee.paid.payments if series in ("", series_of(it))]
+        finding = about_rows(message.put(name=payee.name), label, numbers)
+        if is_warning:
+            self._warned.update(numbers)
+            self.warnings.append(urgent(finding, label, payee.name) if is_urgent else finding)
+        else:
+            self.notes.append(finding)
+
+    def _set_state(
+        self, state: PayeeState, payments: Sequence[Payment], evidence: Sentence | None = None
+    ) -> None:
+        """Note the state of one of a payee's accounts."""
+        payee = payments[0].payee
+        if state is PayeeState.KNOWN:
+            self.known.update([(it.payee.name, it.payee.whole) for it in payments])
+            return
+        self._states[state].append(payee)
+        if evidence:
+            self._evidence[payee] = evidence
+        self._numbers[payee] = [payment.number for payment in payments]
+        self._warned.update(self._numbers[payee])
+
+    # --- Payees and their accounts ---
+
+    def _match_cut_names(self, source: int) -> None:
+        """Add one history's runs to the payees whose name was cut off there or in this file."""
+        salt, runs = self._salts[source], self._runs
+        own = {at: it.stored for at, it in enumerate(runs) if it.source == source}
+        shorter, longer = defaultdict[str, list[_Payee]](list), dict[str, _Payee]()
+        for payee in self._payees:
+            if not own.keys().isdisjoint(payee.runs):
+                continue
+            name = payee.paid.payments[0].payee.name
+            shorter[salted_hash(salt, plain_name(name))].append(payee)
+            # A shorter name that ends with a whole word is more likely to be another payee.
+            for words in () if payee.runs else map(name_words, cut_forms(name)):
+                if not words <= payee.paid.words:
+                    longer[salted_hash(salt, " ".join(sorted(words)))] = payee
+        candidates: dict[_Payee, set[str]] = defaultdict(set)
+        for run in own.values():
+            cut_names = run.cut_names or {}
+            for digest in cut_names.keys() & shorter.keys():
+                for payee in shorter[digest]:
+                    candidates[payee].update(cut_names[digest].split())
+            for key in run.accounts.keys() & longer.keys():
+                candidates[longer[key]].add(key)
+        for payee, keys in candidates.items():
+            accounts = {salted_hash(salt, account) for account in payee.paid.accounts}
+            paid_in = {
+                key: [at for at in own if key in own[at].accounts] for key in sorted(keys)
+            }
+            owners = [
+                key
+                for key, indices in paid_in.items()
+                if any(accounts & self._accounts_in(at, key) for at in indices)
+            ]
+            key = next(iter(owners or paid_in))
+            known = own[paid_in[key][-1]].words[key]
+            has_whole_words = all(salted_hash(salt, it) in known for it in payee.paid.words)
+            if has_whole_words and not (owners or self._is_nacha):
+                continue  # It may be a shorter name of another payee, so it is only similar.
+            # Two names for one account in one file could hide a high total.
+            if self._by_key[source].keys().isdisjoint(owners):
+                payee.keys[source] = key
+                payee.runs = sorted(payee.runs + paid_in[key])
+
+    def _runs_of_this_kind(self, series: str, totals: Sequence[Mapping[str, str]]) -> list[int]:
+        ratios: dict[int, list[Decimal]] = defaultdict(list)
+        for payee in self._payees:
+            if total := payee.paid.totals.get(series):
+                for index in payee.runs:
+                    if before := totals[index].get(payee.keys[self._runs[index].source]):
+                        ratios[index].append(total / Decimal(before))
+        return sorted(
+            index
+            for index, values in ratios.items()
+            if 1 / KIND_RATIO <= median(values) <= KIND_RATIO
+        )
+
+    def _check_known(self, payee: _Payee, same_kind: set[int]) -> None:
+        payee.is_known, runs = True, self._runs
+        current = [payee.runs[-1]]
+        if len(payee.runs) > 1:
+            listed = [index for index in payee.runs if runs[index].stored.is_payee_list]
+            standing = payee.runs
+            if listed:
+                standing = standing_runs({index: runs[index].stored for index in payee.runs})
+            current = standing[-1:] + [index for index in standing if index in same_kind][-1:]
+            current += [index for index in listed if index in standing]
+        for account, payments in payee.paid.accounts.items():
+            for index in current:
+                source, run = runs[index]
+                if (
+                    salted_hash(self._salts[source], account)
+                    in run.accounts[payee.keys[source]]
+                ):
+                    self._set_state(PayeeState.KNOWN, payments)
+                    break
+            else:
+                # The history of an older version may be more recent than a learned run.
+                is_learned = all(
+                    runs[index].stored.is_learned and not runs[index].stored.is_payee_list
+                    for index in payee.runs
+                )
+                state = self._older.state(payments[0].payee) if is_learned else None
+                old = self._old_accounts(payee, current)
+                self._set_state(state or PayeeState.OTHER_ACCOUNT, payments, old)
+        for index in payee.runs:
+            if payee.keys[runs[index].source] not in runs[index].stored.unverified:
+                return
+        self._check_unverified(payee)
+
+    def _old_accounts(self, payee: _Payee, indices: Sequence[int]) -> Sentence | None:
+        """Name the endings of a payee's accounts in these runs, if they were recorded."""
+        endings = {
+            f"\u2026{ending}": None
+            for source, run in (self._runs[index] for index in indices)
+            for account in run.accounts[payee.keys[source]].split()
+            if (ending := (run.endings or {}).get(account))
+        }
+        message = say("Old account: {endings}.").put(endings=tuple(endings)[:MOST_NAMED])
+        return message if endings else None
+
+    def _find_by_older_name(self, payee: _Payee) -> bool:
+        """Look for a payee's exact name in the history of an older version."""
+        if not self._older.exists:
+            return False
+        groups = payee.paid.accounts.values()
+        states = [self._older.state(payments[0].payee) for payments in groups]
+        payee.is_known = any(states)
+        for state, payments in zip(states, groups, strict=True) if payee.is_known else ():
+            self._set_state(state or PayeeState.OTHER_ACCOUNT, payments)
+        return payee.is_known
+
+    @cached_property
+    def _indexes(self) -> list[PayeeIndex]:
+        runs = list(enumerate(self._runs))
+        return [
+            PayeeIndex(salt, ((at, run.stored) for at, run in runs if run.source == source))
+            for source, salt in enumerate(self._salts)
+        ]
+
+    def _match(self, payee: _Payee, same_kind: set[int]) -> bool:
+        """Compare an unknown name with the known payees. Returns False if it is simply new."""
+        paid, has_owner, is_current = payee.paid, False, False
+        words = [index.hashed(paid.words) for index in self._indexes]
+        is_shared, renamed = False, dict[int, str]()
+        for source, (salt, index) in enumerate(zip(self._salts, self._indexes, strict=True)):
+            accounts = {salted_hash(salt, account) for account in paid.accounts}
+            for other in sorted({key for it in accounts for key in index.owners.get(it, ())}):
+                runs = [
+                    at for at in index.runs[other] if accounts <= self._accounts_in(at, other)
+                ]
+                has_owner, is_paid_too = True, other in self._by_key[source]
+                is_shared |= is_paid_too
+                is_current |= runs[-1:] == index.runs[other][-1:]
+                is_nameless = not (paid.words and index.words[other])
+                is_close = words[source] & index.words[other] and self._is_expected(
+                    runs, same_kind
+                )
+                if runs and not is_paid_too and (is_nameless or is_close):
+                    renamed[source] = other
+        first = paid.payments[0].payee
+        is_older = not has_owner and all(
+            self._older.has_account(payments[0].payee) for payments in paid.accounts.values()
+        )
+        if is_older:
+            is_current, is_shared = (
+                True,
+                any(it in self._older_accounts for it in paid.accounts),
+            )
+        if renamed or (is_older and not is_shared and self._older.is_close(first)):
+            self._rename(payee, renamed)
+        elif has_owner or is_older:
+            message = say(
+                "{name} is a new name on the account of another payee: {account}. Verify it"
+                " with the payee, using contact details that you already have."
+            ).put(account=cut(first.whole))
+            is_warning = self._options.has_profile or is_shared or not is_current
+            label = say("Account of another payee")
+            self._report(payee, label, message, is_warning=is_warning, is_urgent=True)
+            payee.is_known = not is_warning
+        elif resemblance := self._resemblance(first.name):
+            for payments in paid.accounts.values():
+                self._set_state(PayeeState.LOOKS_KNOWN, payments, resemblance)
+        else:
+            return False
+        return True
+
+    def _is_expected(self, runs: Sequence[int], same_kind: set[int]) -> bool:
+        """Return whether an account from these runs and payee lists belongs in this file.
+
+        A payee list is not enough if the account was only ever paid in other kinds of run. For
+        example, a supplier is not a new name for an employee who has the same surname.
+        """
+        paid = {at for at in runs if not self._runs[at].stored.is_payee_list}
+        return bool(paid & same_kind) if paid and same_kind else len(paid) < len(runs)
+
+    def _accounts_in(self, index: int, key: str) -> set[str]:
+        return set(self._runs[index].stored.accounts[key].split())
+
+    @cached_property
+    def _older_accounts(self) -> set[str]:
+        """The accounts in this file that are paid under their name in the older history."""
+        return {
+            account
+            for payee in self._payees
+            for account, payments in payee.paid.accounts.items()
+            if self._older.state(payments[0].payee) is PayeeState.KNOWN
+        }
+
+    def _rename(self, payee: _Payee, keys: Mapping[int, str]) -> None:
+        """Treat a payee as the one that had these keys, by history, in earlier runs."""
+        for source, key in keys.items():
+            payee.keys[source] = key
+        payee.runs = sorted(
+            at for source, key in keys.items() for at in self._indexes[source].runs[key]
+        )
+        payee.is_known = True
+        if payee.paid.words:
+            message = say("{name} closely matches the name that this account had before.")
+            self._report(payee, say("Close match"), message, is_warning=False)
+
+    def _resemblance(self, name: str) -> Sentence | None:
+        """Describe how a name resembles a known one, or return None if it does not."""
+        self._looks_left -= 1
+        searches: list[Callable[[PayeeIndex, str], Sentence | None]] = [PayeeIndex.shared_words]
+        searches += [PayeeIndex.typing_error] * (self._looks_left >= 0)
+        searches += [partial(PayeeIndex.cut_word, is_nacha=self._is_nacha)]
+        results = (search(index, name) for search in searches for index in self._indexes)
+        if resemblance := next(filter(None, results), None):
+            return resemblance
+        if self._looks_left >= 0 and self._older.looks_known(name):
+            return say("Some of its characters only look the same.")
+        return None
+
+    def _check_credits(self, payee: _Payee) -> None:
+        message = say("The credit notes for {name}, {credit}, exceed the payments of {amount}.")
+        for series, credit in payee.paid.credits.items():
+            if credit > (total := payee.paid.totals.get(series, Decimal())):
+                finding = message.put(
+                    credit=_money(series, credit), amount=_money(series, total)
+                )
+                is_warning = self._options.has_profile and not self._options.is_first
+                self._report(
+                    payee, say("Credit notes"), finding, is_warning=is_warning, series=series
+                )
+
+    # --- New payees ---
+
+    def _within_limit(self, payee: _Payee) -> Decimal | None:
+        """Return a payee's total if it is within the profile's limit, otherwise None."""
+        limit, paid = self._options.new_payees, payee.paid
+        total = sum(paid.totals.values(), Decimal())
+        if limit is None or not 0 < total <= limit.limit:
+            return None
+        is_comparable = all(
+            it.amount is not None
+            and may_be_same_currency(series_of(it)[2:], limit.currency)
+            # An unknown symbol is not the same as an unstated currency.
+            and (series_of(it)[2:] or not it.currency)
+            for it in paid.payments
+        )
+        return total if is_comparable else None
+
+    def _check_unverified(self, payee: _Payee) -> None:
+        self._unverified.add(payee)
+        is_small = self._within_limit(payee) is not None
+        message = say(
+            "You have never verified {name}, and the total of {amount} is above your limit for"
+            " new payees."
+        ).put(amount=format_sums({name[2:]: it for name, it in payee.paid.totals.items()}))
+        if is_small:
+            message = say(
+                "You have never verified {name}, but the amount is within your limit."
+            )
+        self._report(payee, say("Unverified payee"), message, is_warning=not is_small)
+
+    def _check_first_amount(self, payee: _Payee, series: str) -> bool:
+        """Warn of a very high total for a known payee who has none yet. Returns True if so."""
+        limit, total = self._options.new_payees, payee.paid.totals[series]
+        if limit is None or total <= _LIMIT_FACTOR * limit.limit:
+            return False
+        message = say(
+            "{name} has no earlier payment in your history, and the total of {amount} is more"
+            " than ten times your limit for new payees."
+        ).put(amount=_money(series, total))
+        self._report(payee, say("High first payment"), message, is_warning=True, series=series)
+        return True
+
+    def _check_new(self, payees: Sequence[_Payee]) -> None:
+        if payees and self._accounts.is_unrecorded:
+            self.notes.append(_NOT_RECORDED)
+            return
+        limit = self._options.new_payees
+        recent = (it.stored for it in self._runs if self._day - (it.stored.day or 0) < CAP_DAYS)
+        used = sum((Decimal(run.first_total) for run in recent), Decimal())
+        small = [(total, it) for it in payees if (total := self._within_limit(it))]
+        for total, payee in sorted(small, key=lambda item: item[0]):
+            if limit and used + total <= limit.cap:
+                used += total
+                self._first[payee] = total
+        for payee in payees:
+            for payments in () if payee in self._first else payee.paid.accounts.values():
+                self._set_state(PayeeState.NEW, payments)
+        if limit and self._first:
+            self._unverified.update(self._first)
+            self.within_limit = self._limit_note(limit)
+
+    def _limit_note(self, limit: NewPayeeLimit) -> Sentence:
+        message = say("{name} is a new payee. The amount is within your limit.")
+        rows = [
+            about_rows(
+                message.put(name=it.name),
+                say("New payee"),
+                (p.number for p in it.paid.payments),
+            )
+            for it in self._first
+        ]
+        names: list[Sentence | str] = [it.name for it in list(self._first)[:MOST_NAMED]]
+        if more := len(rows) - len(names):
+            names.append(say("and {count} more").put(count=more))
+        total = format_sums({limit.currency: sum(self._first.values(), Decimal())})
+        summary = say("New payees within your limit, {total} in total: {names}.")
+        return standing_for(summary.put(total=total, names=tuple(names)), rows)
+
+    # --- Amounts and timing ---
+
+    def _amounts(
+        self, series: str, totals: Sequence[Mapping[str, str]], kind: Sequence[int]
+    ) -> Iterator[_Amounts]:
+        """Yield the known payees that have earlier totals, and note these for their rows."""
+        in_kind, runs, uncompared = set(kind), self._runs, 0
+        days = [date.fromordinal(it.stored.day) if it.stored.day else None for it in runs]
+        for payee in self._payees:
+            total, keys = payee.paid.totals.get(series), payee.keys
+            if not (total and payee.is_known):
+                continue
+            paid = [at for at in payee.runs if keys[runs[at].source] in totals[at]]
+            same_kind = [at for at in paid if at in in_kind]
+            compared = (same_kind or paid)[-TOTALS_COMPARED:]
+            earlier = [Decimal(totals[at][keys[runs[at].source]]) for at in compared]
+            has_kind, paid_on = bool(same_kind), days[compared[-1]] if compared else None
+            if (
+                not same_kind
+                and self._older.exists
+                and (older := self._older.totals(payee.paid, series))
+            ):
+                # The older history does not separate the kinds of run, so use similar totals.
+                similar = [it for it in older if total / KIND_RATIO <= it <= total * KIND_RATIO]
+                earlier, has_kind = similar or [*older, *earlier], bool(similar)
+                paid_on = None if similar else paid_on
+            if not (earlier := earlier or self._accounts.totals(payee.paid, series)):
+                uncompared += not (
+                    self._options.is_first
+                    or self._accounts.check_series(payee.paid, series)
+                    or self._check_first_amount(payee, series)
+                )
+                continue
+            usual = sorted(earlier)[len(earlier) // 2]
+            self._note_last(payee.paid, series, earlier[-1], usual, paid_on)
+            every = (Decimal(totals[at][keys[runs[at].source]]) for at in paid)
+            highest = max(chain(earlier, every if total > usual else ()))
+            yield _Amounts(payee, total, earlier, usual, same_kind, has_kind, highest)
+        if uncompared:
+            message = say(
+                "Known payees whose amounts were not compared, because the history has no"
+                " earlier amounts for them: {count}."
+            )
+            self.notes.append(message.put(count=uncompared))
+
+    def _note_last(
+        self, paid: PayeePayments, series: str, last: Decimal, usual: Decimal, day: date | None
+    ) -> None:
+        payments = paid.payments
+        if len(payments) > 1:
+            if not all(payment.amount and payment.amount > 0 for payment in payments):
+                return
+            payments = [payment for payment in payments if series_of(payment) == series]
+        amount = LastAmount(last, paid.totals[series], len(payments), usual, day)
+        for payment in payments:
+            self.last_amounts[payment.number] = amount
+
+    def _check_variance(
+        self, series: str, compared: Sequence[_Amounts], kind: Sequence[int]
+    ) -> None:
+        ratios = [item.total / item.usual for item in compared]
+        middle = median(ratios or [Decimal(1)])
+        in_step = _count_near(ratios, middle)
+        has_kind = bool(kind) or any(item.has_kind for item in compared)
+        is_steady_run = has_kind and in_step >= max(STEADY_PAYEES, len(ratios) / 2)
+        steady = [it.has_kind and (is_steady_run or _is_steady(it.earlier)) for it in compared]
+        steady_ratios = [
+            ratio for ratio, is_steady in zip(ratios, steady, strict=True) if is_steady
+        ]
+        # A rise that the whole run shares, such as a 13th salary, is reported once.
+        rise = Decimal(1)
+        if len(steady_ratios) >= STEADY_PAYEES:
+            rise = max(rise, median(steady_ratios))
+        if rise >= STEADY_FACTOR:
+            self._report_rise(series, compared, rise)
+        recent = kind[-MISSED_RUNS:] if is_steady_run and len(kind) > MISSED_RUNS else ()
+        for item, is_steady, ratio in zip(compared, steady, ratios, strict=True):
+            if ratio >= STEADY_FACTOR and _is_high(item, rise if is_steady else None):
+                self._report_variance(series, item)
+            if recent and item.same_kind and item.same_kind[-1] < recent[0]:
+                message = say(
+                    "{name} was not paid in any of the last {runs} runs like this one."
+                ).put(runs=MISSED_RUNS)
+                is_warning, label = self._options.has_profile, say("Dormant payee")
+                self._report(item.payee, label, message, is_warning=is_warning, series=series)
+
+    def _report_rise(self, series: str, compared: Sequence[_Amounts], rise: Decimal) -> None:
+        message = say(
+            "The whole run is higher: most payees get {factor} times their usual amount."
+        )
+        is_warning = rise >= RUN_FACTOR and (
+            self._options.has_profile
+            or any(self._accounts.is_far_higher(item.payee.paid, series) for item in compared)
+        )
+        finding = message.put(factor=Figures(f"{rise:.1f}"))
+        (self.warnings if is_warning else self.notes).append(finding)
+
+    def _report_variance(self, series: str, item: _Amounts) -> None:
+        paid = item.payee.paid
+        count = sum(series_of(it) == series and (it.amount or 0) > 0 for it in paid.payments)
+        message = say("The amount for {name} is {amount}. The usual amount is {usual}.")
+        if count > 1:
+            message = say(
+                "The {count} payments to {name} add up to {amount}. The usual total is {usual}."
+            )
+        amount, usual = _money(series, item.total), _money(series, item.usual)
+        self._report(
+            item.payee,
+            say("Unusually high"),
+            message.put(count=count, amount=amount, usual=usual),
+            is_warning=self._options.has_profile or self._accounts.is_far_higher(paid, series),
+            series=series,
+        )
+
+    def _check_timing(self, series: str, compared: Sequence[_Amounts]) -> None:
+        runs = self._runs
+        for item in compared:
+            last = runs[item.same_kind[-1]].stored.day if item.same_kind else None
+            if (
+                not last
+                or self._days_since(last) >= EARLY_DAYS
+                or item.earlier[-1] != item.total
+            ):
+                continue
+            days = filter(
+                None, (runs[at].stored.day for at in item.same_kind[-TOTALS_COMPARED:])
+            )
+            gaps = [later - earlier for earlier, later in pairwise(days) if later > earlier]
+            if self._days_since(last) < (min(gaps) / 2 if gaps else FIRST_EARLY_DAYS):
+                message = say(
+                    "{name} was paid the same amount, {amount}, as recently as {date}."
+                )
+                amount, day = _money(series, item.total), date.fromordinal(last).isoformat()
+                self._report(
+                    item.payee,
+                    say("Paid again early"),
+                    message.put(amount=amount, date=day),
+                    is_warning=self._options.has_profile,
+                    is_urgent=True,
+                    series=series,
+                )
+
+
+def _count_near(values: Sequence[Decimal], target: Decimal) -> int:
+    low, high = target * (1 - STEADY_BAND), target * (1 + STEADY_BAND)
+    return len([value for value in values if low <= value <= high])
+
+
+def _is_steady(totals: Sequence[Decimal]) -> bool:
+    if len(totals) < STEADY_TOTALS:
+        return False
+    return _count_near(totals, totals[-1]) >= max(STEADY_TOTALS, len(totals) / 2)
+
+
+def _is_high(item: _Amounts, rise: Decimal | None) -> bool:
+    """Return whether a total is unusual. ``rise`` is None unless the payee is steady."""
+    if rise is None:
+        least = max(VARIABLE_FACTOR * item.usual, item.usual + VARIABLE_INCREASE)
+        return item.total >= max(least, _HIGHEST_FACTOR * item.highest)
+    expected = item.usual * rise
+    return item.total >= max(STEADY_FACTOR * expected, expected + STEADY_INCREASE)
+
+
+def _money(series: str, amount: Decimal) -> str:
+    return format_sums({series[2:]: amount})

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Software payloads: RPM packages and firmware images."""

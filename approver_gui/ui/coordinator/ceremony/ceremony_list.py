@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The Ceremony page's list of ceremonies and requests."""
+
+from datetime import datetime
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QWidget
+
+from approver_gui.flows.ceremony.batch import (
+    Batch,
+    Deed,
+)
+from approver_gui.flows.ceremony.page_state import CeremonyPageState, RequestRow
+from approver_gui.text import safe_text
+from approver_gui.ui.controls.fields import SideList
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.theme import mark, tr, translate
+from approver_gui.ui.controls.widgets import Label, plain_tip
+from approver_gui.ui.coordinator.ceremony.ceremony_words import row_of
+
+
+class CeremonyList(QWidget):
+    """The list of ceremonies, newest first. ``chosen`` emits the selected ID."""
+
+    chosen = Signal(str)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._row_ids: tuple[str, ...] = ()
+        self.list = SideList(tr("Operations"), lambda at: self.chosen.emit(self._row_ids[at]))
+        title = Label(tr("Operations"), role="question")
+        vbox(self, title, self.list, margin=(12, 16, 4, 16), grows=1)
+
+    def show_deeds(self, board: CeremonyPageState, now: datetime) -> None:
+        """Update the list, with one row per batch in place of the batch's members.
+
+        The list is hidden if it has only one row, unless that row is a batch.
+        """
+        rows = _rows(board)
+        row_ids = tuple(rows)
+        batch = board.batch_of(board.chosen)
+        chosen = batch.id if batch else board.chosen
+        self.setVisible(len(rows) > 1 or batch is not None)
+        if row_ids != self._row_ids:
+            self._row_ids = row_ids
+            self.list.clear()
+            self.list.addItems([""] * len(row_ids))
+        for at, row in enumerate(rows.values()):
+            if isinstance(row, RequestRow):
+                what, status, verdict = row.title, row.status, row.verdict
+            else:
+                what, status, verdict = row_of(row, board.deeds, now)
+            name, how = translate(what), translate(status)
+            op_id = board.operation_id(row.id)
+            item, text = self.list.item(at), f"{safe_text(name)}\n{how}\n{op_id}".rstrip()
+            if item.text() != text:
+                item.setText(text)
+                item.setToolTip(plain_tip(safe_text(f"{name}: {how} ({op_id or row.id})")))
+            item.setIcon(mark(verdict))
+        if chosen in row_ids and self.list.currentRow() != row_ids.index(chosen):
+            self.list.setCurrentRow(row_ids.index(chosen))
+
+
+def _rows(board: CeremonyPageState) -> dict[str, Deed | Batch | RequestRow]:
+    """Return the rows of the list by ID: open requests, then ceremonies, each newest first.
+
+    A batch takes the position of its first ceremony.
+    """
+    rows: dict[str, Deed | Batch | RequestRow] = {}
+    for execution in board.deeds:
+        row = next((batch for batch in board.batches if batch.has(execution)), execution)
+        rows.setdefault(row.id, row)
+    rows |= {
+        batch.id: batch for batch in board.batches
+    }  # includes batches with no requests yet
+    rows |= {row.id: row for row in board.requests}
+    return dict(reversed(rows.items()))

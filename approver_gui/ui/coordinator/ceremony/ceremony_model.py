@@ -1,0 +1,125 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The state that the stages of the Ceremony page share, and the ways to change it."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QWidget
+
+from approver_gui.codes.pictures import require_reader
+from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.event_log import NewEvents
+from approver_gui.flows.ceremony.page_state import CeremonyPageState
+from approver_gui.flows.ceremony.review_requests import ceremony_preview
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ContentDialog
+from approver_gui.ui.coordinator.context import CoordinatorContext
+
+KEPT_CONTENTS = 8
+
+
+class CeremonyModel(QObject):
+    """The holder of the page's immutable state."""
+
+    changed = Signal(object)  # the previous state
+    failed = Signal()
+    said = Signal(str)  # for the status bar
+
+    def __init__(self, context: CoordinatorContext, page: QWidget) -> None:
+        super().__init__(page)
+        self.context, self.page = context, page
+        self.state = CeremonyPageState().after(context.state, context.clock())
+        self.contents = DecodedContents(self)
+
+    def set(self, state: CeremonyPageState) -> None:
+        before, self.state = self.state, state
+        self.changed.emit(before)
+
+    def refresh(self, state: CeremonyPageState) -> None:
+        """Set a state, updated with the flow's current ceremonies."""
+        self.set(state.after(self.context.state, self.context.clock()))
+
+    def fail(self, error: ApproverError) -> None:
+        self.set(replace(self.state, acting="", trouble=error))
+        self.failed.emit()
+
+    def clear_error(self) -> None:
+        self.set(replace(self.state, trouble=None))
+
+    def run(self, step: Callable[[CoordinateFlow], object]) -> None:
+        """Clear the previous step's error, and run a step in the background."""
+        self.clear_error()
+        self.context.do(step, failed=self.fail)
+
+    def log_success(self, item_id: str, message: Sentence) -> None:
+        log = self.state.event_log(item_id).tell(self.context.clock(), Verdict.GOOD, message)
+        self.set(self.state.with_event_log(item_id, log))
+
+    def add_events(self, item_id: str, events: NewEvents) -> None:
+        self.set(self.state.with_news(item_id, events))
+
+    def has_codes(self) -> bool:
+        """Return whether QR codes are available, and show the reason if they are not."""
+        try:
+            require_reader()
+        except ApproverError as error:
+            self.fail(error)
+            return False
+        return True
+
+
+class PagePart(QObject):
+    """The base class for the objects that share a :class:`CeremonyModel`."""
+
+    def __init__(self, model: CeremonyModel) -> None:
+        super().__init__(model.page)
+        self._model, self._context, self._page = model, model.context, model.page
+
+    @property
+    def _state(self) -> CeremonyPageState:
+        return self._model.state
+
+
+class DecodedContents(PagePart):
+    """The decoded payloads of the selection and of the most recent earlier selections."""
+
+    decoded = Signal()
+
+    def __init__(self, model: CeremonyModel) -> None:
+        super().__init__(model)
+        self._contents: dict[str, AttachedSheet | None] = {}  # by ID; None while decoding
+        self._selected: AttachedSheet | None = None
+
+    def select(
+        self, item_id: str, decode: Callable[[], AttachedSheet | None]
+    ) -> AttachedSheet | None:
+        """Return an operation's content, or None while it is decoded in the background."""
+
+        def done(content: AttachedSheet | None) -> None:
+            self._contents = dict([*self._contents.items()][-KEPT_CONTENTS:])
+            self._contents[item_id] = content
+            self.decoded.emit()
+
+        if item_id not in self._contents:
+            self._contents[item_id] = None
+            self._context.worker.run(decode, done, self._model.fail)
+        self._selected = self._contents[item_id]
+        return self._selected
+
+    def select_ceremony(self) -> AttachedSheet | None:
+        """Return the content of the selected ceremony or transaction, if it has any."""
+        first = None if self._state.has_files else next(iter(self._state.shown), None)
+        if isinstance(first, Ceremony):
+            return self.select(first.id, partial(ceremony_preview, first))
+        self._selected = None
+        return None
+
+    def open_dialog(self) -> None:
+        if self._selected:
+            ContentDialog(self._selected, self._page).open()

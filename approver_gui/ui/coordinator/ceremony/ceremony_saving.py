@@ -1,0 +1,219 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The outcome stage: saving results and receipts, and repeating or removing an operation."""
+
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import Signal
+
+from approver_gui.flows.ceremony import receipts
+from approver_gui.flows.ceremony.batch import (
+    Batch,
+    Deed,
+    overview,
+    save_transaction,
+)
+from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
+from approver_gui.flows.ceremony.execution_steps import may_repeat, request_again
+from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.page_state import idle_batch
+from approver_gui.flows.ceremony.signatures import free_path, propose_name, save
+from approver_gui.flows.ceremony.transactions import finished_transaction
+from approver_gui.flows.files import free_name, portable_file_name
+from approver_gui.text import say
+from approver_gui.ui.controls.dialogs import ask_new_file
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import SaveBatchDialog, ask_to_remove
+from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
+from approver_gui.ui.coordinator.ceremony.ceremony_outcome import OutcomeView
+from approver_gui.ui.coordinator.ceremony.ceremony_words import deciding_part
+from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
+from approver_gui.ui.coordinator.ceremony.request_actions import OpenRequests, ReviewStage
+
+
+class OutcomeStage(PagePart):
+    """The stage after a ceremony, a batch or a direct operation has ended."""
+
+    removed = Signal()  # an item left the list, possibly with an unsaved signature
+    like_asked = Signal(object)  # sign more files with this SignPayload's settings
+    report_asked = Signal(str)  # ID of the ceremony or direct operation
+
+    def __init__(
+        self, model: CeremonyModel, requests: OpenRequests, review: ReviewStage
+    ) -> None:
+        super().__init__(model)
+        self._requests, self._review = requests, review
+
+    def show(self, view: OutcomeView, execution: Deed) -> None:
+        state, ceremony = self._state, self._state.ceremony
+        view.show_outcome(
+            execution,
+            state.event_log(execution.id),
+            is_logged_in=isinstance(self._context.state, LoggedIn),
+            content=self._model.contents.select_ceremony(),
+            is_unsaved=state.is_unsaved(execution.id),
+            is_reviewed=bool(ceremony and ceremony.review),
+            is_request_open=bool(ceremony and self._requests.is_open(ceremony)),
+        )
+
+    def request_again(self) -> None:
+        ceremony = self._state.ceremony
+        if ceremony and ceremony.review:
+            self._review.reissue(ceremony)
+        elif ceremony and may_repeat(ceremony):
+            self._model.run(partial(request_again, ceremony=ceremony))
+
+    def sign_more(self) -> None:
+        batch, execution = self._state.batch, self._state.deed
+        operation = batch.items[0].wish if batch else execution and execution.operation
+        if isinstance(operation, SignPayload):
+            self.like_asked.emit(operation)
+
+    def show_report(self) -> None:
+        state = self._state
+        batch = state.batch
+        if execution := deciding_part(overview(batch, state.deeds)) if batch else state.deed:
+            self.report_asked.emit(execution.id)
+
+    def remove(self) -> None:
+        """Remove the selection from the list, after a warning if a result is unsaved."""
+        state = self._state
+        ids = [execution.id for execution in state.shown]
+        unsaved = sum(map(state.is_unsaved, ids))
+        if unsaved and not ask_to_remove(self._page, unsaved, is_batch=state.has_files):
+            return
+        self._model.clear_error()
+
+        def done(_result: object) -> None:
+            batches = tuple(batch for batch in self._state.batches if batch.id != state.chosen)
+            self._model.refresh(replace(self._state, batches=batches))
+            self.removed.emit()
+
+        self._context.do(lambda flow: [*map(flow.forget, ids)], done, self._model.fail)
+
+
+class ResultSaver(PagePart):
+    """Asks for a file name, then writes the selection's result or receipt in the background."""
+
+    def __init__(self, model: CeremonyModel, watch: DriveWatch) -> None:
+        super().__init__(model)
+        self._watch = watch
+
+    def _ask_path(self, title: str, name: str) -> Path | None:
+        folder = self._watch.folder
+        return ask_new_file(self._page, title, str(folder / name) if folder else name)
+
+    def save_result(self, view: OutcomeView, folder: Path | None = None) -> None:
+        """Save a signature or a finished artefact, and the receipt next to it.
+
+        If ``folder`` is given, it already has the receipt, and no file name is asked for.
+        """
+        if (execution := self._state.deed) is None:
+            return
+        form, artefact_title = view.form.form(), view.save.text().removesuffix("...")
+        forms = execution.stage.receipt.forms if isinstance(execution.stage, Executed) else None
+        if forms is None or not isinstance(execution.operation, SignPayload):
+            return
+        payload_name = execution.operation.payload.name
+        name = propose_name(payload_name, form, artefact=forms.artefact)
+        title = artefact_title if form.is_finished else tr("Save signature")
+        target = folder or self._ask_path(title, name)
+        if target is None:
+            return
+        journal, signatures = self._context.journal, self._context.made
+
+        def step() -> tuple[Path, Path | None]:
+            path = target
+            if folder:
+                path = free_path(folder, payload_name, form, artefact=forms.artefact)
+            save(forms, form, path, journal, execution.id)
+            if signatures is not None:
+                signatures.saved(execution.id)
+            return path, None if folder else receipts.save_next_to(execution, path, journal)
+
+        def done(paths: tuple[Path, Path | None]) -> None:
+            path, receipt_path = paths
+            if receipt_path:
+                message = say("The receipt was saved next to the signature: {name}")
+                self._model.log_success(execution.id, message.put(name=receipt_path.name))
+            self.mark_saved(execution.id, path)
+
+        self._context.worker.run(step, done, self._model.fail)
+
+    def mark_saved(self, execution_id: str, path: Path) -> None:
+        """Record that an execution's signature or artefact has been saved."""
+        self._model.set(self._state.with_saved_result(execution_id, path))
+        message = say("The signature was saved to {path}, read back and compared.")
+        if path.suffix in (".pem", ".csr", ".crl"):
+            message = say("The result was saved to {path}, read back and compared.")
+        self._model.log_success(execution_id, message.put(path=str(path)))
+
+    def save_batch(self) -> None:
+        if status := idle_batch(self._state):
+            SaveBatchDialog(
+                self._context, status, self._watch, self._on_batch_saved, self._page
+            ).open()
+
+    def _on_batch_saved(self, batch: Batch) -> None:
+        self._model.set(self._state.with_saved_batch(batch))
+
+    def save_transaction(self, chosen: Path | None = None) -> None:
+        """Save a signed transaction as one file, and its receipts next to it.
+
+        If the folder ``chosen`` is given, it has the receipts, and no name is asked for.
+        """
+        if (status := idle_batch(self._state)) is None:
+            return
+        first, context = status.batch.items[0], self._context
+        executions = [entry.deed for entry in status.places if entry.deed]
+        items = tuple(replace(item, saved=None) for item in status.batch.items)
+        batch = replace(status.batch, items=items)  # a further copy can be saved
+        folder = (self._watch.folder or Path.home()) if first.review else first.path.parent
+
+        def propose() -> Path:
+            signed = finished_transaction(first.wish, executions)
+            stem = Path(portable_file_name(first.wish.payload.name)).stem
+            ending = signed.ending if signed else ""
+            return free_name(chosen or folder, stem.removesuffix(".unsigned"), ending)
+
+        def ask(proposed: Path) -> None:
+            title = tr("Save the result")
+            if path := proposed if chosen else ask_new_file(self._page, title, str(proposed)):
+                job = partial(
+                    save_transaction,
+                    batch,
+                    executions,
+                    path.parent,
+                    name=path.name,
+                    with_receipts=not chosen,
+                )
+                context.worker.run(
+                    partial(job, journal=context.journal, made=context.made),
+                    done,
+                    self._model.fail,
+                )
+
+        def done(after: Batch) -> None:
+            if path := after.items[0].saved:
+                self._on_batch_saved(after)
+                message = say("The result was saved to {path}, read back and compared.")
+                self._model.log_success(batch.id, message.put(path=str(path)))
+            if error := after.items[0].trouble:
+                self._model.fail(error)
+
+        context.worker.run(propose, ask, self._model.fail)
+
+    def save_receipt(self) -> None:
+        if (execution := self._state.deed) is None:
+            return
+        journal = self._context.journal
+        if path := self._ask_path(tr("Save receipt"), receipts.propose_name(execution)):
+            message = say("The receipt was saved to {path}, read back and compared.")
+            self._context.worker.run(
+                lambda: receipts.save(execution, path, journal),
+                lambda _none: self._model.log_success(
+                    execution.id, message.put(path=str(path))
+                ),
+                self._model.fail,
+            )

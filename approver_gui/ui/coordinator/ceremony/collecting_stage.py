@@ -1,0 +1,243 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The stage in which a token is sent to the approvers and their replies are collected."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QMimeData, Signal
+from PySide6.QtGui import QGuiApplication
+
+from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
+from approver_gui.flows.ceremony.checks import key_caution
+from approver_gui.flows.ceremony.event_log import NewEvents, error_event
+from approver_gui.flows.ceremony.execution_steps import is_vetoed, send_rejections
+from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.importing import (
+    File,
+    add_late_rejections,
+    code_images,
+    scanned_files,
+)
+from approver_gui.flows.ceremony.operations import Operation
+from approver_gui.flows.ceremony.page_state import (
+    CeremonyPageState,
+    collecting_id,
+    idle_batch,
+    ids_to_cancel,
+    receiving_id,
+)
+from approver_gui.flows.cluster.cluster_state import Drill
+from approver_gui.signing.checks import Verdict
+from approver_gui.system import IS_LINUX
+from approver_gui.text import Sentence
+from approver_gui.ui.controls.codes import ReadCodeDialog, not_expected
+from approver_gui.ui.controls.dialogs import ask_files
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.coordinator.ceremony.adding_files import FileImporter
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
+    ReadAloudDialog,
+    ShowCodeDialog,
+    ask_to_cancel,
+)
+from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import CeremonyViewState
+from approver_gui.ui.coordinator.ceremony.ceremony_words import headline_in_list
+from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
+from approver_gui.ui.coordinator.ceremony.hand_over import HandOver
+from approver_gui.ui.coordinator.ceremony.request_actions import OpenRequests
+from approver_gui.ui.coordinator.context import alert_user
+
+_SESSION_CHECK = timedelta(seconds=5)  # the time between two queries while a token waits
+
+
+class CollectingStage(PagePart):
+    """The actions on live tokens, and the alerts when their status changes."""
+
+    scan_asked = Signal()
+
+    def __init__(
+        self, model: CeremonyModel, requests: OpenRequests, hand_over: HandOver
+    ) -> None:
+        super().__init__(model)
+        self._requests, self._hand_over, self._is_expiring = requests, hand_over, False
+
+    def view_state(self, operation: Operation | Drill) -> CeremonyViewState:
+        state, session = self._state, self._context.state
+        cluster_state = session.survey if isinstance(session, LoggedIn) else None
+        shown = [item for item in state.shown if isinstance(item, Ceremony)]
+        return CeremonyViewState(
+            event_log=state.event_log(state.chosen),
+            is_acting=state.chosen in {state.acting, *state.stepping},
+            is_logged_in=cluster_state is not None,
+            caution=key_caution(operation, cluster_state) if cluster_state else None,
+            content=self._model.contents.select_ceremony(),
+            reviewed=self._requests.reviewed(shown[0]) if shown else None,
+            is_request_open=bool(shown) and self._requests.is_open(shown[0]),
+        )
+
+    def report_changes(self, before: CeremonyPageState) -> None:
+        """Report the tokens that have ended, were rejected or have become ready.
+
+        A new rejection is also sent to the executor, if there is one.
+        """
+        live = {ceremony.id for ceremony in self._state.live}
+        for ceremony in before.live:
+            if ceremony.id not in live:
+                self._hand_over.end(ceremony.id)
+        state = self._state
+        rejected = state.newly_rejected(before)
+        if any(map(is_vetoed, rejected)):
+            self._context.do(send_rejections, failed=self._model.fail)
+        changed = (*rejected, *state.grown_ready(before))
+        for message in dict.fromkeys(translate(headline_in_list(c, state)) for c in changed):
+            alert_user(self._page, message)
+            self._model.said.emit(message)
+
+    def expire_tokens(self, now: datetime) -> None:
+        """End the tokens that have expired, or whose session has ended."""
+
+        def done(result: object) -> None:
+            self._is_expiring = False
+            if isinstance(result, ApproverError):
+                self._model.fail(result)
+
+        context, live = self._context, self._state.live
+        if self._is_expiring or not live:
+            return
+        is_quiet = context.asked and abs(now - context.asked[1]) >= _SESSION_CHECK
+        if any(now >= ceremony.deadline.at for ceremony in live):
+            self._is_expiring = True
+            context.do(lambda flow: flow.tick(), done, done)
+        elif is_quiet and not context.worker.is_busy:
+            self._is_expiring = True
+            context.do(lambda flow: flow.check_session(), done, done)
+
+    def show_code(self) -> None:
+        status, ceremony = idle_batch(self._state), self._state.ceremony
+        live = [*status.live] if status else [ceremony] if ceremony else []
+        if live and self._model.has_codes():
+            scan, is_reviewed = self.scan_asked.emit, all(c.review for c in live)
+            dialog = ShowCodeDialog(
+                self._context, live, scan, self._page, is_reviewed=is_reviewed
+            )
+            self._hand_over.open_dialog(dialog)
+
+    def read_aloud(self) -> None:
+        if ceremony := self._state.ceremony:
+            ReadAloudDialog(ceremony, self._page).show()
+        elif status := idle_batch(self._state):
+            ReadAloudDialog(status.live[0], self._page, status.live).show()
+
+    def cancel(self) -> None:
+        ids = ids_to_cancel(self._state)
+        if ids and ask_to_cancel(self._page, is_batch=self._state.has_files):
+            self._model.run(lambda flow: [flow.forget(ceremony_id) for ceremony_id in ids])
+
+
+class ReplyIntake(PagePart):
+    """Receives replies from files, the watched folder, the clipboard and QR codes."""
+
+    def __init__(self, model: CeremonyModel, requests: OpenRequests, watch: DriveWatch) -> None:
+        super().__init__(model)
+        self._requests, self._watch = requests, watch
+        self.importer = FileImporter(model.context, self)
+        self.importer.told.connect(self._on_imported)
+        self.importer.replied.connect(requests.take)
+        self.importer.failed.connect(model.fail)
+        watch.fresh.connect(self._on_fresh)
+        watch.unreadable.connect(self._on_unreadable)
+
+    def new_reader(self) -> FinalReader:
+        """Create the reader that checks for late replies just before an execution."""
+        return self._watch.new_reader(is_importing=self.importer.has_queued)
+
+    def take_files(self, files: Sequence[Path | File]) -> None:
+        """Add signed files, or the contents of folders, to the selection."""
+        if not files:
+            return
+        if target_id := collecting_id(self._state, self._requests.groups):
+            self._model.clear_error()
+            images = code_images(files)
+            if others := [file for file in files if file not in images]:
+                self.importer.add(target_id, others)
+            if images:
+                self._scan(images=images)
+        elif isinstance(self._context.state, LoggedIn):
+            step = partial(add_late_rejections, files=files)
+            self._context.do(step, self._on_late_files, self._model.fail)
+        else:
+            self._on_late_files(())
+
+    def _on_late_files(self, messages: Sequence[Sentence]) -> None:
+        message = tr("No files were added. Select an operation that is waiting for replies.")
+        self._model.said.emit(translate(messages[-1]) if messages else message)
+        if messages:
+            self._requests.reload()
+
+    def _on_imported(self, target_id: str, events: NewEvents) -> None:
+        """Log the result of an import, which may have recorded an earlier token's rejection."""
+        self._model.add_events(target_id, events)
+        if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.entries):
+            self._requests.reload()
+
+    def _on_fresh(self, files: Sequence[File]) -> None:
+        if target_id := receiving_id(self._state, self._requests.groups):
+            self.importer.add(target_id, files, are_found=True)
+
+    def _on_unreadable(self, files: Sequence[tuple[str, ApproverError]]) -> None:
+        if target_id := receiving_id(self._state, self._requests.groups):
+            now = self._context.clock()
+            events = tuple(error_event(name, error, now) for name, error in files)
+            self._model.add_events(target_id, NewEvents(now, events))
+
+    def paste(self) -> None:
+        """Import the clipboard's content: files, an image of a QR code or a reply as text."""
+        data: QMimeData | None = QGuiApplication.clipboard().mimeData()
+        if data is None:
+            return
+        if paths := [Path(url.toLocalFile()) for url in data.urls() if url.isLocalFile()]:
+            self.take_files(paths)
+        elif data.hasImage():
+            if dialog := self._scan(with_camera=False):
+                dialog.paste.click()
+        elif text := data.text().strip():
+            self.take_files([(tr("Pasted text"), text.encode("utf-8", "replace"))])
+
+    def ask_files(self) -> None:
+        kinds = tr("Token files (*.json *.token);;All files (*)")
+        self.take_files(
+            ask_files(self._page, tr("Add signed files"), self._watch.folder, kinds)
+        )
+
+    def scan(self) -> None:
+        self._scan()
+
+    def _scan(
+        self, images: Sequence[Path] = (), *, with_camera: bool = IS_LINUX
+    ) -> ReadCodeDialog | None:
+        """Open the dialog that scans a reply. Returns None if QR codes cannot be read."""
+        if not self._model.has_codes():
+            return None
+        title = tr("Scan the approver's QR code")
+        dialog = ReadCodeDialog(
+            title, self.take_code, self._page, with_camera=with_camera, images=images
+        )
+        dialog.open()
+        return dialog
+
+    def take_code(self, dialog: ReadCodeDialog, content: CodeContent) -> None:
+        """Import the contents of a QR code as if they had been dropped on the page."""
+        try:
+            scanned = scanned_files(content, self._state, self._requests.groups.values())
+        except RefusedError as error:
+            dialog.fail(error)
+            return
+        if scanned is None:
+            dialog.fail(not_expected())
+        else:
+            dialog.succeed()
+            self.importer.add(*scanned)

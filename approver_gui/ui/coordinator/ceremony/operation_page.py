@@ -1,0 +1,715 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The page on which the coordinator defines and previews an operation.
+
+The operation is then sent for review, or its token is requested directly. After that, it cannot
+be changed.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from PySide6.QtCore import QSignalBlocker, Qt, Signal, SignalInstance
+from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent, QStandardItemModel
+from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
+
+from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError, RefusedError
+from approver_gui.flows.ceremony.batch import Batch, BatchFile, request_next_token, sentence_of
+from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
+from approver_gui.flows.ceremony.checks import cautions, needed, require_allowed
+from approver_gui.flows.ceremony.consequences import Consequence, consequences, worst_of
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.drafts import OperationDraft, draft_of
+from approver_gui.flows.ceremony.operations import LEAST_M, Operation, SignPayload, join_names
+from approver_gui.flows.ceremony.review_requests import (
+    DEFAULT_REVIEW,
+    RequestListing,
+    placeholder_password,
+)
+from approver_gui.flows.ceremony.sheets import SheetPurpose
+from approver_gui.flows.ceremony.transactions import transaction_of
+from approver_gui.flows.ceremony.via_executor import require_offered
+from approver_gui.flows.cluster.cluster_state import KeyName, number_of
+from approver_gui.hsm.types import KeyClass, Role
+from approver_gui.signing.approval import is_reason
+from approver_gui.signing.checks import TOKEN_LIFE, Verdict
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, safe_text, say
+from approver_gui.ui.controls.blocks import (
+    GAP,
+    PAGE_MARGIN,
+    SIDE_WIDTH,
+    Rule,
+    Surface,
+    icon_button,
+)
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, accept_files
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import (
+    Heading,
+    Label,
+    button,
+    set_accessible,
+    set_property,
+    shortened,
+)
+from approver_gui.ui.controls.worker import ignore
+from approver_gui.ui.coordinator.ceremony.approver_preview import ApproverPreview
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import Footer
+from approver_gui.ui.coordinator.ceremony.ceremony_view import words_for
+from approver_gui.ui.coordinator.ceremony.default_key import DefaultKey
+from approver_gui.ui.coordinator.ceremony.mtls_forms import (
+    DeregisterAnchorForm,
+    EnforcementForm,
+    RegisterAnchorForm,
+)
+from approver_gui.ui.coordinator.ceremony.operation_consent import ConsentFields
+from approver_gui.ui.coordinator.ceremony.operation_forms import (
+    AttributeForm,
+    CreateForm,
+    DeleteForm,
+    NewKeyForm,
+    OperationForm,
+    PasswordForm,
+    QuorumForm,
+    RemoveMfaForm,
+    ShareForm,
+    is_secp256k1,
+)
+from approver_gui.ui.coordinator.ceremony.signing_form import SignForm
+from approver_gui.ui.coordinator.ceremony.transaction_form import (
+    ConfirmStopDialog,
+    TransactionForm,
+)
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.shell.window import FileDropPage
+
+if TYPE_CHECKING:
+    from approver_gui.flows.certificates.root_ca import PreparedDraft
+
+
+@dataclass(frozen=True, slots=True)
+class OperationPreview:
+    """A preview of what an operation will do and which approvals it needs."""
+
+    sentence: Sentence
+    needed: int  # the quorum value; 0 if no approvals are needed
+    approvers: Sentence  # how many approvals are needed and how many users can approve
+    button: Sentence  # the button label if no approvals are needed
+    cautions: tuple[Sentence, ...] = ()
+    refusal: ApproverError | None = None  # why the operation cannot be started
+    losses: tuple[Consequence, ...] = ()  # the keys that the user would have to abandon
+    is_unknown: bool = False  # whether this computer cannot check what it would cost
+
+
+def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
+    """Return a preview of an operation, based on the last known cluster state."""
+    sentence, button = operation.sentence(), operation.button()
+    found = worst_of(consequences([operation], state.survey, state.known_keys, state.roster))
+    losses = tuple(item for item in found if item.key and item.verdict is Verdict.STOP)
+    try:
+        require_offered(state.who, operation)
+        labels = [loss.name for loss in losses]  # The page asks for each of them.
+        require_allowed(operation, state.survey, state.who, state.known_keys, labels)
+        how_many = needed(operation, state.survey, state.who)
+        warnings = cautions(operation, state.survey, state.known_keys, state.roster)
+    except (RefusedError, HsmRefusedError) as error:
+        return OperationPreview(sentence, 0, error.detail, button, refusal=error)
+    stops = {loss.words for loss in losses}
+    warnings = tuple(warning for warning in warnings if warning not in stops)
+    is_unknown = any(item.is_unknown for item in found)
+    if not how_many:
+        return OperationPreview(
+            sentence, 0, _AT_ONCE, button, warnings, None, losses, is_unknown
+        )
+    reference = operation.key.reference if operation.key else None
+    able = state.roster.can_approve(operation.service, reference)
+    wanted = max(how_many, state.roster.policy.needed or 0)
+    template = say("{needed} approvals are needed; {able} users can approve.")
+    approvers = template.put(needed=wanted, able=len(able))
+    if len(able) < wanted:
+        warnings = (*warnings, _TOO_FEW)
+    if keyless := [voter.username for voter in able if voter.verify is None]:
+        warnings = (*warnings, _NO_KEY.put(users=join_names(keyless)))
+    return OperationPreview(
+        sentence, wanted, approvers, button, warnings, None, losses, is_unknown
+    )
+
+
+def preview_of_files(
+    first: OperationPreview, items: Sequence[BatchFile], state: LoggedIn
+) -> OperationPreview:
+    """Return the preview of a batch, based on the preview of its first file."""
+    if transaction_of(items[0].wish):
+        message = say(
+            "{approvers} Each approver makes one decision that covers all {count} signatures."
+        )
+        approvers = message.put(approvers=first.approvers, count=len(items))
+        first = replace(first, sentence=sentence_of(items))
+        return replace(first, approvers=approvers) if first.needed else first
+    first = replace(first, sentence=sentence_of(items), button=sign_files_words(items))
+    if not first.needed:
+        return first
+    message = say(
+        "{approvers} Each file has its own token, so every approver must decide on {count}"
+        " tokens within {minutes} minutes."
+    ).put(approvers=first.approvers, count=len(items), minutes=TOKEN_LIFE.seconds // 60)
+    return replace(first, approvers=message)
+
+
+def sign_files_words(items: Sequence[BatchFile]) -> Sentence:
+    template = say("Sign {count} files with {key} now")
+    return template.put(count=len(items), key=items[0].wish.key.words())
+
+
+_AT_ONCE = say("The cluster requires no approvals for this operation, so it runs immediately.")
+_TOO_FEW = say(
+    "Too few users can approve, so this operation cannot be completed. First share the key, or"
+    " ask more users to register their keys."
+)
+_NO_KEY = say(
+    "The roster has no public key for {users}, so their approvals cannot be verified and will"
+    " not count. First add their keys on the People tab."
+)
+
+
+MAX_REASON_CHARACTERS = 500
+REVIEW_DAYS = (1, 2, 3, 5, 7, 10, 14)
+
+
+def no_reason(typed: str) -> str:
+    """Return an error message if the text is not a usable reason.
+
+    Returns "" if the reason is acceptable or empty.
+    """
+    if not typed.strip() or is_reason(typed):
+        return ""
+    return tr("Enter a reason that the approvers will understand, or leave the field empty.")
+
+
+class PreviewPanel(Panel):
+    """A summary of the operation, with its reason and review period if it needs approvals."""
+
+    def __init__(self) -> None:
+        super().__init__("read")
+        self.sentence = Label(role="strong", wrap=True)
+        self.approvers = Label(wrap=True)
+        self._cautions, self.consent = vbox(), ConsentFields()
+        example = tr("For example: March salaries")
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS, placeholderText=example)
+        self._why = Label(tr("Reason shown to approvers (optional)"), role="small", wrap=True)
+        self._why.setBuddy(self.reason)
+        self.reason.setAccessibleName(self._why.text())
+        self.period = ComboBox(tr("Review period"))
+        for days in REVIEW_DAYS:
+            text = tr("1 day") if days == 1 else tr("{count} days").format(count=days)
+            self.period.addItem(text)
+        self.period.setCurrentIndex(REVIEW_DAYS.index(DEFAULT_REVIEW.days))
+        period_caption = Label(tr("Review period"), role="small")
+        period_caption.setBuddy(self.period)
+        hint = tr(
+            "Approvers review the request first. You request the token when they are ready."
+        )
+        fields = (self._why, self.reason, period_caption, self.period)
+        self._fields = widget_of(
+            vbox(None, Rule(), *fields, Label(hint, role="small", wrap=True), spacing=6)
+        )
+        labels = (Label(tr("Summary"), role="small"), self.sentence, self.approvers)
+        vbox(self, *labels, self._cautions, self.consent, self._fields, None, margin=16)
+
+    @property
+    def review_period(self) -> timedelta:
+        return timedelta(days=REVIEW_DAYS[self.period.currentIndex()])
+
+    def ask_consent(self, preview: OperationPreview | None) -> str:
+        """Show the confirmations that an operation needs, and return what is still missing."""
+        labels = [loss.name for loss in preview.losses] if preview else []
+        is_unknown = bool(preview and preview.is_unknown)
+        self.consent.ask(preview.sentence if preview else None, labels, is_unknown=is_unknown)
+        return self.consent.missing()
+
+    def show_prospect(self, preview: OperationPreview | None) -> None:
+        self.setVisible(preview is not None)
+        self._fields.setVisible(bool(preview and preview.needed and not preview.refusal))
+        clear(self._cautions)
+        if preview is None:
+            return
+        self.sentence.show_text(translate(preview.sentence))
+        self.approvers.tell("" if preview.refusal else translate(preview.approvers))
+        description = [translate(preview.approvers)]
+        for kind, text in _warnings(preview):
+            self._cautions.addWidget(MessagePanel(kind, words=text))
+            description.append(text)
+        set_accessible(self, translate(preview.sentence), " ".join(description))
+
+
+def _warnings(preview: OperationPreview) -> Iterator[tuple[str, str]]:
+    if preview.refusal:
+        yield "stop", f"{translate(preview.refusal.title)}: {translate(preview.refusal.detail)}"
+    for loss in preview.losses:
+        yield "stop", translate(loss.words)
+    for caution in preview.cautions:
+        yield "doubt", translate(caution)
+
+
+def _ask_first(flow: CoordinateFlow, batch: Batch) -> Batch:
+    """Request the token for the first file of a batch.
+
+    An error is raised only if it prevents the whole batch from starting.
+    """
+    step = request_next_token(flow, batch)
+    if step.halt and not step.item.is_begun:
+        raise step.halt
+    return batch.after(step)
+
+
+# --- Page ---
+
+WIDE = 960
+"""The width in pixels, at the default font size, that fits the form and the summary."""
+
+
+class OperationForms:
+    """The input forms for all operations. They can be built before the page is."""
+
+    def __init__(self, context: CoordinatorContext) -> None:
+        self.sign, self.transaction = SignForm(context), TransactionForm(context)
+        self.share, self.unshare = ShareForm(gives=True), ShareForm(gives=False)
+        self.attribute, self.password = AttributeForm(), PasswordForm()
+        self.create_user, self.delete_user = CreateForm(), DeleteForm()
+        self.quorum, self.new_key = QuorumForm(), NewKeyForm()
+        self.remove_mfa, self.register_anchor = RemoveMfaForm(), RegisterAnchorForm(context)
+        self.deregister_anchor, self.enforcement = DeregisterAnchorForm(), EnforcementForm()
+
+
+class OperationPage(FileDropPage):
+    """The page for choosing an operation and sending it for review or requesting its token."""
+
+    begun = Signal(str)  # ID of the ceremony or direct operation
+    many_begun = Signal(object)  # a Batch whose first file has been requested
+    review_created = Signal(object)  # the new StoredRequest of each operation
+    transaction_key_created = Signal(object)  # the KeyName of a new secp256k1 key
+    left = Signal()  # the user left without starting an operation
+
+    def __init__(
+        self, context: CoordinatorContext, forms: OperationForms | None = None
+    ) -> None:
+        super().__init__()
+        self._context = context
+        self._is_requesting = self._has_open_requests = False
+        self._preview: OperationPreview | None = None
+        forms = forms or OperationForms(context)
+        self.sign, self.share, self.unshare = forms.sign, forms.share, forms.unshare
+        self.transaction = forms.transaction
+        self.attribute, self.password = forms.attribute, forms.password
+        self.create_user, self.delete_user = forms.create_user, forms.delete_user
+        self.quorum, self.new_key = forms.quorum, forms.new_key
+        self.remove_mfa, self.register_anchor = forms.remove_mfa, forms.register_anchor
+        self.deregister_anchor, self.enforcement = forms.deregister_anchor, forms.enforcement
+        self._titles: dict[OperationForm, str] = {
+            self.sign: tr("Sign a file"),
+            self.transaction: tr("Sign a transaction"),
+            self.share: tr("Share a key with a user"),
+            self.unshare: tr("Stop sharing a key with a user"),
+            self.attribute: tr("Set an attribute of a key"),
+            self.new_key: tr("Generate a key"),
+            self.create_user: tr("Create a user"),
+            self.delete_user: tr("Delete a user"),
+            self.password: tr("Change a password"),
+            self.quorum: tr("Set a quorum value"),
+            self.remove_mfa: tr("Remove a user's MFA"),
+            self.register_anchor: tr("Register an mTLS trust anchor"),
+            self.deregister_anchor: tr("Deregister an mTLS trust anchor"),
+            self.enforcement: tr("Set mTLS enforcement"),
+        }
+        # A QStackedWidget would be as tall as the tallest form, and push the preview down.
+        self._forms = QWidget()
+        self._shown_form: OperationForm = self.sign
+        vbox(self._forms, *self._titles, spacing=0)
+        for form in self._titles:
+            form.setVisible(form is self.sign)
+            form.changed.connect(self._on_changed)
+        self.sign.failed.connect(self._fail)
+        self.sign.as_transaction.clicked.connect(self._on_as_transaction)
+        self.transaction.failed.connect(self._fail)
+        self.register_anchor.failed.connect(self._fail)
+        self._build()
+        self.panel.reason.textChanged.connect(lambda _text: self._render())
+        self.panel.consent.changed.connect(self._render)
+        self._context.state_changed.connect(self._on_state)
+        self._on_state(context.state)
+
+    def _build(self) -> None:
+        self.headline = Heading(tr("New operation"))
+        self.kind = ComboBox(tr("Operation type"))
+        self.kind.setMinimumWidth(300)
+        self.kind.currentTextChanged.connect(self._on_kind)
+        self.trouble, self.panel = MessageBar(), PreviewPanel()
+        self.anew = button(tr("Trust the re-created key"), self._on_trust_new_key)
+        self.anew.hide()
+        self.headline.setWordWrap(False)
+        title = FlowLayout(self.headline, self.kind, spacing=24)
+        self.approver_preview, self._card = ApproverPreview(), Surface()
+        vbox(self._card, self._forms, self.sign.files, spacing=12, margin=GAP)
+        self._grid, self._arrangement = QGridLayout(), (False, False)
+        self._grid.setSpacing(GAP)
+        self._place(is_beside=False)
+        text = tr(
+            "The executor only signs. Managing users and keys needs a direct connection to the"
+            " cluster."
+        )
+        self.executor_note = Label(text, role="muted", wrap=True)
+        top = vbox(None, title, self.executor_note, spacing=4)
+        parts = (top, self.trouble, self.anew, self._grid)
+        content = vbox(None, *parts, spacing=GAP, margin=PAGE_MARGIN, grows=3)
+        content.setAlignment(self.anew, Qt.AlignmentFlag.AlignLeft)
+        self._area = ScrollArea(content)
+        self.back = icon_button("back", tr("Back to requests"), self.left.emit)
+        self.missing = Label(role="muted", wrap=True)
+        self.missing.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.ask = button("", self._on_ask, role="primary")
+        self.review = button(tr("Send for review"), self._on_review, role="primary")
+        self._footer, line = Footer(), (self.back, self.missing, self.ask, self.review)
+        self._footer.lines.addLayout(hbox(*line, spacing=12, grows=1))
+        vbox(self, self._area, self._footer, spacing=0, grows=0)
+
+    # --- State changes ---
+
+    def _on_state(self, state: CoordinateState) -> None:
+        if isinstance(state, LoggedIn):
+            self._offer_kinds(state)
+            self._form().show_state(state)  # other forms are updated when they are selected
+        self.executor_note.setVisible(self._context.uses_executor)
+        self._render()
+
+    def _offer_kinds(self, state: LoggedIn) -> None:
+        signing = (self.sign, self.transaction)
+        key_forms = (*signing, self.new_key, self.share, self.unshare, self.attribute)
+        user_forms = (self.create_user, self.delete_user, self.quorum)
+        kinds = user_forms if state.who.role == Role.ADMIN else key_forms
+        offered: tuple[OperationForm, ...] = (*kinds, self.password)
+        if state.who.role == Role.ADMIN or self.remove_mfa.candidates(state):
+            offered += (self.remove_mfa,)
+        if state.survey.trust_anchors is not None:
+            offered += (self.register_anchor, self.deregister_anchor, self.enforcement)
+        self.kind.offer([(form, self._titles[form]) for form in offered])
+        for row, form in enumerate(offered):
+            item = cast("QStandardItemModel", self.kind.model()).item(row)
+            item.setEnabled(form in signing or not state.who.is_executor)
+        if state.who.is_executor and self._form() not in signing:
+            self.choose(self.sign)
+
+    def _on_kind(self, _title: str) -> None:
+        if isinstance(form := self.kind.thing(), OperationForm):
+            if form is not self._shown_form:
+                self._shown_form.hide()
+                self._shown_form = form
+                form.show()
+            if isinstance(self._context.state, LoggedIn):
+                form.show_state(self._context.state)
+        self._on_changed()
+
+    def _form(self) -> OperationForm:
+        return self._shown_form
+
+    def _on_changed(self) -> None:
+        self.trouble.show_trouble(None)
+        self._render()
+
+    def choose(self, form: OperationForm) -> None:
+        """Select a type of operation, as if the user had chosen it from the list."""
+        self.kind.choose(form)
+
+    def start_like(self, before: SignPayload) -> None:
+        """Open the signing form with an earlier operation's settings and no files."""
+        if transaction_of(before):
+            self.choose(self.transaction)
+            self.transaction.fill(before.key)
+        else:
+            self.choose(self.sign)
+            self.sign.fill(before)
+
+    def _on_as_transaction(self) -> None:
+        """Move the key and the file from the signing form to the transaction form."""
+        key, paths = self.sign.key.name(), self.sign.files.paths
+        self.sign.clear()
+        self.choose(self.transaction)
+        self.transaction.fill(key, paths[0] if len(paths) == 1 else None)
+
+    def start_draft(self, draft: "PreparedDraft") -> None:
+        """Open the signing form with a draft, its key and the key's certificate."""
+        self.choose(self.sign)
+        self.sign.take_draft(draft)
+        self.headline.begin()
+
+    def start(self) -> None:
+        self.kind.setFocus()
+
+    # --- Requesting ---
+
+    def _build_operation(self, password: Secret) -> Operation | RefusedError:
+        try:
+            return self._form().wish(password)
+        except RefusedError as error:
+            return error
+
+    def _on_ask(self) -> None:
+        form, preview, reason = self._form(), self._preview, self.panel.reason.text()
+        at_once = preview is not None and not preview.needed
+        files = self._files()
+        if len(files) > 1 or form is self.transaction:
+            batch = Batch("", files, at_once=at_once, reason=reason)
+            if at_once and batch.transaction and (stops := self.transaction.stops()):
+                dialog = ConfirmStopDialog(stops, self)
+                dialog.open_for(lambda why: self._begin_batch(replace(batch, reason=why)))
+            else:
+                self._begin_batch(batch)
+            return
+        field = form.password()
+        wanted = self._build_operation(field.take() if field else Secret(""))
+        if isinstance(wanted, RefusedError):
+            self._fail(wanted)
+            return
+        abandon = self.panel.consent.abandoned()
+
+        def step(flow: CoordinateFlow) -> str:
+            if at_once:
+                return flow.run(wanted, abandon=abandon).runs[-1].id
+            return flow.request(wanted, reason, abandon=abandon).ceremonies[-1].id
+
+        self._begin(step, self.begun)
+
+    def _begin_batch(self, batch: Batch) -> None:
+        self._begin(lambda flow: _ask_first(flow, batch), self.many_begun)
+
+    def _on_review(self) -> None:
+        operations, reviews = self._operations(), self._context.reviews
+        reason, period = self.panel.reason.text(), self.panel.review_period
+        abandon = self.panel.consent.abandoned()
+        self._begin(
+            lambda flow: reviews.create(flow, operations, reason, period, abandon=abandon),
+            self.review_created,
+        )
+
+    def _begin(self, step: Callable[[CoordinateFlow], object], begun: SignalInstance) -> None:
+        form = self._form()
+        known_keys = self._transaction_keys() if form is self.new_key else set()
+        self._is_requesting = True
+        self.anew.hide()
+        self.trouble.show_trouble(None)
+        self._render()
+
+        def done(what: object) -> None:
+            self._is_requesting = False
+            form.clear()
+            self.panel.reason.clear()
+            self._render()
+            begun.emit(what)
+            created = self._transaction_keys() - known_keys if form is self.new_key else ()
+            for key in created:
+                self.transaction_key_created.emit(key)
+
+        self._context.do(step, done, self._fail)
+
+    def _transaction_keys(self) -> set[KeyName]:
+        state = self._context.state
+        keys = state.survey.keys if isinstance(state, LoggedIn) else ()
+        return {
+            KeyName(key.reference, key.label)
+            for key in keys
+            if key.key_class == KeyClass.PRIVATE and is_secp256k1(key)
+            if number_of(key) is not None
+        }
+
+    def _on_trust_new_key(self) -> None:
+        """Trust the selected key's current public key from now on."""
+        form = self.transaction if self._form() is self.transaction else self.sign
+        recognition, key = self._context.meeting, form.key.name()
+        self.anew.hide()
+
+        def trusted(_none: object) -> None:
+            self.trouble.show_trouble(None)
+            if form is self.transaction:
+                self.transaction.retry()
+
+        if recognition is not None and key is not None:
+            self._context.do(
+                lambda _flow: recognition.trust_anew(key.short),
+                trusted,
+                self._fail,
+            )
+
+    def _fail(self, error: ApproverError) -> None:
+        self.anew.setVisible(isinstance(error, ChangedKeyError))
+        self._is_requesting = False
+        self._render()
+        self.trouble.fail(error)
+
+    # --- Rendering ---
+
+    def _render(self) -> None:
+        state = self._context.state
+        missing, preview, drafts = self._look(state)
+        unconfirmed = self.panel.ask_consent(preview)
+        missing = missing or unconfirmed
+        if preview and preview.needed and not missing:
+            missing = no_reason(self.panel.reason.text())
+        is_direct = bool(preview and not preview.needed and not preview.refusal)
+        is_direct |= self._form() is self.new_key
+        can_review = bool(drafts) and not missing and not is_direct
+        self.review.setVisible(not is_direct)
+        self.review.setEnabled(can_review and not self._is_requesting)
+        self.review.setAccessibleDescription(missing)
+        set_property(self.ask, "role", "primary" if is_direct else "")
+        if not missing and (missing := self._form().missing()) and can_review:
+            missing = tr("To request the token now: {missing}").format(missing=missing)
+        self._preview = preview
+        self.approver_preview.show_drafts(drafts, has_approvers=not is_direct)
+        self.panel.show_prospect(preview)
+        self.back.setVisible(bool(state.ceremonies or state.runs or self._has_open_requests))
+        self._footer.waiting.setVisible(self._is_requesting)
+        # In a small window, the preview and its stops are below the visible area.
+        stops = len(self.transaction.stops()) if self._form() is self.transaction else 0
+        note = tr("Stops: {count}").format(count=stops) if stops and not missing else missing
+        role, default_key = "muted" if note == missing else "stop", self._default_key()
+        if preview and preview.losses and missing:
+            role = "stop"
+        if not note and default_key and default_key.warnings:
+            note, role = tr("This key has another purpose."), "doubt"
+        self.missing.show_text(tr("Waiting for a response...") if self._is_requesting else note)
+        set_property(self.missing, "role", role)
+        can_ask = preview is not None and preview.refusal is None and not missing
+        self.ask.setEnabled(can_ask and not self._is_requesting)
+        for choice in (self.kind, self._forms):
+            choice.setEnabled(not self._is_requesting)
+        form, count = self._form(), len(self._files())
+        self.sign.files.setVisible(form is self.sign and len(self.sign.files.paths) > 1)
+        if self.kind.thing() is self.sign:
+            title = shortened(translate(self.sign.draft_title())) or self._titles[self.sign]
+            with QSignalBlocker(self.kind):
+                self.kind.setItemText(self.kind.currentIndex(), title)
+        label = tr("Request token")
+        if preview and not preview.needed and not preview.refusal:
+            label = translate(preview.button)
+        elif count > 1:
+            label = tr("Request {count} tokens").format(count=count)
+        elif form is self.new_key:  # generating a key needs no approvals
+            label = tr("Generate key")
+        set_accessible(self.ask, label, missing)
+        self._fit_button()
+        self._arrange()
+
+    def _arrange(self) -> None:
+        """Place the summary next to the form if it fits, and otherwise below it."""
+        is_beside = self.width() >= scaled(WIDE)
+        if self._arrangement != (is_beside, self._preview is not None):
+            self._arrangement = (is_beside, self._preview is not None)
+            self._place(is_beside=is_beside and self._preview is not None)
+
+    def _place(self, *, is_beside: bool) -> None:
+        for part in (self._card, self.panel, self.approver_preview):
+            self._grid.removeWidget(part)
+        last_row = 1 if is_beside else 2
+        self._grid.addWidget(self._card, 0, 0)
+        if is_beside:
+            self._grid.addWidget(self.panel, 0, 1, 2, 1)
+        else:
+            self._grid.addWidget(self.panel, 1, 0)
+        self._grid.addWidget(self.approver_preview, last_row, 0)
+        self._grid.setColumnStretch(0, 1)
+        self._grid.setColumnMinimumWidth(1, scaled(SIDE_WIDTH) if is_beside else 0)
+        for row in range(3):
+            self._grid.setRowStretch(row, int(row == last_row))
+
+    def _look(
+        self, state: CoordinateState
+    ) -> tuple[str, OperationPreview | None, tuple[OperationDraft, ...]]:
+        """Return a message about missing input, the summary and the drafts to preview.
+
+        The summary is None if input is missing. There are no drafts unless the operation can
+        be sent to approvers or is a transaction.
+        """
+        if not isinstance(state, LoggedIn):
+            return tr("You are not logged in."), None, ()
+        if missing := self._form().missing_for_review():
+            return missing, None, ()
+        try:
+            operations = self._operations()
+            preview = preview_of(operations[0], state)
+            if len(operations) > 1:
+                preview = preview_of_files(preview, self._files(), state)
+            is_transaction = self._form() is self.transaction
+            if is_transaction:  # Every part has the same content.
+                operations = operations[:1]
+            default_key = self._default_key()
+            if preview.refusal or not (preview.needed or is_transaction):
+                warnings = default_key.warnings if default_key else ()
+                preview = replace(preview, cautions=(*warnings, *preview.cautions))
+                return (translate(preview.refusal.hint) if preview.refusal else ""), preview, ()
+            purpose = SheetPurpose(self._reason_for_preview(), preview.needed or LEAST_M)
+            keys = default_key.keys if default_key else None
+            drafts = (draft_of(item, state, purpose, keys) for item in operations)
+            return "", preview, tuple(drafts)
+        except RefusedError as error:
+            return translate(error.detail), None, ()
+
+    def _default_key(self) -> DefaultKey | None:
+        form = self._form()
+        return form.default_key if isinstance(form, SignForm | TransactionForm) else None
+
+    def _reason_for_preview(self) -> str:
+        reason = self.panel.reason.text()
+        return "" if no_reason(reason) else reason
+
+    def _operations(self) -> tuple[Operation, ...]:
+        """Return the form's operations for previews and reviews, without the real password."""
+        form, files = self._form(), tuple(file.wish for file in self._files())
+        if (field := form.password()) and not form.missing():
+            password = Secret(field.text())
+            try:
+                form.wish(password)  # refuses a user name that contains the password
+            finally:
+                password.wipe()
+        return files or (form.wish(placeholder_password()),)
+
+    def _files(self) -> tuple[BatchFile, ...]:
+        """Return the files to sign, or an empty tuple if another form is selected."""
+        form = self._form()
+        return form.wishes() if isinstance(form, SignForm | TransactionForm) else ()
+
+    def _fit_button(self) -> None:
+        back_width = self.back.sizeHint().width() + 12 if self.back.isVisibleTo(self) else 0
+        review_width = (
+            self.review.sizeHint().width() + 12 if self.review.isVisibleTo(self) else 0
+        )
+        width = self.width() - 2 * 24 - 2 * 12 - back_width - review_width
+        self.ask.setText(words_for(safe_text(self.ask.accessibleName()), self.ask, width))
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        if isinstance(state := self._context.state, LoggedIn):
+            read = partial(self._context.reviews.open_requests, state.face)
+            self._context.worker.run(read, self._on_open_requests, ignore)
+
+    def _on_open_requests(self, listing: RequestListing) -> None:
+        self._has_open_requests = bool(listing.requests)
+        self._render()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._arrange()
+        self._fit_button()
+
+    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        if self._form() in (self.sign, self.transaction):
+            accept_files(event)
+
+    def take_files(self, paths: Sequence[Path]) -> None:
+        if isinstance(form := self._form(), SignForm | TransactionForm):
+            form.take_all(paths)

@@ -1,0 +1,378 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The review stage: the cluster's open requests, and the actions on a request's screen.
+
+Requests are read from their store in the background, and read again after every change. The
+requests of a batch are listed and handled together.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+from functools import partial
+
+from PySide6.QtCore import Signal
+
+from approver_gui.errors import ApproverError, FileAccessError
+from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState, LoggedIn
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.event_log import NewEvents, reply_events
+from approver_gui.flows.ceremony.request_groups import RequestGroup, read_group, request_title
+from approver_gui.flows.ceremony.request_replies import (
+    ReplyState,
+    ReviewerStatus,
+    ReviewStatus,
+)
+from approver_gui.flows.ceremony.request_store import StoredRequest
+from approver_gui.flows.ceremony.returned_files import AddedReply
+from approver_gui.flows.ceremony.review_requests import (
+    needs_password,
+)
+from approver_gui.signing.messages import Secret
+from approver_gui.text import Sentence, local_time, say
+from approver_gui.ui.controls.dialogs import ask_to_discard
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import ApproverLine, CeremonyViewState
+from approver_gui.ui.coordinator.ceremony.ceremony_words import veto_words
+from approver_gui.ui.coordinator.ceremony.request_view import (
+    RequestCodeDialog,
+    RequestScene,
+    RequestTokenDialog,
+    RequestView,
+)
+
+
+class OpenRequests(PagePart):
+    """The cluster's open requests, with the times at which replies were added."""
+
+    def __init__(self, model: CeremonyModel) -> None:
+        super().__init__(model)
+        self.reviews = model.context.reviews
+        self.groups: dict[str, RequestGroup] = {}
+        self.received: dict[tuple[str, str], datetime] = {}  # by request ID and user name
+        self._session: object = None
+        self._damaged: set[str] = set()
+
+    def follow(self, state: CoordinateState) -> None:
+        """Reload the requests if the user, the roster or a reviewed ceremony changed."""
+        session = None
+        if isinstance(state, LoggedIn):
+            stages = [
+                (c.id, c.stage.name, c.verified_rejections)
+                for c in state.ceremonies
+                if c.review or c.verified_rejections
+            ]
+            session = state.who, state.face, state.roster, stages
+        if session != self._session:
+            self._session = session
+            self.reload()
+
+    def reload(self, done: Callable[[], object] | None = None) -> None:
+        state, journal = self._context.state, self._context.journal
+        if not isinstance(state, LoggedIn):
+            self.groups = {}
+            self.refresh()
+            return
+
+        def read() -> tuple[list[RequestGroup], tuple[FileAccessError, ...]]:
+            listing = self.reviews.open_requests(state.face)
+            groups = [read_group(self.reviews, b, state, journal) for b in listing.batches]
+            return groups, listing.damaged
+
+        def take(result: tuple[list[RequestGroup], tuple[FileAccessError, ...]]) -> None:
+            groups, damaged = result
+            if not isinstance(self._context.state, LoggedIn):
+                return
+            self.groups = {group.id: group for group in groups}
+            self.refresh()
+            for error in damaged:
+                if str(error.detail) not in self._damaged:
+                    self._damaged.add(str(error.detail))
+                    self._model.fail(error)
+            if done:
+                done()
+
+        self._context.worker.run(read, take, self._model.fail)
+
+    def refresh(self) -> None:
+        """Update the page's state, with a row for each request that has no live ceremony."""
+        live = [ceremony for ceremony in self._context.state.ceremonies if ceremony.is_live]
+        groups = (g for g in self.groups.values() if not any(map(g.has, live)))
+        rows = tuple(group.row(self._context.clock()) for group in groups)
+        self._model.refresh(replace(self._state, requests=rows))
+
+    @property
+    def selected(self) -> RequestGroup | None:
+        return self.groups.get(self._state.chosen)
+
+    def group_of(self, request_id: str) -> str:
+        """Return the ID under which a request is listed, or ""."""
+        groups = self.groups.values()
+        return next(
+            (g.id for g in groups if request_id in {g.id, *(s.id for s in g.requests)}), ""
+        )
+
+    def find(self, ceremony: Ceremony) -> tuple[StoredRequest, ReviewStatus] | None:
+        body = ceremony.review.request.body if ceremony.review else None
+        pairs = (
+            p for g in self.groups.values() for p in zip(g.requests, g.statuses, strict=True)
+        )
+        return next((pair for pair in pairs if pair[0].request.body == body), None)
+
+    def is_open(self, ceremony: Ceremony) -> bool:
+        return self.find(ceremony) is not None
+
+    def reviewed(self, ceremony: Ceremony) -> Mapping[str, datetime | None] | None:
+        """Map each approver who accepted a ceremony's request to the time of the reply.
+
+        This is the time at which the reply was added, or None if that is unknown. Returns None
+        instead of a mapping if the token was requested without a review.
+        """
+        if (pair := self.find(ceremony)) is None:
+            return None if ceremony.review is None else {}
+        stored, status = pair
+        return {n.lower(): self.received.get((stored.id, n.lower())) for n in status.accepted}
+
+    def take(self, replies: Sequence[AddedReply]) -> None:
+        """Log replies with their request, or with its live ceremony if any, and reload."""
+        now = self._context.clock()
+        for reply in replies:
+            for row in reply.changed:
+                if row.state is ReplyState.ACCEPTED:
+                    self.received[reply.request.id, row.voter.name] = now
+            events = NewEvents(now, tuple(reply_events(reply, now)))
+            group_id = reply.request.batch or reply.request.id
+            group = self.groups.get(group_id)
+            live = (c.id for c in self._state.live if group and group.has(c))
+            self._model.add_events(next(live, group_id), events)
+            if events.entries:
+                self._model.said.emit(translate(events.entries[-1].words))
+        self.reload()
+
+
+class ReviewStage(PagePart):
+    """The stage in which approvers review a request, until its token is requested."""
+
+    batch_prepared = Signal(object)  # the Batch whose tokens are to be requested
+    created = Signal(str)  # the ID under which a new request is listed
+    scan_asked = Signal()
+    emptied = Signal()  # the last item in the list was withdrawn
+
+    def __init__(self, model: CeremonyModel, requests: OpenRequests) -> None:
+        super().__init__(model)
+        self._requests, self.reviews = requests, requests.reviews
+        self._acting = ""  # ID of the group whose token is being requested
+        self._file_at = 0
+
+    def select(self, item_id: str) -> None:
+        """Select a group by its ID, or by the ID of a request that has just been created."""
+        if any(row.id == item_id for row in self._state.requests):
+            self._select(item_id)
+        else:
+            self._requests.reload(lambda: self._select(self._requests.group_of(item_id)))
+
+    def select_created(self, requests: Sequence[StoredRequest]) -> None:
+        """Select a request that has just been created, or the requests of a batch."""
+        group_id = requests[0].batch or requests[0].id
+
+        def listed() -> None:
+            self._select(group_id)
+            self.created.emit(group_id)
+
+        self._requests.reload(listed)
+
+    def _select(self, group_id: str) -> None:
+        if any(row.id == group_id for row in self._state.requests):
+            self._file_at = 0
+            self._model.set(replace(self._state, chosen=group_id, trouble=None))
+
+    def select_file(self, at: int) -> None:
+        self._file_at = at
+        self._model.set(self._state)
+
+    def show(self, view: RequestView, group: RequestGroup) -> None:
+        at = min(self._file_at, len(group.requests) - 1)
+        stored = group.requests[at]
+        state = CeremonyViewState(
+            self._state.event_log(group.id),
+            is_acting=self._acting == group.id,
+            is_logged_in=True,
+            caution=None if self._acting else group.lost_token_notice(self._context.clock()),
+            content=self._model.contents.select(
+                stored.id, partial(self.reviews.preview, stored)
+            ),
+        )
+        view.show_request(self.scene(group, at), state, at)
+
+    def scene(self, group: RequestGroup, at: int) -> RequestScene:
+        sheet, now = group.requests[0].sheet, self._context.clock()
+        summary = [tr("Requested by {user}").format(user=sheet.requester), sheet.reason]
+        if sheet.key:
+            summary.insert(0, f"{sheet.key.label} ({sheet.key.reference})")
+        unmet = sorted({name for status in group.statuses for name in status.unmet})
+        rejections = [*_rejections(group)]
+        obstacle = translate(group.obstacle(self._context.state, now))
+        if self._context.uses_executor:
+            if sheet.payload is None:
+                obstacle = tr("The executor only signs.")
+            elif rejections:
+                files = (file for stored in group.requests for file in stored.rejections)
+                names = sorted({file.rejection.username.lower() for file in files})
+                rejections.append(veto_words(", ".join(names), has_token=False))
+        return RequestScene(
+            id=group.id,
+            title=translate(group.title),
+            summary=" \u00b7 ".join(filter(None, summary)),
+            names=tuple(translate(request_title(stored)) for stored in group.requests),
+            digest=group.requests[at].request.digest,
+            lines=tuple(self._lines(group)),
+            rejections=tuple(map(translate, rejections)),
+            ready=group.ready,
+            needed=group.needed,
+            unmet=tr("The policy requires approval from {names}.").format(
+                names=", ".join(unmet)
+            )
+            if unmet
+            else "",
+            until=group.until,
+            is_expired=now >= group.until,
+            signs=sheet.payload is not None,
+            obstacle=obstacle,
+            tokens=sheet.parts if sheet.is_transaction else len(group.requests),
+        )
+
+    def _lines(self, group: RequestGroup) -> Iterator[ApproverLine]:
+        replies: dict[str, list[ReviewerStatus]] = {}
+        for status in group.statuses:
+            for reply in status.reviewers:
+                replies.setdefault(reply.voter.name, []).append(reply)
+        for name, rows in replies.items():
+            received = self._requests.received.get((group.requests[0].id, name))
+            yield ApproverLine(
+                rows[0].voter.username, *_reply(rows, len(group.requests), received)
+            )
+
+    def show_code(self) -> None:
+        if (group := self._requests.selected) is None or not self._model.has_codes():
+            return
+        self._model.clear_error()
+        dialog = RequestCodeDialog(
+            self.scene(group, 0),
+            [stored.request.digest for stored in group.requests],
+            lambda with_payloads: self.reviews.pack(
+                group.requests, with_payloads=with_payloads
+            ),
+            self._page,
+        )
+        dialog.accepted.connect(self.scan_asked)
+        dialog.open()
+
+    # --- Tokens ---
+
+    def request_selected(self) -> None:
+        if group := self._requests.selected:
+            self._model.clear_error()
+            self._request_token(group)
+
+    def _request_token(self, group: RequestGroup) -> None:
+        """Request the token for a reviewed request, or the tokens for a batch.
+
+        A dialog opens first if too few approvers have accepted, an approver has rejected the
+        request, or the operation needs a new password.
+        """
+        scene, is_secret = self.scene(group, 0), needs_password(group.requests[0])
+        if scene.obstacle or self._acting:
+            return
+        if group.needs_dialog:
+            dialog = RequestTokenDialog(scene, self._page, needs_password=is_secret)
+            dialog.open_for(partial(self._issue, group))
+        else:
+            self._issue(group)
+
+    def reissue(self, ceremony: Ceremony) -> None:
+        """Request a new token for the same reviewed request after a ceremony has ended."""
+        if (pair := self._requests.find(ceremony)) is None:
+            return
+        group = RequestGroup((pair[0],), (pair[1],))
+        if needs_password(pair[0]):
+            self._request_token(group)
+        elif not self._acting:
+            self._issue(group)
+
+    def _issue(self, group: RequestGroup, password: Secret | None = None) -> None:
+        is_batch = len(group.requests) > 1 or group.requests[0].sheet.is_transaction
+
+        def step(flow: CoordinateFlow) -> object:
+            if is_batch:
+                return self.reviews.batch(group.requests, flow.require_login())
+            return self.reviews.issue(flow, group.requests[0], password)
+
+        def ended(result: object) -> None:
+            self._acting = ""
+            self._requests.refresh()
+            if isinstance(result, ApproverError):
+                if password:
+                    password.wipe()
+                self._model.fail(result)
+            elif is_batch:
+                self.batch_prepared.emit(result)
+
+        self._acting = group.id
+        self._requests.refresh()
+        self._context.do(step, ended, ended)
+
+    def withdraw(self) -> None:
+        def done() -> None:
+            self._model.said.emit(tr("The request was withdrawn."))
+            if not self._state.chosen:
+                self.emptied.emit()
+
+        if (group := self._requests.selected) is None:
+            return
+        lost = tr(
+            "No token can be requested for it, and the reviews received so far will be lost."
+        )
+        if ask_to_discard(self._page, tr("Withdraw this request?"), lost, tr("Withdraw")):
+            self._context.worker.run(
+                lambda: self.reviews.withdraw(group.requests),
+                lambda _none: self._requests.reload(done),
+                self._model.fail,
+            )
+
+
+def _rejections(group: RequestGroup) -> Iterator[Sentence]:
+    for stored in group.requests:
+        for file in stored.rejections:
+            message = say("{name} rejected this operation: {reason}")
+            if len(group.requests) > 1:
+                message = say("{name} rejected {file}: {reason}").put(
+                    file=request_title(stored)
+                )
+            yield message.put(name=file.rejection.username, reason=file.rejection.reason)
+
+
+def _reply(
+    rows: Sequence[ReviewerStatus], count: int, received: datetime | None
+) -> tuple[str, str, str]:
+    """Return the icon name, status and detail for an approver's replies.
+
+    ``count`` is the number of requests that the approver was asked to review.
+    """
+    for state, mark, status in (
+        (ReplyState.REJECTED, "stop", tr("Rejected")),
+        (ReplyState.NOT_COUNTED, "doubt", tr("Does not count")),
+    ):
+        if row := next((row for row in rows if row.state is state), None):
+            return mark, status, row.why if isinstance(row.why, str) else translate(row.why)
+    accepted = sum(row.state is ReplyState.ACCEPTED for row in rows)
+    if accepted == count:
+        detail = tr("Reviewed; signature verified")
+        if received:
+            detail = tr("Review received {time}; signature verified").format(
+                time=local_time(received)
+            )
+        return "good", tr("Ready"), detail
+    if accepted:
+        detail = tr("Reviewed {done} of {count} files").format(done=accepted, count=count)
+        return "clock", tr("Waiting"), detail
+    return "waiting", tr("No reply"), tr("Has not reviewed yet")

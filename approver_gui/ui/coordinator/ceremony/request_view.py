@@ -1,0 +1,263 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The screen that shows a request under review, and the dialogs to send it and get a token."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QWidget
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_words
+from approver_gui.flows.ceremony.operation_folders import WrittenFiles
+from approver_gui.flows.cluster.cluster_state import PASSWORD_REPLACES_KEY
+from approver_gui.text import Sentence, local_time, say
+from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.layouts import FlowLayout, vbox, widget_of
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label, button, set_property
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
+    ApproverCards,
+    ApproverLine,
+    CeremonyStep,
+    CeremonyViewState,
+    DropBox,
+    Footer,
+    LiveView,
+)
+from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
+from approver_gui.ui.coordinator.fields import NewHsmPasswordField
+
+
+@dataclass(frozen=True, slots=True)
+class RequestScene:
+    """The data that a request's screen displays."""
+
+    id: str
+    title: str
+    summary: str
+    names: tuple[str, ...]  # of the files in a batch
+    digest: bytes  # for the comparison words of the selected file
+    lines: tuple[ApproverLine, ...]
+    rejections: tuple[str, ...]
+    ready: int
+    needed: int
+    unmet: str  # the policy requirement that is not met yet, or ""
+    until: datetime
+    is_expired: bool
+    signs: bool
+    obstacle: str  # why no token can be requested now, or ""
+    tokens: int = 1  # the number of tokens to request
+
+
+class RequestView(LiveView):
+    """The screen of a request that is waiting for reviews. It has no countdown."""
+
+    file_chosen = Signal(int)  # the index of a file in a batch
+
+    def __init__(self) -> None:
+        super().__init__(DropBox())
+        self.clock.hide()
+        self.give_up.setText(tr("Withdraw request..."))
+        self.counted, self.seats = Label(role="finding"), ApproverCards()
+        set_property(self.headline, "role", "muted")
+        self.rejections = MessagePanel("stop")
+        self.which, self._names = ComboBox(tr("File")), tuple[str, ...]()
+        self.which.activated.connect(self.file_chosen)
+        self.side_layout.insertWidget(1, self.which)
+        self.side_layout.insertWidget(
+            2, Label(tr("No time pressure"), role="strong", wrap=True)
+        )
+        self.missing, self.act = Label(role="muted"), button(tr("Request token"))
+        self.bar = Footer()
+        controls = (self.give_up, self.new, self.missing, self.act)
+        self.bar.lines.addLayout(FlowLayout(*controls, apart=2, spacing=12))
+        top = vbox(None, self.counted, self.headline, spacing=0)
+        self.lay_out_cards(top, widget_of(vbox(None, self.rejections, self.seats)), self.bar)
+        self.move_links_to_side()
+
+    def show_request(self, request: RequestScene, scene: CeremonyViewState, at: int) -> None:
+        """Show a request. ``at`` is the index of the selected file in a batch."""
+        is_batch, is_enough = (
+            len(request.names) > 1,
+            request.ready >= request.needed and not request.unmet,
+        )
+        self.show_title(request.title, request.summary, scene.content)
+        if is_batch:
+            self.summary.show_text(request.summary)
+        mark = "doubt" if request.is_expired else "clock"
+        self.steps.show_step(
+            CeremonyStep.REVIEW, is_reviewed=True, signs=request.signs, mark=mark
+        )
+        counted = tr("{ready} of {needed} ready")
+        self.counted.show_text(counted.format(ready=request.ready, needed=request.needed))
+        self.headline.show_text(_next_step(request))
+        self.segments.show_count(request.ready, request.needed)
+        self.rejections.tell("\n".join(request.rejections))
+        self.seats.show_lines(request.lines)
+        if request.names != self._names:
+            self._names = request.names
+            self.which.offer([*enumerate(request.names)])
+        self.which.setCurrentIndex(at)
+        self.which.setVisible(is_batch)
+        self.phrase.show_digest(request.digest)
+        self.facts.show_text(f"SHA-256 {request.digest.hex(' ', 2)}")
+        self.show_around(scene)
+        period = (
+            tr("The review ended at {time}.")
+            if request.is_expired
+            else tr(
+                "Open for review until {time}. The countdown starts when you request the token."
+            )
+        )
+        self.period.tell(period.format(time=local_time(request.until)))
+        for control in (self.show_code, self.hand_out, self.copy_options):
+            control.setEnabled(not (scene.is_acting or request.is_expired))
+        self.act.setText(tr("Request tokens") if request.tokens > 1 else tr("Request token"))
+        self.act.setEnabled(not (scene.is_acting or request.obstacle))
+        set_property(
+            self.act, "role", "primary" if is_enough and not request.rejections else ""
+        )
+        note = tr("Waiting for a response...") if scene.is_acting else request.obstacle
+        self.missing.show_text(note)
+        self.act.setAccessibleDescription(note)
+        self.bar.waiting.setVisible(scene.is_acting)
+
+
+def _next_step(request: RequestScene) -> str:
+    if request.is_expired:
+        return tr("The review period has ended. Withdraw this request and send a new one.")
+    if request.rejections:
+        return tr("The request was rejected. Read the reason before you continue.")
+    if request.ready >= request.needed:
+        return request.unmet or tr(
+            "Request the token when the approvers are available to confirm."
+        )
+    return tr("Send the request to the approvers, then add their replies.")
+
+
+class RequestTokenDialog(TaskDialog):
+    """A dialog that shows warnings and asks for a new password before a token is requested."""
+
+    def __init__(self, request: RequestScene, parent: QWidget, *, needs_password: bool) -> None:
+        super().__init__(tr("Request the token now?"), tr("Request token"), parent)
+        self.password: NewHsmPasswordField | None = None
+        for rejection in request.rejections:
+            self.put_above(MessagePanel("stop", "", rejection))
+        if request.ready < request.needed:
+            text = tr(
+                "Approvers who are ready: {ready} of {needed}. The others must review the whole"
+                " operation before the token expires."
+            )
+            self.put_above(
+                MessagePanel(
+                    "doubt", "", text.format(ready=request.ready, needed=request.needed)
+                )
+            )
+        elif request.unmet:
+            self.put_above(MessagePanel("doubt", "", request.unmet))
+        if needs_password:
+            self.note(tr("A request never stores a password. Enter the new password now."))
+            self.note(translate(PASSWORD_REPLACES_KEY))
+            self.password = NewHsmPasswordField(self.refresh)
+            self.captioned(tr("New password"), self.password, self.password.first)
+
+    def lacks(self) -> str:
+        return self.password.lacks() if self.password else ""
+
+    def act(self) -> None:
+        password = self.password.take() if self.password else None
+        self.succeed()
+        self.wanted.emit(password)
+
+
+class CopyRequestDialog(CopyDialog):
+    """A dialog that copies a request to a drive. ``write`` runs in the background."""
+
+    copied = Signal(object, object)  # the written files, and a message about them
+
+    def __init__(
+        self,
+        context: CoordinatorContext,
+        watch: FolderWatch,
+        write: Callable[[Path], WrittenFiles],
+        parent: QWidget,
+    ) -> None:
+        labels = tr("Copy the request"), tr("Copy the request to {folder}")
+        question, where = tr("Send the request to approvers"), tr("Destination for the request")
+        super().__init__(question, where, labels, context, watch, parent=parent)
+        self._write = write
+        self.add_results()
+
+    def act(self) -> None:
+        folder = self.folder() or Path()
+
+        def done(files: WrittenFiles) -> None:
+            message: Sentence = say(
+                "The request was saved in {folder} and checked by reading it back."
+            )
+            message = message.put(folder=str(files[0][0].parent))
+            self.show_copied(translate(message), files[0][0].parent)
+            self.result_panel.setFocus()
+            self.copied.emit(files, message)
+
+        self._context.worker.run(lambda: self._write(folder), done, self.fail)
+
+
+class RequestCodeDialog(TaskDialog):
+    """A dialog that shows a request as QR codes.
+
+    Its primary button, "Scan response...", accepts the dialog so that the caller can scan a
+    reply.
+    """
+
+    def __init__(
+        self,
+        request: RequestScene,
+        digests: Sequence[bytes],
+        pack: Callable[[bool], CodeHandOut],
+        parent: QWidget,
+    ) -> None:
+        super().__init__(
+            tr("Show this QR code to the approvers"), tr("Scan response..."), parent
+        )
+        self._pack = pack
+        self.code, self.left_out = (
+            CodePanel(f"request-{request.id}", LARGE_PX),
+            MessagePanel("doubt"),
+        )
+        self.payload = QCheckBox(tr("Include the payload"))
+        self.payload.setChecked(True)
+        self.payload.toggled.connect(lambda _on: self._draw())
+        text = tr(
+            "Approvers click Scan QR code, or open an image of this screen. Anyone who sees"
+            " the QR code can read what will be signed, but cannot use it to approve."
+        )
+        for name, digest in zip(request.names, digests, strict=True):
+            phrase = ComparisonPhrase()
+            phrase.show_digest(digest)
+            self.put_above(Label(name, wrap=True), phrase)
+        self.put_above(self.left_out, self.payload, Label(text, role="small", wrap=True))
+        self.payload.setVisible(request.signs)
+        self.code.place_in(self)
+        self.cancel.setText(tr("Close"))
+        self._draw()
+
+    def _draw(self) -> None:
+        try:
+            codes = self._pack(self.payload.isChecked())
+        except ApproverError as error:
+            self.trouble.show_trouble(error)
+            return
+        self.left_out.tell(translate(left_out_words(codes.left_out)) if codes.left_out else "")
+        self.code.show_content(codes.parcel)
+
+    def act(self) -> None:
+        self.succeed()

@@ -1,0 +1,394 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The Certificates page, which shows a root CA's folder and starts its operations."""
+
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import Signal
+from PySide6.QtGui import QResizeEvent, QShowEvent
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.draft_titles import title_in_name
+from approver_gui.flows.ceremony.batch import Deed
+from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.certificates import root_ca
+from approver_gui.flows.certificates.issued_certificates import (
+    CertificateReceipt,
+    ExportFormat,
+    export_certificate,
+    find_receipt,
+)
+from approver_gui.flows.certificates.root_ca import CaFolder, IssuedRow
+from approver_gui.flows.evidence.past_rosters import RosterHistory
+from approver_gui.payloads.preview import PayloadPreview
+from approver_gui.payloads.readers import build_preview
+from approver_gui.pki.ca_folder import CertificateDetails, details_of
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import safe_text, say
+from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, SIDE_SHARE, SIDE_WIDTH, Surface
+from approver_gui.ui.controls.dialogs import ask_folder, ask_new_file
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.controls.page_stack import ScrollArea, scaled
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import ElidedLabel, Label, button, plain_tip, set_property
+from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
+    CreateRootDialog,
+    IssueCertificateDialog,
+    OrderDialog,
+    PublishCrlDialog,
+)
+from approver_gui.ui.coordinator.certificates.certificate_view import (
+    CertificateCard,
+    CertificateDialog,
+    CertificateList,
+)
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.evidence.evidence_page import OpenedReceipt, ReceiptDialog
+from approver_gui.ui.shell.window import Page
+
+
+class CertificatesPage(Page):
+    """The page that shows the root, the latest CRL and the issued certificates of a CA."""
+
+    prepared = Signal(object)  # a PreparedDraft to preview and send for review
+    filed = Signal(str, object)  # an execution's ID, and the path of its saved artefact
+    login_asked = Signal()
+    requests_asked = Signal()
+
+    def __init__(self, context: CoordinatorContext) -> None:
+        super().__init__()
+        self._context = context
+        self.ca: CaFolder | None = None
+        self.trouble, self.news = MessageBar(), MessageBar()
+        self._receipt: CertificateReceipt | None = None
+        self._shown: tuple[IssuedRow, ...] = ()
+        self.root = Label(role="muted", wrap=True)
+        self.view_root = button(tr("View root"), self._on_view_root)
+        self.refresh = button(tr("Refresh"), self.reload)
+        self.change = button(tr("Change folder..."), self._on_choose)
+        self.issue = button(tr("Issue certificate..."), self._on_issue, role="primary")
+        show = button(tr("Show requests"), self.requests_asked.emit)
+        self.under_review = MessagePanel("note", acts=(show,))
+        log_in = button(tr("Log in..."), self.login_asked.emit)
+        self.login = MessagePanel("note", acts=(log_in,))
+        self.root_warning = MessagePanel("doubt")
+        actions = (self.change, self.refresh, self.view_root, self.issue)
+        title = FlowLayout(Label(tr("Certificates"), role="headline"), *actions, apart=4)
+        self._build_start()
+        self._build_record()
+        notices = (self.trouble, self.news, self.root_warning, self.login, self.under_review)
+        parts = (vbox(None, title, self.root, spacing=0), *notices, self._start, self._record)
+        layout = vbox(None, *parts, None, spacing=12, margin=PAGE_MARGIN)
+        layout.setStretchFactor(self._record, 10_000)
+        vbox(self, ScrollArea(layout))
+        context.state_changed.connect(self._on_state)
+        self._render()
+
+    def _build_start(self) -> None:
+        self._start = Surface()
+        self._step, self._advice = Label(role="question"), Label(role="muted", wrap=True)
+        self.choose = button(tr("Choose folder..."), self._on_choose, role="primary")
+        self.create_root = button(tr("Create root..."), self._on_create_root, role="primary")
+        buttons = hbox(self.choose, self.create_root, None)
+        vbox(self._start, self._step, self._advice, buttons, spacing=12, margin=24)
+
+    def _build_record(self) -> None:
+        self.publish = button(tr("Publish CRL..."), self._on_publish)
+        self.crl = MessagePanel("note", acts=(self.publish,))
+        self._path = ElidedLabel(role="small")
+        change = button(tr("Change..."), self._on_choose, role="link")
+        change.setAccessibleName(tr("Change folder..."))
+        self.issued = CertificateList(self._path, change)
+        self.issued.bar.report_to(self.said, self.trouble)
+        self.issued.selection_changed.connect(self._on_selection)
+        self.issued.view.activated.connect(lambda _index: self._on_view())
+        self.card = CertificateCard()
+        self.revoke = self.card.revoke
+        self.revoke.clicked.connect(self._on_revoke)
+        self.card.view.clicked.connect(self._on_view)
+        self.card.receipt.clicked.connect(self._on_receipt)
+        self.card.export_asked.connect(self._on_export)
+        self.card.setFixedWidth(scaled(SIDE_WIDTH))
+        left = vbox(None, self.crl, self.issued, spacing=12, grows=1)
+        self._record = widget_of(hbox(left, self.card, spacing=GAP, grows=0))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        share = max(int(self.width() * SIDE_SHARE), self.card.minimumSizeHint().width())
+        wanted = max(scaled(SIDE_WIDTH), self.width() // 4, self.card.width_for_buttons())
+        self.card.setFixedWidth(min(wanted, share))
+
+    # --- The CA's folder ---
+
+    @property
+    def folder(self) -> Path | None:
+        return next(map(Path, self._context.settings.ca_folders), None)
+
+    def _on_choose(self) -> None:
+        if folder := ask_folder(self, tr("Choose or create the CA's folder"), self.folder):
+            self.open_folder(folder)
+
+    def open_folder(self, folder: Path) -> None:
+        settings = self._context.settings
+        folders = [str(folder.absolute()), *settings.ca_folders]
+        self._context.change_settings(settings.changed(ca_folders=folders))
+        self.ca = None
+        self.news.hide()
+        self._render()
+        self.reload()
+
+    def reload(self, then: Callable[[CaFolder], None] | None = None) -> None:
+        """Read the folder and the open requests again, then call ``then`` on success."""
+        context, folder = self._context, self.folder
+        if folder is None:
+            return
+        store, state, now = context.reviews.store, context.state, context.clock()
+
+        def show(ca: CaFolder | None, error: ApproverError | None = None) -> None:
+            if folder != self.folder:
+                return
+            self.ca = ca
+            self.trouble.show_trouble(error)
+            self._render()
+            if ca and then:
+                then(ca)
+
+        context.worker.run(
+            lambda: root_ca.read_folder(folder, root_ca.open_drafts(store, state, now), now),
+            show,
+            partial(show, None),
+        )
+
+    def file_artefact(self, execution: Deed) -> None:
+        """Save a finished certificate or CRL, if it belongs in a remembered CA's folder."""
+        context = self._context
+        folders = tuple(map(Path, context.settings.ca_folders))
+
+        def done(path: Path | None) -> None:
+            if path:
+                self.news.show_done(tr("Saved to {path}").format(path=path))
+                self.filed.emit(execution.id, path)
+                self.reload()
+
+        job = partial(root_ca.file_artefact, execution, folders, context.journal, context.made)
+        context.worker.run(job, done, context.trouble.emit)
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self.reload()
+
+    def _on_state(self, _state: object) -> None:
+        self._render_actions()
+
+    # --- Forms ---
+
+    def _open(
+        self, create: Callable[[CaFolder], OrderDialog], *, has_root: bool = True
+    ) -> None:
+        """Reload the CA's folder, which other programs may have changed, then open a form."""
+
+        def is_open() -> bool:  # after a double click
+            return any(dialog.isVisible() for dialog in self.findChildren(OrderDialog))
+
+        def show(ca: CaFolder) -> None:
+            if (ca.root is not None) == has_root and not is_open():
+                self.news.hide()
+                dialog = create(ca)
+                dialog.prepared.connect(self.prepared)
+                dialog.open()
+
+        self.reload(show)
+
+    def _on_create_root(self) -> None:
+        self._open(lambda ca: CreateRootDialog(self._context, ca, self), has_root=False)
+
+    def _on_issue(self) -> None:
+        self._open(lambda ca: IssueCertificateDialog(self._context, ca, self))
+
+    def _on_publish(self) -> None:
+        self._open(lambda ca: PublishCrlDialog(self._context, ca, self))
+
+    def _on_revoke(self) -> None:
+        selected = self.issued.selected
+
+        def create(ca: CaFolder) -> OrderDialog:
+            current = {row.serial: row for row in ca.issued}
+            rows = (current.get(row.serial, row) for row in selected)
+            return PublishCrlDialog(self._context, ca, self, *rows)
+
+        if selected:
+            self._open(create)
+
+    # --- The selected certificate ---
+
+    def _on_selection(self) -> None:
+        rows = self.issued.selected
+        if rows != self._shown or not rows:
+            self._shown, self._receipt = rows, None
+            self.card.show_rows(rows)
+            self.card.show_receipt(None, tr("Checking the receipt..."))
+            self._find_receipt()
+        self._render_actions()
+
+    def _find_receipt(self) -> None:
+        rows, keeper, journal = self._shown, self._context.keeper, self._context.journal
+        if len(rows) != 1 or (details := rows[0].details) is None:
+            return
+
+        def find() -> CertificateReceipt | None:
+            if rows is not self._shown:  # the user only passed over this row
+                return None
+            history = RosterHistory(self._context.places)
+            return find_receipt(rows[0].path, details, keeper.load(), journal, history)
+
+        def show(receipt: CertificateReceipt | None, absence: str = "") -> None:
+            if rows is self._shown:
+                self._receipt = receipt
+                text = absence or tr("Unknown. The folder has no receipt for this certificate.")
+                self.card.show_receipt(receipt, text)
+
+        def failed(error: ApproverError) -> None:
+            show(None, tr("Not verified: {reason}").format(reason=translate(error.detail)))
+
+        self._context.worker.run(find, show, failed)
+
+    def _on_receipt(self) -> None:
+        if receipt := self._receipt:
+            title = say("Certificate for {name}").put(name=self._shown[0].name)
+            opened = OpenedReceipt(
+                receipt.path.name,
+                receipt.receipt,
+                receipt.result,
+                title,
+                receipt.payload,
+                receipt.quorum,
+                receipt.roster_note,
+            )
+            ReceiptDialog(opened, receipt.roster, self._context.worker, self).open()
+
+    def _on_view(self) -> None:
+        if len(self._shown) == 1 and (row := self._shown[0]).details:
+            self._view(row.name, row.details, row.path.stem)
+
+    def _on_view_root(self) -> None:
+        if self.ca and self.ca.root:
+            details = details_of(self.ca.root.certificate)
+            self._view(details.common_name or self.ca.subject, details, self.ca.root.path.stem)
+
+    def _view(self, name: str, details: CertificateDetails, stem: str) -> None:
+        def show(preview: PayloadPreview) -> None:
+            if any(dialog.isVisible() for dialog in self.findChildren(CertificateDialog)):
+                return  # after a double click
+            dialog = CertificateDialog(name, preview, self)
+
+            def export(_values: object) -> None:
+                dialog.succeed()
+                self._export(details, stem, ExportFormat.PEM)
+
+            dialog.open_for(export)
+
+        self._context.worker.run(partial(build_preview, details.der), show, self.trouble.fail)
+
+    def _on_export(self, export_format: ExportFormat) -> None:
+        if len(self._shown) == 1 and (row := self._shown[0]).details:
+            self._export(row.details, row.path.stem, export_format)
+
+    def _export(
+        self, details: CertificateDetails, stem: str, export_format: ExportFormat
+    ) -> None:
+        root = self.ca.root if self.ca else None
+        path = ask_new_file(self, tr("Export the certificate"), stem + export_format.ending)
+        if root is None or path is None:
+            return
+        self.trouble.show_trouble(None)
+        self.news.hide()
+        self._context.worker.run(
+            partial(export_certificate, details, root, export_format, path),
+            lambda _none: self.news.show_done(tr("Saved to {path}").format(path=path)),
+            self.trouble.fail,
+        )
+
+    # --- Rendering ---
+
+    def _render(self) -> None:
+        ca, folder = self.ca, self.folder
+        has_root, needs_root = bool(ca and ca.root), ca is not None and ca.root is None
+        self.refresh.setVisible(folder is not None)
+        self.change.setVisible(folder is not None and not has_root)
+        self._start.setVisible(folder is None or needs_root)
+        self.choose.setVisible(folder is None)
+        self.create_root.setVisible(needs_root)
+        step = tr("Run a root CA with a quorum-protected key")
+        advice = tr(
+            "Choose or create a folder for the CA. It stores the root, the issued"
+            " certificates and the CRLs, and contains no secrets. Back it up, because each"
+            " new CRL is based on the previous one."
+        )
+        if needs_root:
+            step = tr("This folder has no root yet")
+            advice = tr(
+                "Create a root certificate for a key on the cluster, or copy your existing"
+                " root, certificates and CRLs to this folder."
+            )
+        self._step.show_text(step)
+        self._advice.show_text(advice)
+        titles = (title_in_name(name) or name for name in (ca.under_review if ca else ()))
+        names = ", ".join(map(translate, titles))
+        self.under_review.tell(names and tr("Under review: {names}").format(names=names))
+        for part in (self._record, self.issue, self.view_root):
+            part.setVisible(has_root)
+        self.root.tell(str(folder or ""))
+        self.root_warning.tell("")
+        if ca and ca.root:
+            self._render_root(ca, details_of(ca.root.certificate).common_name or ca.subject)
+            self._render_crl(ca)
+            self._path.show_text(tr("Saved in the folder {path}").format(path=ca.path.name))
+            self._path.setToolTip(plain_tip(safe_text(str(ca.path))))
+            self.card.setVisible(bool(ca.issued))
+            before = self._shown
+            self.issued.show_rows(ca.issued)
+            if before is self._shown:  # the receipt or the roster may have changed
+                self._find_receipt()
+        self._render_actions()
+
+    def _render_root(self, ca: CaFolder, name: str) -> None:
+        state = self._context.state
+        key = root_ca.remembered_key(ca, state.survey) if isinstance(state, LoggedIn) else None
+        verdict, status = ca.root_status(self._context.clock())
+        parts = (name, translate(key.words()) if key else "", translate(status))
+        self.root.tell(" \u00b7 ".join(filter(None, parts)))
+        if verdict is not Verdict.GOOD:
+            self.root_warning.tell(translate(status), verdict.value, tr("Root certificate"))
+
+    def _render_crl(self, ca: CaFolder) -> None:
+        verdict, status = ca.crl_status(self._context.clock())
+        is_due = verdict is not Verdict.GOOD
+        caption, text = tr("No CRL yet"), translate(status)
+        if ca.crl:
+            caption = tr("CRL {number}") if is_due else tr("CRL {number} is current")
+            caption = caption.format(number=ca.crl.number)
+            few = {
+                0: tr("{file} lists no revoked certificates."),
+                1: tr("{file} lists 1 revoked certificate."),
+            }
+            entries = few.get(ca.crl.entries, tr("{file} lists {count} revoked certificates."))
+            entries = entries.format(file=ca.crl.path.name, count=ca.crl.entries)
+            text = f"{entries} {text.removesuffix('.')}."
+        self.crl.tell(text, verdict.value, caption)
+        if not is_due:
+            self.crl.set_kind("read")
+        set_property(self.publish, "role", "primary" if is_due else "")
+        set_property(self.issue, "role", "" if is_due else "primary")
+
+    def _render_actions(self) -> None:
+        is_logged_in = isinstance(self._context.state, LoggedIn)
+        text = tr("To create, issue or revoke certificates, log in as a user of the CA's key.")
+        self.login.tell("" if is_logged_in or self.ca is None else text)
+        for action in (self.create_root, self.issue, self.publish):
+            action.setEnabled(is_logged_in)
+        self.revoke.setEnabled(is_logged_in and bool(self._shown))
+        self.revoke.setToolTip(
+            tr("To revoke several in one CRL, select them with Ctrl or Shift.")
+        )

@@ -1,0 +1,208 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The form that starts a change of people and shows what it would cost."""
+
+from enum import Enum
+from functools import partial
+from typing import assert_never
+
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.operations import join_names
+from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.people.overview import PeopleOverview
+from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.people_change import (
+    LostKey,
+    Newcomer,
+    PeopleChange,
+    Preview,
+    preview,
+)
+from approver_gui.flows.setup.stops import PartState
+from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import RosterUser
+from approver_gui.text import Sentence
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.fields import CheckList, ComboBox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import Label
+from approver_gui.ui.controls.worker import Worker
+from approver_gui.ui.coordinator.setup.change_page import MOST_LINES, first_lines
+from approver_gui.ui.coordinator.setup.people_stops import role_name
+
+
+class PeopleAction(Enum):
+    """The changes of people that the People tab offers."""
+
+    ADD = "add"
+    REMOVE = "remove"
+    REPLACE = "replace"
+    LOST_KEY = "lost key"
+
+
+def _wording(kind: PeopleAction) -> tuple[str, str]:
+    """Return the form's title, and who will be needed."""
+    match kind:
+        case PeopleAction.ADD:
+            return tr("Add a person"), tr(
+                "You will need an admin, each key's owner, enough approvers, and the newcomer"
+                " with an approval key on their own computer."
+            )
+        case PeopleAction.REPLACE:
+            return tr("Replace {user}"), tr(
+                "You will need an admin, each key's owner, enough approvers, and the newcomer"
+                " with an approval key on their own computer."
+            )
+        case PeopleAction.REMOVE:
+            return tr("Remove {user}"), tr(
+                "You will need an admin, each key's owner and enough approvers."
+            )
+        case PeopleAction.LOST_KEY:
+            return tr("Register a new key for {user}"), tr(
+                "{user} generates a new approval key on their own computer, and logs in here to"
+                " register it. Unused approvals made with the old key become invalid."
+            )
+        case _:
+            assert_never(kind)
+
+
+class PeopleChangeDialog(TaskDialog):
+    """A dialog that passes a change, and the warnings that it showed, to its caller.
+
+    ``member`` is the user who leaves, lost their key or is offered as the newcomer.
+    """
+
+    def __init__(
+        self,
+        kind: PeopleAction,
+        member: RosterUser | None,
+        overview: PeopleOverview,
+        cluster_state: ClusterState,
+        *,
+        worker: Worker,
+        parent: QWidget | None,
+    ) -> None:
+        name = member.username if member else ""
+        title, about = (text.format(user=name) for text in _wording(kind))
+        super().__init__(title, tr("Start"), parent)
+        self._kind, self._member, self._overview = kind, member, overview
+        self._cluster_state, self._worker = cluster_state, worker
+        self._is_checking = self._is_closed = False
+        self._previewed: tuple[PeopleChange, Preview] | None = None
+        self._keys = {f"{key.label} ({key.reference})": key for key in overview.known_keys.keys}
+        self.note(about)
+        self.name, self.person = QLineEdit(), QLineEdit(maxLength=MAX_PERSON_CHARACTERS)
+        self.role, self.keys = ComboBox(), CheckList(tr("Keys to share"))
+        self._no_keys = MessagePanel("doubt")
+        if self._has_newcomer:
+            self._add_newcomer_fields()
+        self.executor = self.check_box(tr("An executor has the key owner's password"), on=False)
+        self.executor.setToolTip(tr("The steps then include the commands for its host."))
+        self.stops = MessagePanel("stop", tr("What would be lost"))
+        self.warnings, self.steps = MessagePanel("doubt"), Label(role="small", wrap=True)
+        self.put_below(self.stops, self.warnings, self.steps)
+
+    @property
+    def _has_newcomer(self) -> bool:
+        return self._kind in (PeopleAction.ADD, PeopleAction.REPLACE)
+
+    @property
+    def _lacks_name(self) -> bool:
+        return self._has_newcomer and not self.name.text().strip()
+
+    def _add_newcomer_fields(self) -> None:
+        member = self._member
+        self.role.offer([(role, role_name(role)) for role in (Role.CRYPTO_USER, Role.ADMIN)])
+        if member:
+            self.role.choose(Role(member.role))
+        if member and self._kind is PeopleAction.ADD:
+            self.name.setText(member.username)
+            self.person.setText(member.person)
+        leaver = member.username if member and self._kind is PeopleAction.REPLACE else ""
+        own = [name for name, key in self._keys.items() if leaver in key.users]
+        self.keys.offer(list(self._keys), own if leaver else self._keys)
+        self.field(tr("Newcomer's HSM user name"), self.name)
+        self.field(tr("Person's name (optional)"), self.person, optional=True)
+        self.field(tr("Role"), self.role)
+        self.field(tr("Keys to share"), self.keys)
+        text = tr(
+            "This computer has not seen any keys, so none would be shared. To choose keys,"
+            " cancel and log in as their owner first."
+        )
+        self.put_below(self._no_keys)
+        self._no_keys.tell(text)
+        self.role.currentIndexChanged.connect(lambda _at: self.refresh())
+        self.keys.changed.connect(self.refresh)
+
+    def _change(self) -> PeopleChange:
+        member, kind = self._member, self._kind
+        users = (UserConfig(member.username, Role(member.role)),) if member else ()
+        joining: tuple[Newcomer, ...] = ()
+        if self._has_newcomer:
+            user = UserConfig(self.name.text().strip(), Role(str(self.role.thing())))
+            ticked = self.keys.ticked() if user.role is Role.CRYPTO_USER else ()
+            keys = tuple(self._keys[name].reference for name in ticked)
+            joining = (Newcomer(user, keys, self.person.text().strip()),)
+        old_key = member.key.fingerprint().hex() if member and member.key else ""
+        return PeopleChange(
+            joining,
+            leaving=users if kind in (PeopleAction.REMOVE, PeopleAction.REPLACE) else (),
+            lost=tuple(
+                LostKey(user, old_key) for user in users if kind is PeopleAction.LOST_KEY
+            ),
+            has_executor=self.executor.isChecked(),
+        )
+
+    def _preview(self) -> Preview | None:
+        """Return the preview of the entered change, or None if it is not ready."""
+        is_current = self._previewed and self._previewed[0] == self._change()
+        return self._previewed[1] if self._previewed and is_current else None
+
+    def refresh(self) -> None:
+        if self._has_newcomer:
+            is_shared = self.role.thing() is Role.CRYPTO_USER
+            self.form.setRowVisible(self.keys, is_shared and bool(self._keys))
+            self._no_keys.setVisible(is_shared and not self._keys)
+        if not (self._lacks_name or self._is_checking or self._preview()):
+            self._is_checking = True
+            change, overview = self._change(), self._overview
+            job = partial(
+                preview, change, self._cluster_state, overview.known_keys, overview.roster
+            )
+            self._worker.run(job, partial(self._show_preview, change), self._on_error)
+        super().refresh()
+
+    def _show_preview(self, change: PeopleChange, result: Preview) -> None:
+        if self._is_closed:
+            return
+        self._previewed, self._is_checking = (change, result), False
+        self.stops.tell(first_lines(result.stops))
+        self.warnings.tell(first_lines(result.warnings))
+        rows = (row for row in result.rows if row.state is not PartState.SKIPPED)
+        steps = translate(join_names([translate(row.title) for row in rows]))
+        has_steps = steps and not result.stops
+        self.steps.tell(tr("Steps: {steps}").format(steps=steps) if has_steps else "")
+        self.primary.setText(tr("Start anyway") if result.warnings else tr("Start"))
+        self.refresh()
+
+    def _on_error(self, error: ApproverError) -> None:
+        if not self._is_closed:
+            self.fail(error)
+
+    def lacks(self) -> str:
+        if self._lacks_name:
+            return tr("Enter the newcomer's HSM user name.")
+        if (result := self._preview()) is None:
+            return tr("Checking the change...")
+        return tr("This change cannot be started.") if result.stops else ""
+
+    def done(self, result: int) -> None:
+        self._is_closed = True  # a preview may still be running
+        super().done(result)
+
+    def wish(self) -> tuple[PeopleChange, tuple[Sentence, ...]]:
+        result = self._preview()
+        return self._change(), result.warnings[:MOST_LINES] if result else ()

@@ -1,0 +1,297 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for identifying clusters and keeping their data separate.
+
+Each cluster has its own roster and its own journal entries.
+"""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from approver_gui.errors import (
+    ChangedKeyError,
+    FileAccessError,
+    OtherClusterError,
+    RefusedError,
+)
+from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.ceremony.collecting import public_key
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.cluster.cluster_connection import Embedded, Local, OverSsh
+from approver_gui.flows.cluster.cluster_identity import (
+    ClusterIdentity,
+    ClusterPurpose,
+    Colour,
+    KnownClusters,
+    identity_of,
+    require_same,
+)
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition, first_roster
+from approver_gui.flows.evidence.history import ceremonies_in_journal
+from approver_gui.flows.evidence.report import ReportContext, report_of
+from approver_gui.hsm.answers import HsmInfo, User
+from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey, GenerateToken, Sign
+from approver_gui.journal import Act, examine
+from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.settings import AppFolders
+from approver_gui.tokens.voters import Policy
+from tests.flows.cluster_harness import CoordinatorHarness, a_roster, answering
+from tests.keys.stand_ins import a_key, another_key
+
+PRODUCTION, TEST = Local(cluster_id="cluster-a"), Local(cluster_id="cluster-b")
+
+
+def as_cluster(letter: str):
+    return answering(
+        lambda hsms: tuple(
+            replace(hsm_info, serial_number=f"3.0{letter}{at}")
+            for at, hsm_info in enumerate(hsms)
+        )
+    )
+
+
+class Harness(CoordinatorHarness):
+    """A coordinator harness with several clusters.
+
+    All of them use the same user names, key labels and key handles.
+    """
+
+    def __init__(self, folder) -> None:
+        self.places = AppFolders.under(folder / "home")
+        super().__init__(folder)
+
+    def new_flow(self) -> CoordinateFlow:
+        self.meeting = ClusterRecognition(self.places, self.clock)
+        return CoordinateFlow(
+            self._connect, self.meeting.journal, self.clock, self.meeting.keeper, self.meeting
+        )
+
+    def go_to(self, way: Local, letter: str):
+        self.flow.close()
+        self.meeting.approach(way)
+        self.troubles[DescribeHsms] = as_cluster(letter)
+        return self.log_in()
+
+    def trust(self, *names: str) -> None:
+        roster = self.meeting.keeper.load()
+        known = {
+            member.ident: member for member in a_roster().members if member.username in names
+        }
+        members = {member.ident: member for member in roster.members} | known
+        self.meeting.keeper.save(replace(roster, members=tuple(members.values())), known)
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    return Harness(tmp_path)
+
+
+def test_each_cluster_has_its_own_roster(coordinator):
+    coordinator.go_to(PRODUCTION, "A")
+    coordinator.trust("user1", "user2")
+    state = coordinator.go_to(TEST, "B")
+    assert not any(member.key for member in state.roster.members)
+    coordinator.trust("user3")
+    state = coordinator.go_to(PRODUCTION, "A")
+    assert {member.username for member in state.roster.members if member.key} == {
+        "user1",
+        "user2",
+    }
+
+
+def test_journal_entries_ceremonies_and_reports_name_their_cluster(coordinator):
+    coordinator.go_to(PRODUCTION, "A")
+    coordinator.trust("user1", "user2")
+    ceremony = coordinator.request()
+    assert ceremony.face.ident == "cluster-a"
+    entries = examine(coordinator.places.journal_file).entries
+    clusters = [entry.facts["cluster"] for entry in entries if entry.act == "token_issued"]
+    assert clusters == ["cluster-a"]
+    setting = ReportContext(
+        "", False, coordinator.state.roster, entries, "", coordinator.clock()
+    )
+    for source in (ceremony, *ceremonies_in_journal(entries)):
+        rows = [row for part in report_of(source, setting).sections for row in part.rows]
+        assert any("cluster-a" in str(value) for _label, value in rows)
+
+
+def test_login_fails_if_connection_reaches_different_cluster(coordinator):
+    coordinator.go_to(PRODUCTION, "A")
+    with pytest.raises(OtherClusterError):
+        coordinator.go_to(PRODUCTION, "B")
+    assert isinstance(coordinator.flow.state, SignedOut)
+    assert isinstance(coordinator.flow.state.why, OtherClusterError)
+
+
+@pytest.mark.parametrize("when", ["before the token", "before the execution"])
+def test_nothing_is_sent_if_cluster_changes_during_session(coordinator, when):
+    coordinator.go_to(PRODUCTION, "A")
+    coordinator.trust("user1", "user2")
+    ceremony = coordinator.ready() if when == "before the execution" else None
+    operation = coordinator.a_signing()
+    coordinator.troubles[DescribeHsms] = as_cluster("B")
+    sent = coordinator.asked_for(GenerateToken)
+    with pytest.raises(OtherClusterError):
+        coordinator.flow.execute(ceremony.id) if ceremony else coordinator.flow.request(
+            operation
+        )
+    assert isinstance(coordinator.flow.state, SignedOut)
+    assert (coordinator.asked_for(Sign), coordinator.asked_for(GenerateToken)) == (0, sent)
+
+
+def test_changed_public_key_is_refused_until_trusted_again(coordinator):
+    coordinator.go_to(PRODUCTION, "A")
+    ceremony = coordinator.request()
+    coordinator.flow.forget(ceremony.id)
+    operation = ceremony.operation
+    other = coordinator.a_signing(label="free-key")
+    other_pem = public_key(coordinator.flow.ask, other, coordinator.state.survey)
+    coordinator.troubles[ExportPublicKey] = answering(lambda _pem: other_pem)
+    with pytest.raises(ChangedKeyError, match="public key has changed"):
+        coordinator.flow.request(operation)
+    coordinator.meeting.trust_anew(operation.key.short)
+    assert coordinator.flow.request(operation).ceremonies[-1].is_live
+
+
+def test_legacy_roster_is_migrated_only_to_its_own_cluster(coordinator):
+    coordinator.places.roster_file.parent.mkdir(parents=True)
+    coordinator.places.roster_file.write_bytes(before := dump(a_roster()))
+    state = coordinator.go_to(PRODUCTION, "A")
+    assert {member.ident: member.key for member in state.roster.members} == {
+        member.ident: member.key for member in a_roster().members
+    }
+    assert not any(member.key for member in coordinator.go_to(TEST, "B").roster.members)
+    assert coordinator.places.roster_file.read_bytes() == before
+    events = [entry.act for entry in examine(coordinator.places.journal_file).entries]
+    assert events.count(Act.PEOPLE_TAKEN_OVER) == 2
+
+
+NOW = datetime(2026, 3, 1, 14, tzinfo=UTC)
+HERE, BASTION = Local(), OverSsh(("ssh", "bastion"))
+FIRST = ClusterIdentity("", frozenset({"3.0A0101", "3.0A0102"}))
+SECOND = ClusterIdentity("", frozenset({"3.0B0201"}))
+
+
+@pytest.fixture
+def book(tmp_path):
+    return KnownClusters(tmp_path / "data" / "clusters.json")
+
+
+def hsm(serial: str) -> HsmInfo:
+    return HsmInfo("Marvell", "LS2", serial, "2")
+
+
+def test_cluster_is_recognised_on_any_connection_if_one_known_hsm_remains(book):
+    first, is_new = book.meet(HERE, FIRST, NOW)
+    later = ClusterIdentity("", frozenset({"3.0A0102", "3.0A0199"}))
+    assert is_new
+    assert book.meet(HERE, later, NOW) == (book.faces()[0], False)
+    assert (book.faces()[0].ident, book.faces()[0].hsms) == (first.ident, later.hsms)
+    cluster, is_new = book.meet(BASTION, ClusterIdentity("", frozenset({"3.0A0199"})), NOW)
+    assert (cluster.ident, is_new) == (first.ident, False)
+    assert book.expected(HERE) == book.expected(BASTION) == cluster
+    cluster, _ = book.meet(HERE, ClusterIdentity("cluster-abc", cluster.hsms), NOW)
+    assert cluster.idents == {first.ident, "cluster-abc"}  # the cluster ID was learnt later
+
+
+@pytest.mark.parametrize("is_known", [True, False])
+def test_different_cluster_on_known_connection_is_refused_until_unlinked(book, is_known):
+    book.meet(HERE, FIRST, NOW)
+    if is_known:
+        book.meet(BASTION, SECOND, NOW)
+    before = book.faces()
+    with pytest.raises(OtherClusterError, match=r"was expected, but .*3\.0B0201"):
+        book.meet(HERE, SECOND, NOW)
+    assert book.faces() == before
+    book.part(HERE)
+    assert book.meet(HERE, SECOND, NOW)[1] is not is_known
+
+
+def test_cluster_id_with_hsms_of_another_cluster_is_refused(book):
+    book.meet(Local(cluster_id="cluster-a"), ClusterIdentity("cluster-a", FIRST.hsms), NOW)
+    book.meet(Local(cluster_id="cluster-b"), ClusterIdentity("cluster-b", SECOND.hsms), NOW)
+    with pytest.raises(OtherClusterError, match="Cannot identify the cluster"):
+        book.meet(Local(cluster_id="cluster-a"), ClusterIdentity("cluster-a", SECOND.hsms), NOW)
+
+
+def test_recreated_embedded_cluster_has_new_identity():
+    path = Embedded(Path("/rehearsal.cluster"))
+    marks = [
+        identity_of(path, [hsm(f"EMBEDDED-{word}-0001")]) for word in ("ABCDEFGH", "IJKLMNOP")
+    ]
+    assert [identity.cluster_id[-8:] for identity in marks] == ["abcdefgh", "ijklmnop"]
+
+
+def test_legacy_embedded_clusters_are_identified_by_path(book):
+    first, other = Embedded(Path("/one.cluster")), Embedded(Path("/other.cluster"))
+    marks = identity_of(first, [hsm("EMBEDDED-0001")])
+    assert marks == ClusterIdentity()
+    assert book.meet(first, marks, NOW)[0].ident != book.meet(other, marks, NOW)[0].ident
+    assert book.meet(first, marks, NOW)[0].name == "one"
+
+
+def test_cluster_that_reports_no_identity_is_assumed_to_be_the_known_one(book):
+    cluster, _ = book.meet(HERE, FIRST, NOW)
+    assert book.meet(HERE, ClusterIdentity(), NOW)[0] == cluster
+    require_same(cluster, ClusterIdentity())
+    require_same(cluster, FIRST)
+    with pytest.raises(OtherClusterError):
+        require_same(cluster, SECOND)
+
+
+def test_cluster_names_are_normalised_validated_and_unique(book):
+    first, _ = book.meet(HERE, FIRST, NOW)
+    second, _ = book.meet(BASTION, SECOND, NOW)
+    book.name(first.ident, "  Payments   EU ", Colour.VIOLET, ClusterPurpose.PRODUCTION)
+    assert {cluster.name for cluster in book.faces()} == {"Payments EU", "bastion"}
+    for name in ("payments eu", " ", "x" * 61, "a\nb\0"):
+        with pytest.raises(RefusedError):
+            book.name(second.ident, name, Colour.RED, ClusterPurpose.TEST)
+
+
+@pytest.mark.parametrize(
+    "content", [b"", b"[]", b'{"format": "approver-gui/clusters/2", "clusters": []}', b"\xff"]
+)
+def test_invalid_cluster_list_is_reported_and_left_unchanged(book, content):
+    book.path.parent.mkdir()
+    book.path.write_bytes(content)
+    with pytest.raises(FileAccessError, match="list of clusters"):
+        book.meet(HERE, FIRST, NOW)
+    assert book.path.read_bytes() == content
+
+
+KEY, OTHER = a_key().public, another_key().public
+EARLIER = Roster(
+    (
+        RosterUser("user1", "crypto-user", "Person 1", KEY),
+        RosterUser("user2", "crypto-user", "Person 2", OTHER),
+        RosterUser("gone", "crypto-user", key=OTHER),
+    ),
+    policy=Policy(excludes_requester=True),
+)
+
+
+def user(name: str, *, is_registered: bool = True) -> User:
+    return User(name, "crypto-user", False, False, ("token-sign",) * is_registered, "full")
+
+
+def keys_of(roster: Roster):
+    return {member.username: member.key for member in roster.members}
+
+
+def test_migration_assigns_a_key_only_to_the_cluster_that_it_was_sent_to():
+    sent = {("crypto-user/user1", KEY.fingerprint().hex()): {"cluster-a"}}
+    users = [user("user1"), user("user2")]
+    own = first_roster(EARLIER, users, {"cluster-a"}, sent, ())
+    other = first_roster(EARLIER, users, {"cluster-b"}, sent, {"crypto-user/user2"})
+    assert keys_of(own) == {"user1": KEY, "user2": OTHER}
+    assert keys_of(other) == {"user1": None, "user2": None}
+    assert [member.person for member in other.members] == ["Person 1", "Person 2"]
+    assert own.policy == other.policy == EARLIER.policy
+
+
+def test_migration_drops_key_of_unregistered_user():
+    roster = first_roster(EARLIER, [user("user1", is_registered=False)], {"cluster-a"}, {}, ())
+    assert keys_of(roster) == {"user1": None}

@@ -1,0 +1,236 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for batch signing on the ceremony page.
+
+They cover requesting tokens, stopping, cancelling, retrying and saving.
+"""
+
+import pytest
+from PySide6.QtWidgets import QMessageBox
+
+from approver_gui.flows.ceremony.batch import Batch, BatchFile
+from approver_gui.flows.ceremony.ceremony import Collecting, Executed, TokenUnusable
+from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.hsm.requests import GenerateToken, Sign
+from approver_gui.hsm.types import Hash
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
+    HandOutBatchDialog,
+    SaveBatchDialog,
+)
+from tests.flows.cluster_harness import ecdsa
+from tests.hsm.approvers import approved_sheet
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.findings import column, told
+
+NAMES = ("a.json", "b.json", "c.json")
+
+
+class BatchPageDriver(CoordinatorEnv):
+    """Test driver for the ceremony page when it shows a batch of files."""
+
+    def __init__(self, stage) -> None:
+        super().__init__(stage)
+        self.view, self.bar = self.page.batch_view, self.page.batch_view.bar
+
+    def begin_all(self, label="release-key"):
+        """Request a token for each file, or sign directly if the key needs no approvals."""
+        at_once = label == "free-key"
+        key, hashed = self.stage.a_signing(label).key, Hash.SHA384 if at_once else Hash.SHA256
+        items = tuple(
+            BatchFile(
+                self.stage.lay(name.encode(), name),
+                SignPayload(key, ecdsa(name.encode(), name, hashed)),
+            )
+            for name in NAMES
+        )
+        self.page.execution.batches.add(Batch("", items, at_once=at_once))
+        self.settle()
+        return self.stage.context.state.ceremonies
+
+    def approve(self, *ceremonies, with_sheets=True):
+        signed = [self.stage.signed_by(ceremony, "user2", "user3") for ceremony in ceremonies]
+        if with_sheets:
+            signed += [
+                approved_sheet(ceremony.sheet, "user2", "user3") for ceremony in ceremonies
+            ]
+        self.add(*((f"{at}.json", data) for at, data in enumerate(signed)))
+
+    @property
+    def statuses(self):
+        return column(self.view.rows, 2)
+
+
+@pytest.fixture
+def batch_ui(coordinator_ui):
+    return BatchPageDriver(coordinator_ui)
+
+
+def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_ui):
+    first, second, third = batch_ui.begin_all()
+    view, bar = batch_ui.view, batch_ui.bar
+    assert view.isVisible()
+    assert not batch_ui.page.deeds.isVisible()
+    assert view.headline.text() == "0 of 3 files have enough approvals"
+    assert view.clock.face.text() == "10:00"
+    assert not bar.act.isEnabled()
+    batch_ui.approve(first, third)
+    assert batch_ui.statuses == [
+        "enough approvals",
+        "waiting for approvals",
+        "enough approvals",
+    ]
+    assert view.rows.index(0, 1).data() == "2 of 2: user2, user3"
+    assert batch_ui.said[-1] == "2 of 3 files have enough approvals"
+    assert bar.act.text() == "Sign 2 files now"
+    batch_ui.press(bar.act)
+    assert view.headline.text() == "2 signed; 0 of the other 1 have enough approvals"
+    batch_ui.approve(second)
+    assert bar.act.text() == "Sign 1 file now"
+    batch_ui.press(bar.act)
+    assert view.headline.text() == "Signed: 3 of 3 files"
+    assert all(
+        ceremony.stage.name == "executed" for ceremony in coordinator_ui.state.ceremonies
+    )
+    assert coordinator_ui.backstage.asked_for(Sign) == 3
+    assert not bar.act.isVisible()
+    wanted = []
+    batch_ui.page.like_asked.connect(wanted.append)
+    bar.like.click()
+    assert wanted == [first.operation]
+
+
+def test_token_requests_can_be_stopped_and_resumed(batch_ui, coordinator_ui):
+    bar, seen = batch_ui.bar, []
+
+    def stop_at_once(_state):
+        seen.append((batch_ui.view.headline.text(), bar.stop.isVisible()))
+        bar.stop.click()
+
+    coordinator_ui.context.state_changed.connect(stop_at_once)
+    batch_ui.begin_all()
+    assert seen == [("Requesting tokens: 0 of 3", True)]
+    assert batch_ui.statuses == [
+        "waiting for approvals",
+        "not requested yet",
+        "not requested yet",
+    ]
+    coordinator_ui.context.state_changed.disconnect(stop_at_once)
+    assert bar.again.text() == "Continue with 2 other files"
+    batch_ui.press(bar.again)
+    assert batch_ui.statuses == ["waiting for approvals"] * 3
+    assert coordinator_ui.backstage.asked_for(GenerateToken) == 3
+
+
+def test_lost_session_stops_token_requests_and_is_reported(batch_ui, coordinator_ui):
+    coordinator_ui.lose_at(GenerateToken)
+    batch_ui.begin_all()
+    assert "The session has ended" in told(batch_ui.page.trouble)
+    assert batch_ui.statuses == ["not requested yet"] * 3
+    assert not batch_ui.bar.again.isVisible()  # hidden until the next login
+
+
+def test_batch_page_logs_unrelated_files_without_changing_any_tally(batch_ui, coordinator_ui):
+    ceremonies = batch_ui.begin_all()
+    batch_ui.add(("cut.json", b"{"), ("holiday.jpg", b"\xff\xd8"))
+    messages = column(batch_ui.view.event_table.rows, 3)
+    assert messages[0] == "Not for this token: holiday.jpg"
+    assert messages[1].startswith("cut.json: ")
+    assert [ceremony.tally for ceremony in coordinator_ui.state.ceremonies] == [
+        ceremony.tally for ceremony in ceremonies
+    ]
+    batch_ui.view.table.activated.emit(batch_ui.view.rows.index(1, 0))
+    assert batch_ui.page.board.deed is ceremonies[1]
+    listed = batch_ui.page.deeds.list
+    assert listed.isVisible()
+    assert (
+        listed.item(0).text()
+        == f"3 files\n0 of 3 ready, 10:00 left\n{batch_ui.page.board.live[0].operation_id}"
+    )
+    listed.itemClicked.emit(listed.item(0))
+    assert batch_ui.view.isVisible()
+
+
+def test_retry_requests_tokens_only_for_expired_files(batch_ui, coordinator_ui):
+    batch_ui.approve(batch_ui.begin_all()[0])
+    batch_ui.press(batch_ui.bar.act)
+    coordinator_ui.pass_time(601)
+    batch_ui.page.tick()
+    batch_ui.settle()
+    assert batch_ui.statuses == ["signed", "expired", "expired"]
+    batch_ui.press(batch_ui.bar.again)
+    assert batch_ui.statuses == ["signed", "waiting for approvals", "waiting for approvals"]
+    stages = [type(ceremony.stage) for ceremony in coordinator_ui.state.ceremonies]
+    assert stages == [Executed, TokenUnusable, TokenUnusable, Collecting, Collecting]
+    coordinator_ui.answer(QMessageBox.StandardButton.Discard)
+    batch_ui.press(batch_ui.view.give_up)
+    coordinator_ui.answer(QMessageBox.StandardButton.Discard)  # one signature is not saved
+    batch_ui.press(batch_ui.bar.away)
+    assert not coordinator_ui.state.ceremonies  # the expired ones are removed too
+
+
+def test_cancelling_batch_ends_all_ceremonies_after_confirmation(batch_ui, coordinator_ui):
+    batch_ui.begin_all()
+    coordinator_ui.answer(QMessageBox.StandardButton.Cancel)
+    batch_ui.press(batch_ui.view.give_up)
+    assert len(coordinator_ui.state.live()) == 3
+    coordinator_ui.answer(QMessageBox.StandardButton.Discard)
+    batch_ui.press(batch_ui.view.give_up)
+    assert batch_ui.statuses == ["cancelled"] * 3
+    batch_ui.press(batch_ui.bar.away)
+    assert not coordinator_ui.state.ceremonies
+    assert not batch_ui.page.board.batches
+
+
+def test_signatures_can_be_saved_together_or_individually(batch_ui, coordinator_ui):
+    batch_ui.approve(*batch_ui.begin_all())
+    batch_ui.press(batch_ui.bar.act)
+    assert batch_ui.page.unsaved() == 3
+    batch_ui.page.show_ceremony(coordinator_ui.state.ceremonies[0].id)
+    coordinator_ui.choose(coordinator_ui.folder / "alone.sig")
+    batch_ui.press(batch_ui.page.outcome.save)
+    batch_ui.page.show_ceremony(batch_ui.page.board.batches[0].id)
+    assert batch_ui.statuses == ["signed, saved as alone.sig", "signed", "signed"]
+    assert batch_ui.bar.save.text() == "Save 2 signatures..."
+    batch_ui.bar.save.click()
+    dialog = coordinator_ui.dialog(SaveBatchDialog)
+    dialog.output.setCurrentIndex(2)
+    batch_ui.press(dialog.primary)
+    names = sorted(path.name for path in coordinator_ui.stick.glob("*.sig"))
+    assert names == ["b.json.sig", "c.json.sig"]
+    assert batch_ui.page.unsaved() == 0
+
+
+def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinator_ui):
+    """A single operation that needs no approvals has no Close button either."""
+    batch_ui.begin_all("free-key")
+    assert len(coordinator_ui.state.runs) == 3
+    assert batch_ui.bar.like.isVisible()
+    assert not batch_ui.bar.away.isVisible()
+
+
+def test_expired_batch_tokens_cannot_be_sent_to_approvers(batch_ui, coordinator_ui):
+    batch_ui.begin_all()
+    batch_ui.view.copy_options.click()
+    dialog = coordinator_ui.dialog(HandOutBatchDialog)
+    dialog.where.add_folder(coordinator_ui.stick)
+    coordinator_ui.pass_time(601)
+    batch_ui.page.tick()
+    batch_ui.settle()
+    batch_ui.press(dialog.primary)
+    assert "No valid tokens remain" in told(dialog.trouble)
+    dialog.close()
+
+
+def test_batch_continues_one_file_at_a_time_if_second_token_is_refused(
+    batch_ui, coordinator_ui
+):
+    coordinator_ui.backstage.allow_one_key_token()
+    batch_ui.begin_all()
+    assert batch_ui.statuses[1] == "not requested yet: the cluster allows one token at a time"
+    for signed in range(len(NAMES)):
+        assert batch_ui.view.headline.text().startswith(f"One file at a time: {signed} of 3")
+        assert not batch_ui.bar.again.isVisible()
+        batch_ui.approve(*coordinator_ui.state.live())
+        batch_ui.press(batch_ui.bar.act)
+    assert batch_ui.view.headline.text() == "Signed: 3 of 3 files"
+    assert coordinator_ui.backstage.asked_for(GenerateToken) == len(NAMES) + 1
+    assert coordinator_ui.backstage.asked_for(Sign) == len(NAMES)

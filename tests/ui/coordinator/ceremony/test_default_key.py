@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for selecting a signing key by the purpose of the file."""
+
+import pytest
+
+from approver_gui.coins.secp256k1 import public_key_of
+from approver_gui.coins.transactions import key_addresses
+from approver_gui.flows.ceremony.operations import KeyKind, MakeKey, NewKeyConfig
+from approver_gui.journal import Act
+from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
+from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
+from tests.payloads.numbered import numbered_payments
+from tests.ui.findings import told
+
+SALARIES = numbered_payments(3, "x")
+
+
+@pytest.fixture
+def page(seated):
+    """The page of a cluster whose first key has signed a certificate with version 0.2.0."""
+    for label in ("a-root", "pay"):
+        config = NewKeyConfig("user1", label, KeyKind.P256, ("user2", "user3"), 2, 2)
+        seated.do(lambda flow, config=config: flow.run(MakeKey(config)))
+    page = seated.controller.operation
+    seated.context.journal.record(
+        Act.OPERATION_FIXED,
+        key=key(page, "a-root").short,
+        payload_kind="certificate to be issued",
+    )
+    return page
+
+
+def key(page, label):
+    return next(name for name in page.sign.key.names if name.label == label)
+
+
+def take(stage, *files):
+    stage.controller.new_operation()
+    stage.controller.operation.sign.take_all([stage.lay(data, name) for name, data in files])
+    stage.settle()
+
+
+def test_key_of_the_last_payment_file_is_preselected_after_a_restart(seated, page):
+    take(seated, ("january.xml", SALARIES))
+    assert (page.sign.key.name(), page.missing.text()) == (None, "Choose the key.")
+    page.sign.key.choose(key(page, "pay"))
+    seated.settle()
+    assert not page.approver_preview.preview.warnings
+    seated.press(page.review)
+    form = seated.show(OperationPage(seated.context)).sign  # knows only the journal
+    files = [seated.lay(SALARIES, "february.xml"), seated.lay(SALARIES + b" ", "march.xml")]
+    form.take_all(files)
+    seated.settle()
+    assert form.key.name().label == "pay"
+    form.take_all([*files, seated.lay(b"Release notes", "notes.txt")])
+    seated.settle()
+    assert form.key.name() is None
+
+
+def test_chosen_ca_key_stays_with_a_warning_but_never_becomes_the_default(seated, page):
+    page.sign.key.choose(key(page, "a-root"))
+    take(seated, ("january.xml", SALARIES))
+    assert page.sign.key.name().label == "a-root"
+    assert "used for certificates and CRLs, not for payment files" in told(
+        page.approver_preview
+    )
+    seated.press(page.review)
+    take(seated, ("february.xml", SALARIES))
+    assert page.sign.key.name() is None
+
+
+def test_suggested_ca_key_is_dropped_for_a_payment_file(seated, page):
+    page.sign.default_key.reset(key(page, "a-root"))
+    assert page.sign.key.name().label == "a-root"
+    take(seated, ("january.xml", SALARIES))
+    assert page.sign.key.name() is None
+
+
+def test_new_transaction_key_shows_the_advice_and_its_addresses(seated):
+    page = seated.controller.operation
+    page.choose(page.new_key)
+    assert not page.new_key.wallet_advice.isVisible()
+    page.new_key.kind.choose(KeyKind.K256)
+    page.new_key.label.setText("treasury")
+    page.new_key.shares.tick("user2")
+    assert page.new_key.wallet_advice.isVisible()
+    seated.press(page.ask)
+    dialog, exported = seated.dialog(AddressDialog), []
+    page.choose(page.sign)
+    seated.do(lambda flow: flow.export_public_key(key(page, "treasury")), exported.append)
+    expected = key_addresses(public_key_of(exported[0]), "bitcoin")["p2wpkh"]
+    assert dialog.values[0].text.toPlainText() == expected
+    assert "one cosigner" in told(dialog)

@@ -1,0 +1,188 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for an operation with several drives and folders in the coordinator's window."""
+
+import shutil
+
+import pytest
+
+from approver_gui.flows.ceremony.ceremony import SignedOut, VoidReason
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.hsm.requests import ListTokens, Sign
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.request_view import CopyRequestDialog
+from tests.flows.cluster_harness import before, lost
+from tests.ui.coordinator.ceremony.test_hand_over import approve, names_in, poll
+from tests.ui.coordinator.ceremony.test_objections import ask
+from tests.ui.coordinator.ceremony.test_request_screen import rejected, reply, send
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.findings import told
+
+
+class TwoDrives:
+    """A request on two drives that are connected in turn, at the same mount point."""
+
+    def __init__(self, stage) -> None:
+        self.window, self.mount, self.connected = CoordinatorEnv(stage), stage.stick, "a"
+        store = stage.context.made = SignatureStore(stage.places.signatures_folder)
+        self.window.do(lambda flow: setattr(flow, "made", store))
+        (stage.folder / "b").mkdir()
+        self.window.media = (self.mount,)
+        (self.stored,) = send(self.window)
+        for name in "ab":
+            self.connect(name)
+            self.window.press(self.window.page.request_view.hand_out)
+        (self.folder,) = self.mount.iterdir()
+
+    def connect(self, name) -> None:
+        """Exchange the drive between two scans. "" leaves no drive connected."""
+        if self.connected:
+            self.mount.rename(self.mount.with_name(self.connected))
+        if name:
+            self.mount.with_name(name).rename(self.mount)
+        self.connected, self.window.media = name, (self.mount,) if name else ()
+        poll(self.window)
+
+    def request_token(self):
+        self.window.add(*(reply(self.stored, name) for name in ("user2", "user3")))
+        self.window.press(self.window.page.request_view.act)
+        poll(self.window)
+        return self.window.page.board.ceremony
+
+
+@pytest.fixture
+def drives(coordinator_ui):
+    return TwoDrives(coordinator_ui)
+
+
+def test_token_and_receipt_reach_both_drives(drives):
+    window, page, ceremony = drives.window, drives.window.page, drives.request_token()
+    token, receipt = (f"{ceremony.operation_id}{end}.json" for end in ("-token-1", ".receipt"))
+    assert token in names_in(drives.folder)
+    assert "Connect the other drive named stick to copy the token" in told(
+        page.view.whereabouts
+    )
+    drives.connect("a")
+    assert token in names_in(drives.folder)
+    assert "Connect" not in told(page.view.whereabouts)
+    approve(window, drives.folder, ceremony)
+    dialog = ask(window, page.view.act)
+    assert "is not connected" in told(dialog)
+    window.press(dialog.primary)
+    assert (receipt in names_in(drives.folder), page.outcome.steps.marks[-1]) == (True, "clock")
+    drives.connect("b")
+    poll(window)
+    assert (receipt in names_in(drives.folder), page.outcome.steps.marks[-1]) == (True, "good")
+
+
+def test_receipt_reaches_the_second_drive_after_a_restart(drives):
+    ceremony, stage = drives.request_token(), drives.window.stage
+    approve(drives.window, drives.folder, ceremony)
+    drives.window.press(drives.window.page.view.act)
+    settings, store = stage.context.settings, stage.context.made
+    stage.restart().context.settings, stage.context.made = settings, store
+    drives.window = CoordinatorEnv(stage)
+    drives.connect("a")
+    saved = drives.folder / f"{ceremony.operation_id}.receipt.json"
+    assert saved.read_bytes() == store.receipt(ceremony.id)
+
+
+def test_rejection_on_a_drive_that_returns_after_the_execution_is_reported(drives):
+    window = drives.window
+    approve(window, drives.folder, drives.request_token())
+    window.press(window.page.view.act)
+    name, data = rejected(drives.stored, "user1", "user1")
+    (drives.mount.with_name("a") / drives.folder.name / name).write_bytes(data)
+    assert window.page.board.trouble is None
+    drives.connect("a")
+    assert "which has been executed: Wrong account" in told(window.page.trouble)
+    assert "rejection_added" in window.stage.acts()
+
+
+def test_folder_that_was_copied_with_its_id_receives_the_token_and_receipt(drives):
+    window, clone = drives.window, drives.mount.with_name("c")
+    shutil.copytree(drives.mount, clone)
+    approve(window, drives.folder, drives.request_token())
+    drives.connect("c")
+    assert len([*drives.folder.glob("*-token-1.json")]) == 1
+    drives.connect("b")
+    window.press(window.page.view.act)
+    poll(window)
+    drives.connect("c")
+    assert len([*drives.folder.glob("*.receipt.json")]) == 1
+
+
+def test_removed_drive_needs_no_confirmation_if_it_returned_an_approval(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    window.media, ceremony = (coordinator_ui.stick,), window.begin()
+    poll(window)
+    window.press(window.page.view.hand_out)
+    approve(window, next(coordinator_ui.stick.iterdir()), ceremony)
+    coordinator_ui.stick.rename(coordinator_ui.folder / "away")
+    window.media = ()
+    window.page.view.act.click()
+    window.settle()
+    assert not coordinator_ui.dialogs(ConfirmExecutionDialog)
+    assert coordinator_ui.backstage.asked_for(Sign) == 1
+
+
+def test_void_token_is_replaced_on_a_drive_that_returns_later(drives):
+    window, first = drives.window, drives.request_token()
+    drives.connect("a")
+    window.do(lambda flow: flow.forget(first.id))
+    window.press(window.page.outcome.again)
+    for name in "ab":
+        drives.connect(name)
+        tokens = {path.name.partition("-")[2] for path in drives.folder.glob("*-token-*")}
+        assert tokens == {"token-2.json", "token-2.sheet.json"}
+
+
+def test_rejection_in_the_first_of_two_folders_is_shown(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    (stored,), view = send(window), window.page.request_view
+    window.press(view.copy_options)
+    dialog = coordinator_ui.dialog(CopyRequestDialog)
+    for name in ("first", "second"):
+        (coordinator_ui.folder / name).mkdir()
+        dialog.add_folder(coordinator_ui.folder / name)
+        window.press(dialog.primary)
+    dialog.close()
+    name, data = rejected(stored, "user3", "user3")
+    (next((coordinator_ui.folder / "first").iterdir()) / name).write_bytes(data)
+    poll(window)
+    assert "user3 rejected this operation: Wrong account" in told(view.rejections)
+
+
+def test_placeholder_of_a_rejection_is_named_in_the_confirmation(drives):
+    window = drives.window
+    approve(window, drives.folder, drives.request_token())
+    (drives.folder / ".r.user1.rejected.json.icloud").write_bytes(b"bplist00")
+    dialog = ask(window, window.page.view.act)
+    assert "user1.rejected.json.icloud may be a rejection" in told(dialog)
+    (drives.folder / "r.user4.rejected.json.nextcloud").write_bytes(b" ")
+    window.press(dialog.primary)
+    assert "user4.rejected.json.nextcloud may be a rejection" in told(window.page.trouble)
+    assert window.stage.backstage.asked_for(Sign) == 0
+
+
+@pytest.mark.parametrize("is_connected", [True, False])
+def test_new_request_is_copied_to_the_chosen_folder_if_available(coordinator_ui, is_connected):
+    window, root = CoordinatorEnv(coordinator_ui), coordinator_ui.stick
+    window.page.watch.choose(root if is_connected else root / "missing")
+    (stored,) = send(window)
+    copies = [path.name for path in root.glob("**/*.request.json")]
+    assert copies == [f"{stored.operation_id}.request.json"] * is_connected
+    assert ("is saved in" in told(window.page.request_view.whereabouts)) is is_connected
+    assert window.page.board.trouble is None
+
+
+def test_closed_session_is_noticed_while_a_token_waits(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    window.begin()
+    for error in (None, lost()):
+        if error:
+            coordinator_ui.backstage.troubles[ListTokens] = before(error)
+        coordinator_ui.pass_time(5)
+        window.page.tick()
+        window.settle()
+        assert isinstance(coordinator_ui.context.state, SignedOut) is bool(error)
+    assert window.ending.reason is VoidReason.SESSION_LOST

@@ -1,0 +1,178 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for how rejections and token-only approvals are handled.
+
+They cover the window, the command line and the evidence.
+"""
+
+import hashlib
+import json
+from datetime import UTC, datetime
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.objections import acknowledge
+from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.evidence.history import ceremonies_in_journal, entries_about
+from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
+from approver_gui.flows.receipts import receipt_file
+from approver_gui.hsm.requests import Sign
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.tokens import rejection
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from tests.flows.cluster_harness import a_roster
+from tests.headless.test_execute_command import Counter
+from tests.hsm.approvers import approved_sheet, key_of
+from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.findings import told
+
+NOW = datetime(2026, 3, 14, 12, tzinfo=UTC)
+REASON = "Account number is wrong, do not sign"
+
+
+def rejected(token, name="user1", signer=None):
+    digest = hashlib.sha256(token.approval_data).digest()
+    body = rejection.body_of(rejection.Rejection(digest, name, REASON, NOW))
+    signature = signature_over(key_of(signer or name), rejection.signed_bytes(body))
+    return f"{name}.rejected.json", rejection.dump(body, signature)
+
+
+def ask(window, button):
+    button.click()
+    window.settle()
+    return window.stage.dialog(ConfirmExecutionDialog)
+
+
+def override(window, dialog):
+    dialog.reason.setText("Checked with the bank")
+    dialog.primary.click()
+    window.settle()
+
+
+@pytest.fixture
+def window(coordinator_ui):
+    return CoordinatorEnv(coordinator_ui)
+
+
+def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_sheet(
+    window, coordinator_ui
+):
+    window.ready()
+    assert "approved the token but not the sheet: user2, user3" in told(
+        window.page.view.objections
+    )
+    ask(window, window.page.view.act).cancel.click()
+    window.settle()
+    assert coordinator_ui.backstage.asked_for(Sign) == 0
+
+
+def test_forged_rejection_does_not_cause_a_confirmation_prompt(window, coordinator_ui):
+    ceremony = window.ready()
+    sheet = approved_sheet(ceremony.sheet, "user2", "user3")
+    window.add(("a.sheet.json", sheet), rejected(ceremony.token, signer="user2"))
+    window.page.view.act.click()
+    window.settle()
+    assert coordinator_ui.backstage.asked_for(Sign) == 1
+
+
+def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordinator_ui):
+    name, data = rejected(window.ready().token)
+    window.add((name, data))
+    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+    dialog = ask(window, window.page.view.act)
+    dialog.reason.setText("  ")
+    assert not dialog.primary.isEnabled()
+    override(window, dialog)
+    ceremony = window.page.board.ceremony
+    saved = receipt_file.parse(receipt_file.dump(receipt_of(ceremony)))
+    assert (saved.rejections, saved.override_reason) == ((data,), "Checked with the bank")
+    entries = entries_about(coordinator_ui.context.journal, ceremony.id)
+    context = ReportContext("", True, a_roster(), entries, "", NOW)
+    for source in (ceremony, *ceremonies_in_journal(entries)):
+        html = report_html(report_of(source, context))
+        for expected in (
+            REASON,
+            "Checked with the bank",
+            "the token but not the sheet: user2, user3",
+        ):
+            assert expected in html
+
+
+def test_flow_refuses_a_rejected_ceremony_without_a_reason(window, coordinator_ui):
+    window.add(rejected(window.ready().token))
+    ceremony = window.page.board.ceremony
+    for acknowledged in (None, acknowledge([ceremony], " ")):
+        with pytest.raises(RefusedError):
+            coordinator_ui.context.flow.execute(ceremony.id, acknowledged=acknowledged)
+    assert coordinator_ui.backstage.asked_for(Sign) == 0
+
+
+def test_rejection_that_arrives_during_confirmation_stops_execution(window, coordinator_ui):
+    token = window.ready().token
+    window.add(rejected(token))
+    dialog = ask(window, window.page.view.act)
+    window.add(rejected(token, "user2"))
+    override(window, dialog)
+    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert "user2 rejected this operation" in told(window.page.trouble)
+
+
+def test_unread_rejection_in_the_watched_folder_stops_execution(
+    window, coordinator_ui, tmp_path
+):
+    name, data = rejected(window.ready().token)
+    (tmp_path / "drive").mkdir()
+    window.page.watch.choose(tmp_path / "drive")
+    window.settle()
+    (tmp_path / "drive" / name).write_bytes(data)
+    window.press(window.page.view.act)
+    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+
+
+def test_rejection_added_after_its_ceremony_ended_applies_to_the_next_token(window):
+    first = window.begin()
+    window.do(lambda flow: flow.forget(first.id))
+    window.add(rejected(first.token))
+    window.begin()
+    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+
+
+def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmation(
+    coordinator_ui,
+):
+    batch = BatchPageDriver(coordinator_ui)
+    ceremonies = batch.begin_all()
+    batch.approve(*ceremonies, with_sheets=False)
+    dialog = ask(batch, batch.bar.act)
+    batch.add(rejected(ceremonies[1].token))
+    assert batch.view.headline.text() == "Rejected by user1: 1 of 3 files"
+    override(batch, dialog)
+    assert coordinator_ui.backstage.asked_for(Sign) == 2
+    override(batch, ask(batch, batch.bar.act))
+    assert (
+        batch.statuses[1]
+        == "signed; approved the token but not the sheet: user2, user3; rejected by user1"
+    )
+
+
+@pytest.mark.parametrize("options", [(), ("--json", "--override-reason", "Checked")])
+def test_execute_command_prints_a_rejection_and_still_runs_the_operation(tmp_path, options):
+    command = Counter(tmp_path)
+
+    def hand_in():
+        name, data = rejected(command.asked())
+        (command.stick / name).write_bytes(data)
+        command.hand_in("user2", "user3")()
+
+    result = command.sign(*options, meanwhile=[hand_in])
+    assert result.code == 0
+    assert f"*** REJECTED *** user1 rejected this operation: {REASON}" in result.err
+    if options:
+        fields = json.loads(result.out)
+        assert fields["token_only"] == ["user2", "user3"]
+        assert fields["rejections"][0]["reason"] == REASON
+        assert fields["override_reason"] == "Checked"
+    else:
+        assert "*** REJECTED ***" in result.out

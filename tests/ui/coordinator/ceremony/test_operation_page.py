@@ -1,0 +1,300 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the New operation page.
+
+They cover signing files, and errors that occur before a token is requested.
+"""
+
+import hashlib
+from dataclasses import replace
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+
+from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.ceremony.payload import PayloadSource
+from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.cluster.cluster_state import Drill
+from approver_gui.hsm.requests import GenerateToken
+from approver_gui.hsm.types import Hash, Mechanism
+from approver_gui.keys.algorithms import KeyKind
+from approver_gui.keys.roster import dump
+from approver_gui.keys.signatures import verifies
+from approver_gui.signing.key_file import Secret
+from tests.flows.cluster_harness import a_roster
+from tests.hsm.approvers import public_pem
+from tests.ui.coordinator.shown_pages import OperationPageDriver
+from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, texts, told
+from tests.ui.onlooker import drop_on
+
+
+def choose_key(sign, label: str) -> None:
+    sign.key.setCurrentIndex(sign.key.findText(label, Qt.MatchFlag.MatchStartsWith))
+
+
+def test_file_is_read_once_and_that_copy_is_signed(operation_ui, coordinator_ui):
+    page = operation_ui.page
+    assert page.kind.currentText() == "Sign a file"
+    assert "2 approvals" in page.sign.key.itemText(0)
+    assert page.missing.text() == "Choose the file to sign."
+    assert not any(widget.isVisible() for widget in (page.panel, page.back))
+    operation_ui.take(b'{"pay": 42}')
+    assert "payment-0042.json, 11 bytes" in page.sign.file.accessibleName()
+    page.sign.options.link.click()
+    assert page.sign.digest.isVisible()
+    assert "Sign payment-0042.json (11 bytes, " in operation_ui.panel
+    assert " once with key release-key (0x220e)." in operation_ui.panel
+    assert "2 approvals are needed; 3 users can approve." in operation_ui.panel
+    assert page.ask.text() == "Request token"
+    coordinator_ui.lay(b'{"pay": 1000000}', "payment-0042.json")  # changed after it was read
+    page.sign.hash.setCurrentIndex(1)
+    coordinator_ui.settle()
+    operation_ui.ask()
+    payload = operation_ui.asked_for.payload
+    assert payload.content == b'{"pay": 42}'
+    assert (payload.mechanism, payload.hash_function) == (Mechanism.ECDSA, Hash.SHA384)
+    assert operation_ui.asked_for.output is OutputForm.BASE64
+    assert page.missing.text() == "Choose the file to sign."  # the form is reset
+    left = []
+    page.left.connect(lambda: left.append(True))
+    page.back.click()
+    assert left == [True]
+
+
+def test_available_mechanisms_and_hashes_depend_on_the_key_type(operation_ui, coordinator_ui):
+    sign, everything = operation_ui.page.sign, ["SHA-256", "SHA-384", "SHA-512"]
+    operation_ui.take(b"data")
+    for label, offered in (
+        ("free-key", everything[1:]),  # on P-384
+        ("release-key", everything),  # on P-256
+        ("seal-key", everything),
+    ):
+        choose_key(sign, label)
+        coordinator_ui.settle()
+        assert texts(sign.hash) == offered
+        assert sign.hash.currentText() == offered[0]
+        assert sign.wish(Secret("")).payload.hash_function.words == offered[0]
+    assert texts(sign.mechanism) == ["RSA PKCS#1 v1.5", "RSA PSS"]
+    sign.mechanism.setCurrentIndex(1)
+    sign.hash.setCurrentIndex(1)
+    sign.output.setCurrentIndex(2)
+    coordinator_ui.settle()
+    operation_ui.ask()
+    before = operation_ui.asked_for
+    payload = before.payload
+    assert (before.key.label, before.output) == ("seal-key", OutputForm.RAW)
+    assert (payload.mechanism, payload.hash_function) == (Mechanism.RSA_PKCS_PSS, Hash.SHA384)
+    operation_ui.page.choose(operation_ui.page.share)
+    sign.key.setCurrentIndex(0)
+    operation_ui.page.start_like(before)
+    assert operation_ui.page.missing.text() == "Choose the file to sign."
+    operation_ui.take(b"data")
+    assert sign.wish(Secret("")) == before
+
+
+def test_precomputed_digest_is_signed_unchanged_and_wrong_size_is_refused(
+    operation_ui, coordinator_ui
+):
+    page, sign = operation_ui.page, operation_ui.page.sign
+    operation_ui.take(b"data")
+    sign.is_digest.setChecked(True)
+    coordinator_ui.settle()
+    assert "A sha256 digest has 32 bytes" in told(page.trouble)
+    assert not page.ask.isEnabled()
+    sign.is_digest.setChecked(False)
+    coordinator_ui.settle()
+    assert not page.trouble.isVisible()
+    assert page.ask.isEnabled()
+    digest = hashlib.sha256(b"data").digest()
+    sign.is_digest.setChecked(True)
+    operation_ui.take(digest, "digest.bin")
+    assert sign._digest_title.text() == "Digest"
+    operation_ui.ask()
+    payload = operation_ui.asked_for.payload
+    assert (payload.given, payload.content) == (PayloadSource.DIGEST, digest)
+    assert not sign.is_digest.isChecked()
+
+
+def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui):
+    page, sign = operation_ui.page, operation_ui.page.sign
+    sign.key.setCurrentIndex(0)
+    sign.take(coordinator_ui.stick / "gone.json")
+    coordinator_ui.settle()
+    assert "Cannot read the file" in told(page.trouble)
+    assert sign.file.accessibleName() == "No file selected"
+    sign.take(coordinator_ui.lay(b"first", "first.json"))
+    sign.take(coordinator_ui.stick / "gone.json")
+    sign.take(coordinator_ui.lay(b"second", "second.json"))
+    assert page.missing.text() == "Reading the file..."
+    coordinator_ui.settle()
+    assert not page.trouble.isVisible()
+    operation_ui.ask()
+    assert operation_ui.asked_for.payload.name == "second.json"
+
+
+def test_files_can_be_chosen_by_dialog_or_dropped(operation_ui, coordinator_ui):
+    coordinator_ui.choose(coordinator_ui.lay(b"data", "chosen.json"))
+    operation_ui.page.sign.key.setCurrentIndex(0)
+    operation_ui.page.sign.choose.click()
+    assert "chosen.json" in operation_ui.panel
+    coordinator_ui.choose()
+    operation_ui.page.sign.choose.click()
+    assert "chosen.json" in operation_ui.panel
+    for typed, is_valid in (("xxx", False), ("March salaries", True), ("", True)):
+        operation_ui.page.panel.reason.setText(typed)  # a meaningless reason is refused
+        assert operation_ui.page.ask.isEnabled() is is_valid
+        assert (
+            "Enter a reason that the approvers will understand"
+            in operation_ui.page.missing.text()
+        ) is not is_valid
+    path = coordinator_ui.lay(b"dropped", f"{HOSTILE_NAME}.json")
+    assert drop_on(operation_ui.page, path)
+    assert SHOWN_NAME in operation_ui.panel
+    assert "\u202e" not in told(operation_ui.page)
+    operation_ui.page.choose(operation_ui.page.share)
+    assert not drop_on(operation_ui.page, path)
+
+
+def test_several_files_are_signed_as_a_batch(operation_ui, coordinator_ui):
+    page, sign, begun = operation_ui.page, operation_ui.page.sign, []
+    page.many_begun.connect(begun.append)
+    (folder := coordinator_ui.folder / "payments").mkdir()
+    for name, data in (("a.json", b"1"), ("b.json", b"2"), ("empty.json", b"")):
+        (folder / name).write_bytes(data)
+    coordinator_ui.choose(folder)
+    sign.key.setCurrentIndex(0)
+    sign.choose_folder.click()
+    assert page.missing.text() == "Reading the file..."
+    coordinator_ui.settle()
+    rows = sign.files.rows
+    assert [rows.index(at, 0).data() for at in range(3)] == ["a.json", "b.json", "empty.json"]
+    assert rows.index(2, 1).data() == "empty.json is empty."
+    assert "Sign 2 files with key release-key" in operation_ui.panel
+    assert "every approver must decide on 2 tokens within 10 minutes" in operation_ui.panel
+    sign.hash.setCurrentIndex(2)
+    page.choose(page.share)
+    assert not sign.files.isVisible()
+    page.choose(sign)
+    coordinator_ui.settle()
+    assert page.ask.text() == "Request 2 tokens"
+    drill = Drill(sign.key.name())
+    coordinator_ui.do(lambda flow: flow.start_drill(drill))
+    operation_ui.ask()  # errors that affect all files are shown before any token is requested
+    assert "A drill is running" in told(page.trouble)
+    assert page.ask.text() == "Request 2 tokens"  # the selection is kept
+    assert not begun
+    coordinator_ui.do(lambda flow: flow.forget(flow.state.ceremonies[-1].id))
+    operation_ui.ask()
+    (batch,) = begun
+    assert [item.path for item in batch.items] == [folder / "a.json", folder / "b.json"]
+    assert {item.wish.payload.hash_function for item in batch.items} == {Hash.SHA512}
+    assert (batch.next, batch.at_once) == (1, False)
+    assert not sign.files.isVisible()
+
+
+def test_operation_without_quorum_runs_immediately_and_button_says_so(
+    operation_ui, coordinator_ui
+):
+    page, sign = operation_ui.page, operation_ui.page.sign
+    operation_ui.take(b"data")
+    choose_key(sign, "free-key")
+    assert "it runs immediately" in operation_ui.panel
+    assert page.ask.text() == "Sign payment-0042.json with key free-key (0x2212) now"
+    operation_ui.ask()
+    (run,) = coordinator_ui.state.runs
+    assert operation_ui.begun == [run.id]
+    assert run.stage.name == "executed"
+    assert not coordinator_ui.state.ceremonies
+    coordinator_ui.choose(
+        coordinator_ui.lay(b"1", "a.json"), coordinator_ui.lay(b"2", "b.json")
+    )
+    coordinator_ui.press(sign.choose)
+    assert page.ask.text() == "Sign 2 files with key free-key (0x2212) now"
+    with coordinator_ui.bot.waitSignal(page.many_begun) as begun:
+        operation_ui.ask()
+    assert begun.args[0].at_once
+    operation_ui.take(b"data", f"{'long ' * 30}.json")
+    shown = page.ask.text()
+    assert shown.startswith("Sign long long")
+    assert "\u2026" in shown
+    assert shown.endswith("now")
+    assert "long long long" in page.ask.accessibleName()
+
+
+def test_supplied_public_key_of_wrong_type_is_refused(operation_ui, coordinator_ui):
+    sign = operation_ui.page.sign
+    operation_ui.take(b"data")
+    for chosen in ((), (coordinator_ui.lay(public_pem("user1"), "public.pem"),)):
+        coordinator_ui.choose(*chosen)
+        sign.choose_pem.click()
+    coordinator_ui.settle()
+    assert sign.pem.accessibleName() == "public.pem"
+    operation_ui.ask()
+    # an RSA key cannot verify an ECDSA signature
+    assert operation_ui.page.trouble.isVisible()
+    assert coordinator_ui.backstage.asked_for(GenerateToken) == 0
+
+
+@pytest.mark.parametrize("kind", [KeyKind.RSA_2048, KeyKind.ED25519, KeyKind.ML_DSA_44])
+def test_window_signs_with_mechanisms_of_each_key_type(coordinator_ui, kind):
+    coordinator_ui.backstage.make_key("new-key", kind)
+    operation_ui, data = OperationPageDriver(coordinator_ui), b"release 1.4.2\n"
+    sign = operation_ui.page.sign
+    choose_key(sign, "new-key")
+    operation_ui.take(data)
+    assert texts(sign.mechanism) == [mechanism.words for mechanism in kind.mechanisms]
+    assert sign.hash.currentText() == kind.fitting.words
+    operation_ui.ask()
+    ceremony = coordinator_ui.state.ceremonies[-1]
+    coordinator_ui.hand_in(ceremony, "user2", "user3")
+    done = coordinator_ui.context.flow.execute(ceremony.id).ceremony(ceremony.id)
+    how = (kind.mechanisms[0], kind.fitting, data, done.stage.receipt.forms.raw)
+    assert verifies(ceremony.public_pem, *how, is_digest=False, salt_bytes=None)
+
+
+def test_missing_public_keys_and_too_few_approvers_are_reported_early(coordinator_ui):
+    roster = a_roster().with_key("crypto-user/user3", None)
+    coordinator_ui.places.roster_file.write_bytes(dump(roster))
+    operation_ui = OperationPageDriver(coordinator_ui)
+    operation_ui.take(b"data")
+    assert "The roster has no public key for user3" in operation_ui.panel
+    strict = replace(roster, policy=replace(roster.policy, needed=4))
+    coordinator_ui.places.roster_file.write_bytes(dump(strict))
+    coordinator_ui.context.do(lambda flow: flow.reload_roster())
+    assert (
+        "Too few users can approve, so this operation cannot be completed."
+        in operation_ui.panel
+    )
+
+
+def test_session_lost_during_token_request_is_reported(operation_ui, coordinator_ui):
+    page = operation_ui.page
+    operation_ui.take(b"data")
+    coordinator_ui.lose_at(GenerateToken)
+    page.ask.click()
+    assert page.missing.text() == "Waiting for a response..."
+    assert not page.ask.isEnabled()
+    coordinator_ui.settle()
+    assert isinstance(coordinator_ui.context.state, SignedOut)
+    assert "The session has ended" in told(page.trouble)
+    assert operation_ui.begun == []
+    assert page.missing.text() == "You are not logged in."
+    assert not page.ask.isEnabled()
+
+
+def test_summary_and_button_are_visible_on_small_screen(coordinator_ui):
+    """The window is 800 x 560, the size of a 1600 x 1120 screen at 200 % scaling."""
+    coordinator_ui.open_window().log_in()
+    page = coordinator_ui.controller.operation
+    coordinator_ui.controller.new_operation()
+    page.start()
+    assert page.focusWidget() is page.kind
+    page.sign.key.setCurrentIndex(0)
+    page.sign.take(coordinator_ui.lay(b"data", "payment-0042.json"))
+    coordinator_ui.settle()
+    coordinator_ui.window.resize(800, 560)
+    coordinator_ui.application().processEvents()
+    assert (coordinator_ui.window.width(), coordinator_ui.window.height()) == (800, 560)
+    assert page.ask.isEnabled()
+    assert page.ask.visibleRegion().boundingRect() == page.ask.rect()
+    area, panel = page._area, page.panel
+    coordinator_ui.bot.waitUntil(lambda: panel.mapTo(area.viewport(), QPoint()).y() >= 0)

@@ -1,0 +1,191 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the coordinator's screen of a request under review."""
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtWidgets import QMessageBox
+
+from approver_gui.codes.parcel import SignedAnswer
+from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.hsm.types import Role
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.signing.messages import Secret
+from approver_gui.text import to_pgp_words
+from approver_gui.tokens import rejection, request_file
+from approver_gui.tokens.operation_file import encoding
+from approver_gui.ui.controls.codes import ReadCodeDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
+from approver_gui.ui.coordinator.ceremony.request_view import (
+    CopyRequestDialog,
+    RequestCodeDialog,
+    RequestTokenDialog,
+)
+from tests.flows.cluster_harness import ecdsa
+from tests.hsm.approvers import key_of
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.findings import told
+
+
+@pytest.fixture
+def window(coordinator_ui) -> CoordinatorEnv:
+    return CoordinatorEnv(coordinator_ui)
+
+
+def send(window, *operations):
+    """Create and show the request for these operations, by default for signing a file."""
+    context, wanted = window.stage.context, operations or (window.stage.a_signing(),)
+    errors = []
+    window.stage.do(
+        lambda flow: context.reviews.create(flow, wanted),
+        window.page.review.select_created,
+        errors.append,
+    )
+    assert errors == []
+    window.settle()
+    return window.page.requests.groups[window.page.board.chosen].requests
+
+
+def signature(stored, name):
+    return signature_over(key_of(name), encoding(stored.request.body))
+
+
+def reply(stored, name):
+    signed = stored.request.signed(signature(stored, name))
+    return f"{stored.id}.{name}.signed.request.json", request_file.dump(signed)
+
+
+def rejected(stored, name, signer):
+    body = rejection.body_of(
+        rejection.Rejection(stored.request.digest, name, "Wrong account", stored.sheet.made_at)
+    )
+    signed = signature_over(key_of(signer), rejection.signed_bytes(body))
+    return f"{signer}.rejected.json", rejection.dump(body, signed)
+
+
+def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(window):
+    (stored,), stage, page = send(window), window.stage, window.page
+    view = page.request_view
+    assert (view.title.text(), view.counted.text()) == ("payment-0042.json", "0 of 2 ready")
+    assert not view.clock.isVisible()
+    assert view.phrase.words == to_pgp_words(stored.request.digest)[:8]
+    window.press(view.copy_options)
+    dialog = stage.dialog(CopyRequestDialog)
+    dialog.add_folder(stage.stick)
+    window.press(dialog.primary)
+    dialog.cancel.click()
+    assert len(list(stage.stick.glob("*/[!.]*"))) == 2
+    for name, data in (reply(stored, "user2"), reply(stored, "user3")):
+        stage.lay(data, name)
+    for _scan in range(3):
+        window.look()
+    assert view.counted.text() == "2 of 2 ready"
+    assert not view.problems.isVisible()
+    window.press(view.act)
+    assert "still needs to confirm" in told(page.view.seats)
+    assert page.board.requests == ()
+    window.press(page.view.show_code)
+    code = stage.dialog(ShowCodeDialog)
+    assert not code.payload.isChecked()
+    assert "This is a single QR code" in told(code)
+    code.cancel.click()
+    stage.pass_time(660)
+    page.tick()
+    window.settle()
+    assert "The reviews are kept" in told(page.outcome)
+    window.press(page.outcome.again)
+    ceremony = page.board.ceremony
+    window.add(("a.json", stage.signed_by(ceremony, "user2", "user3")))
+    window.press(page.view.act)
+    assert page.outcome.headline.text() == "Signed and verified"
+    assert page.requests.groups == {}
+
+
+def test_request_page_shows_rejections_and_unusable_files_in_their_own_panels(window):
+    (stored,), view = send(window), window.page.request_view
+    window.add(rejected(stored, "user2", signer="user3"), ("notes.json", b"{"))
+    assert "Not signed with a registered key" in told(view.problems)
+    assert "notes.json" in told(view.problems)
+    assert not view.rejections.isVisible()
+    window.add(rejected(stored, "user2", signer="user2"))
+    assert "user2 rejected this operation: Wrong account" in told(view.rejections)
+    window.press(view.act)
+    dialog = window.stage.dialog(RequestTokenDialog)
+    assert "Approvers who are ready: 0 of 2" in told(dialog)
+    window.press(dialog.primary)
+    assert "Wrong account" in told(window.page.view.objections)
+
+
+def test_reply_in_a_qr_code_is_counted(window):
+    (stored,), view = send(window), window.page.request_view
+    window.press(view.show_code)
+    window.press(window.stage.dialog(RequestCodeDialog).primary)
+    answer = SignedAnswer(
+        token=stored.request.digest[:8],
+        username="user2",
+        role="crypto-user",
+        signatures=(signature(stored, "user2").signature,),
+    )
+    window.page.replies.take_code(window.stage.dialog(ReadCodeDialog), CodeContent({}, answer))
+    window.settle()
+    assert view.counted.text() == "1 of 2 ready"
+
+
+def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
+    (stored,) = send(window)
+    window.add(reply(stored, "user2"))
+    window.do(lambda flow: flow.log_out())
+    assert window.page.board.requests == ()
+    restarted = CoordinatorEnv(window.stage)
+    restarted.settle()
+    assert restarted.page.request_view.counted.text() == "1 of 2 ready"
+    window.stage.answer(QMessageBox.StandardButton.Discard)
+    restarted.press(restarted.page.request_view.give_up)
+    assert restarted.page.board.requests == ()
+
+
+@pytest.mark.parametrize("logs_out", [True, False])
+def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
+    (stored,), view = send(window), window.page.request_view
+    window.add(reply(stored, "user2"), reply(stored, "user3"))
+    assert not view.caution.isVisible()
+    window.press(view.act)
+    if logs_out:
+        window.do(lambda flow: flow.log_out())
+    restarted = CoordinatorEnv(window.stage.restart())
+    restarted.settle()
+    view = restarted.page.request_view
+    assert view.caution.isVisible()
+    assert "belongs to an earlier session" in told(view.caution)
+    assert view.act.isEnabled()
+
+
+def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(window):
+    signing = window.stage.a_signing()
+    first, second = send(
+        window, *(replace(signing, payload=ecdsa(n.encode(), n)) for n in "ab")
+    )
+    view = window.page.request_view
+    window.add(reply(first, "user2"), reply(second, "user2"), reply(first, "user3"))
+    assert view.counted.text() == "1 of 2 ready"
+    assert "Reviewed 1 of 2 files" in told(view.seats)
+    window.add(reply(second, "user3"))
+    window.press(view.act)
+    assert window.page.batch_view.headline.text() == "0 of 2 files have enough approvals"
+
+
+def test_new_password_is_asked_for_when_the_token_is_requested(window):
+    stage = window.stage
+    window.do(lambda flow: flow.log_out())
+    stage.backstage.raise_m()
+    stage.log_in("admin")
+    send(window, CreateUserOperation("erin", Role.CRYPTO_USER, Secret("placeholder")))
+    window.press(window.page.request_view.act)
+    dialog = stage.dialog(RequestTokenDialog)
+    assert not dialog.primary.isEnabled()
+    assert "can replace the user's approval key" in told(dialog)
+    for field in (dialog.password.first, dialog.password.again):
+        field.setText("a long new password")
+    window.press(dialog.primary)
+    assert window.page.board.ceremony.operation.username == "erin"

@@ -1,0 +1,557 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for signing Bitcoin and Ethereum transactions in the coordinator's window."""
+
+import base64
+import subprocess
+import sys
+from dataclasses import replace
+from pathlib import Path
+from threading import Event
+
+import pytest
+from PySide6.QtWidgets import QApplication, QMessageBox
+
+from approver_gui.codes.parcel import SignedAnswer
+from approver_gui.coins.transactions import finish_transaction, key_addresses
+from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.ceremony.operations import KeyKind
+from approver_gui.flows.certificates.root_ca import CaFolder
+from approver_gui.flows.cluster.cluster_state import KeyName
+from approver_gui.hsm.requests import GenerateToken, Sign
+from approver_gui.keys.operation_approvals import signature_of, signature_over
+from approver_gui.text import to_pgp_words
+from approver_gui.tokens import codec, rejection
+from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.codes import ReadCodeDialog
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
+    ConfirmExecutionDialog,
+    ReadAloudDialog,
+    ShowCodeDialog,
+)
+from approver_gui.ui.coordinator.ceremony.operation_forms import KeyChoice
+from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
+from approver_gui.ui.coordinator.ceremony.signing_form import looks_like_transaction
+from approver_gui.ui.coordinator.ceremony.transaction_form import ConfirmStopDialog
+from approver_gui.ui.coordinator.ceremony.transaction_view import HandOutTransactionDialog
+from approver_gui.ui.coordinator.certificates.certificate_dialogs import CreateRootDialog
+from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
+from approver_gui.ui.coordinator.controller import CLUSTER
+from approver_gui.ui.coordinator.window import EndSessionDialog
+from tests.coins.test_safe_exports import file, pending
+from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
+from tests.flows.cluster_harness import before, refused
+from tests.flows.harness import Harness
+from tests.hsm.approvers import key_of
+from tests.ui.coordinator.ceremony.test_request_screen import reply
+from tests.ui.coordinator.transaction_window import TransactionWindow
+from tests.ui.findings import told
+
+
+@pytest.fixture
+def window(seated) -> TransactionWindow:
+    return TransactionWindow(seated)
+
+
+def words_of(ceremonies):
+    digests = [codec.comparison_digest(part.token, part.sheet) for part in ceremonies]
+    return to_pgp_words(codec.combined_digest(digests))[:8]
+
+
+def expected_result(window, unsigned, network="bitcoin"):
+    state = window.stage.state
+    executed = [e for e in (*state.ceremonies, *state.runs) if e.stage.name == "executed"]
+    signatures = [e.stage.receipt.forms.raw for e in executed if e.stage.receipt.forms]
+    return finish_transaction(unsigned, window.point, network, signatures).data
+
+
+def save(window, name):
+    path = window.stage.folder / "result" / name
+    path.parent.mkdir(exist_ok=True)
+    window.stage.choose(path)
+    window.press(window.outcome.save)
+    return path
+
+
+def rejected(ceremony, name):
+    entry = rejection.Rejection(
+        ceremony.token.digest, name, "Wrong payee", ceremony.requested_at
+    )
+    body = rejection.body_of(entry)
+    signed = signature_over(key_of(name), rejection.signed_bytes(body))
+    return f"{ceremony.id}.rejected.json", rejection.dump(body, signed)
+
+
+# --- The form ---
+
+
+def test_form_offers_only_secp256k1_keys_and_needs_a_network(window):
+    window.prepare(network="")
+    form, page = window.form, window.operation
+    assert [form.key.itemText(at).split()[0] for at in range(form.key.count())] == ["treasury"]
+    assert page.missing.text() == "Choose the network."
+    assert (page.ask.isEnabled(), page.review.isEnabled()) == (False, False)
+    form.network.list.choose("bitcoin")
+    window.settle()
+    assert "makes one decision that covers all 3 signatures" in told(page.panel)
+    assert "1.5 BTC" in told(page.approver_preview)
+    assert page.approver_preview.preview.warnings == ()
+    assert not page.approver_preview.file.isVisible()
+    window.press(page.ask)
+    assert form.network.name() == ""
+
+
+def test_form_explains_missing_key(seated):
+    page = seated.controller.operation
+    page.choose(page.transaction)
+    assert "ec-secp256k1" in page.missing.text()
+
+
+def test_form_accepts_any_chain_id_and_previews_a_stop_for_the_wrong_chain(window):
+    window.prepare(ethereum_payment(chain=56), "eip155:", "payment.txt")
+    page, chain = window.operation, window.form.network.chain
+    chain.setText("0x89")
+    assert page.missing.text().startswith("Enter the chain ID as a decimal number")
+    for chain_id, mark in (("56", "doubt"), ("10", "stop")):
+        chain.setText(chain_id)
+        window.settle()
+        assert window.form.transaction.network == f"eip155:{chain_id}"
+        assert page.approver_preview.status.mark == mark
+
+
+def test_form_reports_unreadable_files_until_the_input_is_corrected(window):
+    window.prepare(ethereum_payment(), "bitcoin", "payment.txt")
+    form = window.form
+    assert "The file is not a PSBT" in told(form.error)
+    assert not window.operation.ask.isEnabled()
+    form.network.list.choose("eip155:1")
+    window.settle()
+    assert not form.error.isVisible()
+    assert window.operation.ask.isEnabled()
+    form.take(window.stage.stick / "absent.txt")
+    window.settle()
+    assert "absent.txt" in told(form.error)
+    assert not window.operation.ask.isEnabled()
+
+
+@pytest.mark.parametrize(
+    "data", [bitcoin_payment(), base64.b64encode(bitcoin_payment()), safe_transaction()]
+)
+def test_signing_form_offers_to_switch_to_the_transaction_form(window, data):
+    page, sign = window.operation, window.operation.sign
+    sign.key.choose(window.stage.a_signing().key)
+    assert not sign.as_transaction.isVisible()
+    sign.key.choose(window.key)
+    assert "This key is for Bitcoin and Ethereum" in told(sign)
+    sign.take(window.stage.lay(data, "unsigned"))
+    window.settle()
+    assert "This file looks like a transaction" in told(sign)
+    window.press(sign.as_transaction)
+    assert window.form.isVisible()
+    assert window.form.file.text().startswith("unsigned")
+    assert page.missing.text() == "Choose the network."
+
+
+def test_stop_requires_a_reason_before_signing_even_if_the_key_needs_no_approvals(seated):
+    window, unsigned = TransactionWindow(seated, quorum=0), ethereum_payment(NOBODY)
+    window.prepare(unsigned, "eip155:1", "burn.txt")
+    assert window.operation.approver_preview.status.mark == "stop"
+    assert window.operation.missing.text() == "Stops: 1"
+    assert not window.operation.review.isVisible()
+    window.press(window.operation.ask)
+    window.press(seated.dialog(ConfirmStopDialog).cancel)
+    assert seated.backstage.asked_for(Sign) == 0
+    window.press(window.operation.ask)
+    dialog = seated.dialog(ConfirmStopDialog)
+    assert not dialog.primary.isEnabled()
+    dialog.reason.setText("Burning on purpose")
+    window.press(dialog.primary)
+    assert "Burning on purpose" in [entry.facts.get("reason") for entry in seated.entries()]
+    assert save(window, "x.txt").read_bytes() == expected_result(window, unsigned, "eip155:1")
+
+
+def test_key_without_quorum_signs_all_inputs_immediately(seated):
+    window = TransactionWindow(seated, quorum=0)
+    window.begin()
+    assert window.outcome.headline.text() == "Signed and verified"
+    assert not window.outcome.receipt_code.isVisible()
+    unsigned = bitcoin_payment(window.point, 3)
+    assert save(window, "x.psbt").read_bytes() == expected_result(window, unsigned)
+
+
+# --- The ceremony ---
+
+
+def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
+    stage, view, outcome = window.stage, window.view, window.outcome
+    parts = window.begin()
+    assert (len(parts), view.title.text()) == (3, "payment.psbt")
+    assert window.page.deeds.list.count() == 2  # the other row generated the key
+    assert view.signatures.text().startswith("3 signatures")
+    assert view.phrase.words == words_of(parts)
+    window.page.show_ceremony(parts[1].id)
+    assert view.isVisible()
+    window.approve("user2")
+    window.approve("user3", parts=slice(2))
+    assert window.seats["user2"].startswith("Approved")
+    assert (view.counted.text(), window.seats["user3"]) == ("1 of 2 approvals", "Incomplete")
+    assert not view.act.isEnabled()
+    window.approve("user3", parts=slice(2, 3))
+    assert view.headline.text() == "Enough approvals: ready to sign payment.psbt"
+    assert not view.problems.isVisible()
+    window.press(view.act)
+    assert (outcome.headline.text(), window.page.unsaved()) == ("Signed and verified", 1)
+    assert "does not broadcast" in told(outcome)
+    assert not stage.window.close()
+    assert "Unsaved signatures: 1" in told(stage.dialog(EndSessionDialog))
+    window.press(stage.dialog(EndSessionDialog).cancel)
+    path = save(window, "out.psbt")
+    assert path.read_bytes() == expected_result(window, bitcoin_payment(window.point, 3))
+    receipts = [f"out.psbt.{part}.receipt.json" for part in (1, 2, 3)]
+    assert sorted(file.name for file in path.parent.iterdir()) == ["out.psbt", *receipts]
+    assert window.page.unsaved() == 0
+    window.press(outcome.away)
+    assert (stage.state.ceremonies, window.page.board.batches) == ((), ())
+
+
+def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(window):
+    stage, parts = window.stage, window.begin()
+    (drive := stage.folder / "drive").mkdir()
+    window.press(window.view.copy_options)
+    dialog = stage.dialog(HandOutTransactionDialog)
+    assert dialog.digest.words == words_of(parts)
+    dialog.add_folder(drive)
+    window.press(dialog.primary)
+    window.press(dialog.cancel)
+    (folder,) = drive.iterdir()
+    assert len(list(folder.glob("[!.]*"))) == 7
+    assert len(list(folder.glob(f"{parts[0].operation_id}-token-1-part-00[123].json"))) == 3
+    (home := stage.folder / "approver").mkdir()
+    opened = Harness(home).flow.open(min(folder.glob("*.json")))
+    assert to_pgp_words(opened.comparison_digest)[:8] == window.view.phrase.words
+    for name, data in window.signed_files("user2", parts):
+        (folder / name).write_bytes(data)
+    for _scan in range(3):
+        window.page.watch.look()
+        window.settle()
+    assert window.view.counted.text() == "1 of 2 approvals"
+    assert not window.view.problems.isVisible()
+    window.add(*window.signed_files("user3", parts))
+    window.press(window.view.act)
+    window.press(window.page.transaction_outcome.save_here)
+    assert len(list(folder.glob("*.receipt.json"))) == 3
+    assert window.page.board.batch.items[0].saved.parent == folder
+
+
+def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_reply(window):
+    stage, parts = window.stage, window.begin()
+    window.press(window.view.show_code)
+    dialog = stage.dialog(ShowCodeDialog)
+    assert [p.words for p in dialog.findChildren(ComparisonPhrase)] == [words_of(parts)]
+    window.press(dialog.primary)
+    key = key_of("user2")
+    first, *others = (
+        SignedAnswer(
+            part.token.digest[:8],
+            "user2",
+            "crypto-user",
+            (key.sign(part.token.digest), signature_of(key, part.sheet).signature),
+        )
+        for part in parts
+    )
+    answer = replace(first, other_parts=tuple(others))
+    window.page.replies.take_code(stage.dialog(ReadCodeDialog), CodeContent({}, answer))
+    window.settle()
+    assert window.view.counted.text() == "1 of 2 approvals"
+    assert not window.view.objections.isVisible()
+    window.view.read_aloud.click()
+    spoken = stage.dialog(ReadAloudDialog).accessibleDescription()
+    assert tuple(spoken.split()[:8]) == words_of(parts)
+
+
+def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
+    view, parts = window.view, window.begin()
+    window.approve("user1", "user2")
+    window.add(rejected(parts[1], "user3"))
+    assert view.headline.text() == "Rejected by user3: Wrong payee"
+    assert window.seats["user3"] == "Rejected"
+    window.add(rejected(parts[2], "user3"))
+    window.press(view.act)
+    dialog = window.stage.dialog(ConfirmExecutionDialog)
+    assert len(dialog.findChildren(type(view.caution))) == 1
+    assert window.stage.backstage.asked_for(Sign) == 0
+    dialog.reason.setText("Payee confirmed by telephone")
+    window.press(dialog.primary)
+    assert window.outcome.headline.text() == "Signed and verified"
+
+
+def test_approved_transaction_with_a_stop_needs_a_confirmation(window):
+    window.begin(ethereum_payment(NOBODY), "eip155:1", "burn.txt")
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    dialog = window.stage.dialog(ConfirmExecutionDialog)
+    assert "The transaction has a stop" in told(dialog)
+    assert window.stage.backstage.asked_for(Sign) == 0
+    window.press(dialog.primary)
+    assert window.outcome.headline.text() == "Signed and verified"
+
+
+def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
+    stage, outcome, first = window.stage, window.outcome, window.begin()
+    window.approve("user2")
+    stage.answer(QMessageBox.StandardButton.Discard)
+    window.press(window.view.give_up)
+    assert [part.stage.name for part in stage.state.ceremonies] == ["void"] * 3
+    assert outcome.headline.text() == "Cancelled. Nothing was executed."
+    window.press(outcome.again)
+    assert window.view.counted.text() == "0 of 2 approvals"
+    assert window.view.phrase.words == words_of(stage.state.live()) != words_of(first)
+    stage.pass_time(660)
+    window.page.tick()
+    window.settle()
+    assert outcome.headline.text() == "Token expired. Nothing was executed."
+    stage.backstage.troubles[GenerateToken] = before(refused())
+    window.press(outcome.again)
+    assert window.page.trouble.isVisible()
+    stage.backstage.troubles.clear()
+    window.press(outcome.again)
+    assert (len(stage.state.live()), window.page.deeds.list.count()) == (3, 2)
+
+
+def test_partly_signed_transaction_cannot_be_saved(window):
+    stage, outcome = window.stage, window.outcome
+    window.begin()
+    window.approve("user2", "user3")
+    stage.do(lambda flow: flow.execute(stage.state.live()[0].id))
+    stage.pass_time(660)
+    window.page.tick()
+    window.settle()
+    assert outcome.headline.text() == "Not signed: 1 of 3 signatures were created"
+    assert (outcome.save.isVisible(), window.page.unsaved()) == (False, 0)
+    assert outcome.again.isVisible()
+
+
+def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transaction(window):
+    stage, cancelled = window.stage, window.begin()
+    stage.answer(QMessageBox.StandardButton.Discard)
+    window.press(window.view.give_up)
+    window.press(window.outcome.again)
+    signed = stage.state.live()
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    window.press(window.outcome.receipt_code)
+    assert "these 3 receipts" in told(stage.dialog(ReceiptCodeDialog))
+    window.press(stage.dialog(ReceiptCodeDialog).cancel)
+    assert window.outcome.steps.marks[-1] == "good"
+    paper, every = stage.controller.evidence.done.report.paper, (*cancelled, *signed)
+
+    def named(part):
+        text = f"covers only signature {part} of 3"
+        stage.bot.waitUntil(lambda: text in paper.toPlainText(), timeout=20_000)
+        return [ceremony.id for ceremony in every if ceremony.id in paper.toPlainText()]
+
+    window.press(window.outcome.report)
+    assert named(1) == [ceremony.id for ceremony in signed]
+    stage.controller.show_report(cancelled[1].id)
+    assert named(2) == [ceremony.id for ceremony in cancelled]
+
+
+def test_receipts_that_do_not_fit_in_qr_codes_are_refused_with_advice(window):
+    window.begin(bitcoin_payment(window.point, 64))
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    window.press(window.outcome.receipt_code)
+    assert "The 64 receipts do not fit in QR codes" in told(window.page.trouble)
+    assert "USB drive" in told(window.page.trouble)
+    assert window.outcome.steps.marks[-1] == "clock"
+
+
+def test_progress_of_token_requests_is_redrawn_by_a_timer(window):
+    stage, view, drawn_at_once = window.stage, window.view, []
+    window.prepare()
+    released, answers = Event(), iter((False, False, True))
+
+    def hold_last(hsm, request):
+        if next(answers):
+            released.wait(20)
+        return hsm.ask(request)
+
+    stage.backstage.troubles[GenerateToken] = hold_last
+    stage.context.state_changed.connect(
+        lambda state: drawn_at_once.extend(c.id in view.facts.text() for c in state.live()[-1:])
+    )
+    window.operation.ask.click()
+    stage.bot.waitUntil(lambda: "Signature 2:" in view.facts.text(), timeout=20_000)
+    released.set()
+    window.settle()
+    assert drawn_at_once == [False] * 3
+    assert view.phrase.words == words_of(stage.state.live())
+
+
+def test_result_can_be_saved_after_logging_in_again(window):
+    window.begin()
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    expected = expected_result(window, bitcoin_payment(window.point, 3))
+    window.stage.do(lambda flow: flow.log_out())
+    window.stage.log_in()
+    assert save(window, "x.psbt").read_bytes() == expected
+
+
+def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
+    window.begin()
+    window.approve("user2", "user3")
+    window.stage.lose_at(Sign)
+    window.press(window.view.act)
+    assert window.outcome.headline.text() == "The session was lost. Nothing was executed."
+    assert (window.outcome.login.isVisible(), window.outcome.save.isVisible()) == (True, False)
+
+
+def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_requested(window):
+    page, request_view = window.page, window.page.request_view
+    window.prepare()
+    window.press(window.operation.review)
+    (stored,) = page.requests.groups[page.board.chosen].requests
+    assert request_view.title.text() == "payment.psbt"
+    window.add(reply(stored, "user2"), reply(stored, "user3"))
+    assert request_view.act.text() == "Request tokens"
+    window.press(request_view.act)
+    assert "still needs to confirm" in told(window.view.seats)
+    window.stage.pass_time(660)
+    page.tick()
+    window.settle()
+    window.press(window.outcome.again)
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    assert page.requests.groups == {}
+    unsigned = bitcoin_payment(window.point, 3)
+    assert save(window, "x.psbt").read_bytes() == expected_result(window, unsigned)
+
+
+@pytest.mark.parametrize(
+    ("unsigned", "label"),
+    [
+        (ethereum_payment(), "Save signed transaction..."),
+        (safe_transaction(), "Save the signature..."),
+    ],
+)
+def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
+    (part,) = window.begin(unsigned, "eip155:1", "payment")
+    assert window.view.phrase.words == words_of([part])
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    assert window.outcome.save.text() == label
+    path = save(window, "x.txt")
+    assert path.read_bytes() == expected_result(window, unsigned, "eip155:1")
+    assert path.with_name("x.txt.receipt.json").is_file()
+    window.press(window.outcome.like)
+    assert window.form.isVisible()
+
+
+@pytest.mark.parametrize(
+    ("network", "unsigned"),
+    [
+        ("bitcoin-test", None),
+        ("eip155:56", ethereum_payment(chain=56)),
+        ("eip155:56", file(pending(56))),
+    ],
+    ids=["PSBT", "Ethereum", "Safe service"],
+)
+def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(known, network, unsigned):
+    known.open_window().log_in()
+    window, is_bitcoin = TransactionWindow(known), network.startswith("bitcoin")
+    unsigned = unsigned or bitcoin_payment(window.point, 3)
+    window.form.network.chain.setText("56")
+    window.begin(unsigned, network.removesuffix("56"), "payment")
+    window.approve("user2", "user3")
+    window.press(window.view.act)
+    expected, path = expected_result(window, unsigned, network), known.folder / "x"
+    notice = known.restart().open_window().controller.unsaved
+    assert "signed the transaction payment" in told(notice)
+    known.choose(known.stick / "payment")
+    notice.save.click()
+    known.choose(path)
+    known.settle()
+    assert path.read_bytes() == expected
+    assert len(list(known.folder.glob("x*.receipt.json"))) == (3 if is_bitcoin else 1)
+    assert not notice.isVisible()
+
+
+# --- Keys ---
+
+
+@pytest.mark.parametrize("is_embedded", [False, True])
+def test_addresses_advise_a_test_payment_only_on_a_real_cluster(qtbot, is_embedded):
+    point = bytes.fromhex("0281742f005555954e17e5e8990d2cfd8c57f6f7c75a38e183de8789342405545d")
+    dialog = AddressDialog(KeyName("0x220d", "wallet"), point, None, is_embedded=is_embedded)
+    qtbot.addWidget(dialog)
+    dialog.show()
+    assert ("Before you fund this key" in told(dialog)) is not is_embedded
+
+
+def test_cluster_page_shows_full_addresses_for_the_chosen_network(window):
+    window.stage.turn_to(CLUSTER)
+    page = window.stage.controller.cluster
+    window.settle()
+    labels = [key.label for key in page.keys.model.rows]
+    page.keys.view.selectRow(labels.index("treasury"))
+    window.press(page.addresses)
+    dialog = window.stage.dialog(AddressDialog)
+    for network in ("bitcoin", "eip155:1"):
+        dialog.network.list.choose(network)
+        expected = [*key_addresses(window.point, network).values(), window.point.hex()]
+        assert [row.text.toPlainText() for row in dialog.values] == expected
+    dialog.values[0].copy.click()
+    assert QApplication.clipboard().text() == expected[0]
+
+
+def test_secp256k1_option_mentions_bitcoin_and_its_keys_are_not_offered_for_a_root_ca(window):
+    form = window.operation.new_key
+    window.operation.choose(form)
+    form.label.setText("cold")
+    form.kind.setCurrentText("ec-secp256k1 (Bitcoin, Ethereum)")
+    assert form.config().kind is KeyKind.K256
+    stage = window.stage
+    keys = CreateRootDialog(stage.context, CaFolder(stage.folder), stage.window).key
+    labels = {keys.itemText(at).split()[0] for at in range(keys.count())}
+    assert labels == {"release-key", "seal-key", "free-key"}
+
+
+_BUILD_PAGES = """
+import sys
+from pathlib import Path
+from approver_gui import dependencies, launcher
+from approver_gui.settings import AppFolders
+
+def shown(window):
+    from PySide6.QtCore import QTimer
+    window.controller._import_flows()
+    list(window.controller._preload_steps())
+    print([name for name in sys.modules if name.startswith(("approver_gui.coins", "Crypto"))])
+    QTimer.singleShot(0, window.close)
+
+places, ports = AppFolders.under(Path(sys.argv[1])), dependencies.real_ports()
+sys.exit(launcher.open_coordinator(None, places, ports, None, shown))
+"""
+
+
+@pytest.mark.linux_only("the coordinator requires Linux")
+def test_building_all_pages_imports_neither_the_coins_package_nor_pycryptodome(tmp_path):
+    command, root = [sys.executable, "-c", _BUILD_PAGES, tmp_path], Path(__file__).parents[4]
+    result = subprocess.run(command, cwd=root, capture_output=True, timeout=60, check=True)
+    assert result.stdout.strip() == b"[]"
+
+
+def test_transaction_key_is_not_the_default_for_ordinary_files(seated):
+    window = TransactionWindow(seated, label="a-wallet")
+    choice = KeyChoice()
+    seated.bot.addWidget(choice)
+    choice.offer_keys(seated.state.survey.keys, manage=False)
+    assert choice.name() not in (None, window.key)
+    choice.choose(window.key)
+    assert choice.name() == window.key
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+def test_json_response_looks_like_a_transaction_only_if_it_contains_a_psbt(encoding):
+    assert looks_like_transaction('{\n  "psbt": "cHNidP8BAH"}'.encode(encoding))
+    assert not looks_like_transaction('{"result": "passed"}'.encode(encoding))

@@ -1,0 +1,353 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the coordinator's window when the session goes through a real executor."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QPushButton
+
+from approver_gui.coins.secp256k1 import public_key_of
+from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.cluster.cluster_connection import ViaExecutor, parse
+from approver_gui.flows.people.roster import read_roster
+from approver_gui.hsm.answers import ExecutorUser, Signature
+from approver_gui.hsm.executor_protocol import UnrecordedSignature
+from approver_gui.journal import Act
+from approver_gui.keys.algorithms import KeyKind
+from approver_gui.keys.roster import dump
+from approver_gui.text import say
+from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
+from approver_gui.ui.coordinator.cluster.cluster_page import DrillDialog
+from approver_gui.ui.coordinator.cluster.connect_page import EXECUTOR, ConnectionForm
+from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SETUP
+from tests.coins.wallet import bitcoin_payment
+from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.flows.executor.conftest import make_executor
+from tests.flows.executor.harness import LABEL
+from tests.hsm.approvers import approved_sheet
+from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
+from tests.ui.coordinator.executor_stage import ExecutorStage
+from tests.ui.findings import rows, told
+
+__all__ = ["make_executor"]
+
+
+class ExecutorWindow(ExecutorStage):
+    """An open window. The executor's user has the keys ``LABEL``, ``free`` and ``treasury``."""
+
+    def settle(self) -> None:
+        super().settle()
+        if self._window and "ceremony" in vars(self.controller):
+            importer = self.controller.ceremony.replies.importer
+            self.bot.waitUntil(lambda: not importer.is_adding, timeout=20_000)
+            super().settle()
+
+    def prepare(self, *names: str, key: str = LABEL) -> None:
+        self.controller.new_operation()
+        page = self.controller.operation
+        page.take_files([self.lay(name.encode(), name) for name in names])
+        page.sign.key.setCurrentIndex(page.sign.key.findText(key, Qt.MatchFlag.MatchStartsWith))
+        self.settle()
+
+    def request_tokens(self, *names: str):
+        self.prepare(*names)
+        self.press(self.controller.operation.ask)
+        return self.state.live()
+
+    def add(self, *files: tuple[str, bytes]) -> None:
+        self.controller.ceremony.take_files(files)
+        self.settle()
+
+    def approve(self, *names: str, with_sheets: bool = True) -> None:
+        live = self.state.live()
+        files = [self.signed_by(ceremony, *names) for ceremony in live]
+        if with_sheets:
+            files += [approved_sheet(ceremony.sheet, *names) for ceremony in live]
+        self.add(*((f"{at}.json", data) for at, data in enumerate(files)))
+
+    @property
+    def signed(self) -> list[str]:
+        return self.executor_facts(Act.EXECUTION_DONE, "file")
+
+
+@pytest.fixture
+def window(qtbot, tmp_path, make_executor) -> Iterator[ExecutorWindow]:
+    host = make_executor(is_initialised=False)
+    host.make_key("free", quorum=0)
+    host.make_key("treasury", KeyKind.K256)
+    assert host.init().code == 0
+    stage = ExecutorWindow(qtbot, tmp_path, host)
+    stage.open_window(parse(host.via)).log_in()
+    yield stage
+    stage.close()
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected", "note"),
+    [
+        (" executor@bastion ", ViaExecutor("executor@bastion"), "An SSH destination"),
+        (
+            "home=/srv/my executor",
+            parse("executor:home=/srv/my executor"),
+            "gives no isolation",
+        ),
+        ("-oProxyCommand=x bastion", None, "a single ssh destination"),
+        ("home=", None, "home=DIR"),
+    ],
+)
+def test_form_accepts_one_destination_or_a_folder(coordinator_ui, typed, expected, note):
+    form = coordinator_ui.show(ConnectionForm())
+    form.ways.button(EXECUTOR).click()
+    form.executor.setText(typed)
+    assert (form.connection(), bool(form.lacks())) == (expected, expected is None)
+    assert note in told(form)
+    if expected:
+        restored = coordinator_ui.show(ConnectionForm())
+        restored.show_connection(expected)
+        assert restored.connection() == expected
+
+
+def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
+    pages = window.controller
+    kind = pages.operation.kind
+    enabled = [
+        kind.itemText(i) for i in range(kind.count()) if kind.model().item(i).isEnabled()
+    ]
+    assert enabled == ["Sign a file", "Sign a transaction"]
+    assert "The executor only signs" in told(pages.operation)
+    window.prepare("a.txt", key="free")
+    assert "only with keys that need approvals" in told(pages.operation)
+    assert not pages.operation.ask.isEnabled()
+    assert not pages.operation.review.isEnabled()
+
+    window.turn_to(CLUSTER)
+    assert "does not delete tokens" in told(pages.cluster)
+    assert not pages.cluster.delete.isVisible()
+    window.turn_to(PEOPLE)
+    assert "can approve" in [row[0] for row in rows(pages.people.rows)]
+    pages.people.panel.retire.click()
+    assert "Cannot change people through an executor" in told(pages.people.trouble)
+    assert "executor update" in told(pages.people)
+    window.turn_to(EVIDENCE)
+    pages.evidence.turn_to(2)
+    assert not pages.evidence.log.embedded.isEnabled()
+    assert "does not provide the audit log" in told(pages.evidence)
+    window.turn_to(SETUP)
+    assert "not available through an executor" in told(pages.setup)
+    assert not pages.setup.stack.isVisible()
+
+    window.do(lambda flow: flow.close())
+    assert pages.setup.stack.isVisible()
+    pages.people.read()
+    window.settle()
+    assert "executor" not in told(pages.setup) + told(pages.people)
+
+
+def test_token_stays_usable_after_e5(window):
+    window.request_tokens("a.txt")
+    page = window.controller.ceremony
+    window.approve("user1", "user2", with_sheets=False)
+    window.press(page.view.act)
+    assert "(E5)" in told(page.trouble)
+    links = page.trouble.findChildren(QPushButton)
+    assert [link.toolTip() for link in links if link.isVisible()] == ["Explain check E5"]
+    page.trouble.show_done("Saved")
+    assert not any(link.isVisible() for link in page.trouble.findChildren(QPushButton))
+    window.approve("user1", "user2")
+    window.press(page.view.act)
+    assert (page.outcome.headline.text(), window.signed) == ("Signed and verified", ["a.txt"])
+
+
+def test_rejected_file_of_a_batch_is_signed_only_after_the_same_person_approves(window):
+    _first, second = window.request_tokens("a.txt", "b.txt")
+    view = window.controller.ceremony.batch_view
+    window.add(rejected(second.token, "user3"))
+    assert window.executor_facts(Act.TOKEN_VOID, "token") == [second.token.digest.hex()]
+    assert REASON in told(view)
+    assert "request a new token. It needs approval from user3" in told(view)
+
+    window.press(view.bar.again)
+    window.approve("user1", "user2")
+    assert view.bar.act.text() == "Sign 1 file now"
+    window.press(view.bar.act)
+    assert (window.signed, view.bar.act.isEnabled()) == (["a.txt"], False)
+    window.approve("user3")
+    window.press(view.bar.act)
+    assert window.signed == ["a.txt", "b.txt"]
+
+
+def test_rejected_transaction_is_signed_only_after_the_same_person_approves(window):
+    pages, exported = window.controller, []
+    form = pages.operation.transaction
+    pages.operation.choose(form)
+    (key,) = form.key.names
+    window.do(lambda flow: flow.export_public_key(key), exported.append)
+    form.take(window.lay(bitcoin_payment(public_key_of(exported[0]), 2), "payment.psbt"))
+    form.network.list.choose("bitcoin")
+    window.settle()
+    window.press(pages.operation.ask)
+    view, outcome = pages.ceremony.transaction_view, pages.ceremony.transaction_outcome
+    window.add(rejected(window.state.live()[-1].token, "user3"))
+    assert "(E4)" in told(outcome)
+    window.press(outcome.again)
+    window.approve("user1", "user2")
+    assert (view.act.isEnabled(), view.missing.text()) == (False, "Approval needed from user3")
+    window.approve("user3")
+    window.press(view.act)
+    assert outcome.save.isVisible()
+    assert window.signed == ["payment.psbt"] * 2
+
+
+def test_addresses_warn_about_an_embedded_cluster_behind_the_executor(window):
+    page = window.controller.operation
+    page.choose(page.transaction)
+    page.transaction_key_created.emit(page.transaction.key.names[0])
+    window.settle()
+    assert "embedded cluster" in told(window.dialog(AddressDialog))
+
+
+def test_rejection_in_review_says_whose_approval_the_token_needs(window):
+    reject_request(window)
+    assert "It needs approval from user3" in told(window.controller.ceremony.request_view)
+
+
+def test_logging_in_again_after_a_drill_or_a_lost_session_needs_no_password(window):
+    pages = window.controller
+
+    def connect_again() -> None:
+        assert isinstance(window.context.state, SignedOut)
+        pages.connect_again()
+        window.press(pages.connecting.connect_button)
+        assert window.state.who.username == "owner"
+
+    window.turn_to(CLUSTER)
+    window.press(pages.cluster.drill)
+    window.press(window.dialog(DrillDialog).primary)
+    window.approve("user1", with_sheets=False)
+    window.press(pages.ceremony.view.act)
+    members = window.context.keeper.load().members
+    assert [member.username for member in members if member.proven_at] == ["user1"]
+    connect_again()
+    window.sessions[-1].abort()
+    window.do(lambda flow: flow.survey(), lambda _state: None, lambda _error: None)
+    assert pages.lost.isVisible()
+    connect_again()
+
+
+def test_executor_that_cannot_start_shows_the_reason_and_no_login_form(
+    qtbot, tmp_path, make_executor
+):
+    host = make_executor(is_initialised=False)
+    host.home.mkdir(exist_ok=True)
+    stage = ExecutorStage(qtbot, tmp_path, host).open_window(parse(host.via))
+    page = stage.controller.connecting
+    assert "executor init" in told(page.trouble)
+    assert (page.connect_button.isVisible(), page.login.isVisible()) == (True, False)
+    stage.close()
+
+
+def reject_request(window, name="user3"):
+    window.prepare("a.txt")
+    window.press(window.controller.operation.review)
+    request = window.controller.ceremony.requests.selected.requests[0].request
+    window.add(rejection_of(request, name))
+
+
+def test_rejection_in_review_is_delivered_at_once(window):
+    reject_request(window)
+    assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
+    assert not window.controller.executor_notice.isVisible()
+
+
+def test_undelivered_rejection_is_shown_until_the_executor_has_it(window):
+    host, pinned = window.host, window.host.base / "pinned.json"
+    pinned.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
+    assert host.run("update", "--roster", pinned).code == 0
+    reject_request(window)
+    notice = window.controller.executor_notice
+    assert "The executor has not recorded user3's rejection" in told(notice)
+    updated = host.run("update", "--roster", host.roster, "--confirm", "user3")
+    assert updated.code == 0, updated.err
+    window.request_tokens("b.txt")
+    assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
+    assert not notice.isVisible()
+
+
+def test_rejection_that_arrives_as_the_session_ends_is_reported_as_undelivered(window):
+    (ceremony,) = window.request_tokens("a.txt")
+    window.sessions[-1].abort()
+    window.add(rejected(ceremony.token, "user3"))
+    shown = told(window.controller.lost)
+    assert ("has not recorded user3's rejection of a.txt" in shown, REASON in shown) == (
+        True,
+        True,
+    )
+
+
+class AlteredSession:
+    """A session whose answers pass through a function, as if another host had sent them."""
+
+    def __init__(self, session, alter) -> None:
+        self._session, self._alter = session, alter
+        self.abort, self.close = session.abort, session.close
+
+    def ask(self, request):
+        return self._alter(self._session.ask(request))
+
+
+@pytest.fixture
+def altered_window(qtbot, tmp_path, make_executor):
+    stages = []
+
+    def open_window(alter):
+        class Stage(ExecutorWindow):
+            def _open_hsm(self, connection):
+                return AlteredSession(super()._open_hsm(connection), alter)
+
+        stages.append(Stage(qtbot, tmp_path, make_executor()))
+        stages[-1].open_window(parse(stages[-1].host.via)).log_in()
+        return stages[-1]
+
+    yield open_window
+    stages[-1].close()
+
+
+def as_earlier_version(answer):
+    return replace(answer, is_current=False) if isinstance(answer, ExecutorUser) else answer
+
+
+def test_earlier_executor_is_named_and_still_signs(altered_window):
+    window = altered_window(as_earlier_version)
+    assert "runs an earlier version" in told(window.controller.executor_notice)
+    window.request_tokens("a.txt")
+    window.approve("user1", "user2")
+    window.press(window.controller.ceremony.view.act)
+    assert window.signed == ["a.txt"]
+
+
+def test_rejection_that_an_earlier_executor_confirms_counts_as_delivered(altered_window):
+    window = altered_window(as_earlier_version)
+    (ceremony,) = window.request_tokens("a.txt")
+    window.add(rejected(ceremony.token, "user3"))
+    assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
+    (standing,) = index_of(window.context.journal).standing_rejections
+    assert standing.is_delivered
+
+
+def test_unrecorded_signature_is_shown_with_its_warning_and_journalled(altered_window):
+    def unrecorded(answer):
+        if not isinstance(answer, Signature):
+            return answer
+        return UnrecordedSignature(answer.key_reference, answer.signature, say("Disk full."))
+
+    window = altered_window(unrecorded)
+    window.request_tokens("a.txt")
+    window.approve("user1", "user2")
+    window.press(window.controller.ceremony.view.act)
+    assert window.controller.ceremony.outcome.headline.text() == "Signed and verified"
+    assert "Disk full." in told(window.controller.executor_notice)
+    (done,) = window.context.journal.find(Act.EXECUTION_DONE)
+    assert done.text("warning") == "Disk full."

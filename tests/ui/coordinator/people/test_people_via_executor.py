@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for a change of people that is started in a session with an executor."""
+
+from contextlib import closing
+
+import pytest
+
+from approver_gui.flows.cluster.cluster_connection import parse
+from approver_gui.flows.setup import stops
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.ui.controls.dialogs import SecretField
+from approver_gui.ui.coordinator.controller import PEOPLE
+from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
+from approver_gui.ui.coordinator.people.people_page import PeoplePage
+from tests.flows.executor.conftest import make_executor
+from tests.flows.executor.harness import ADMINS
+from tests.hsm.approvers import approved, key_of, public_pem, signed
+from tests.hsm.harness import password
+from tests.ui.coordinator.executor_stage import ExecutorStage
+from tests.ui.findings import told
+
+__all__ = ["make_executor"]
+
+NEWCOMER = "user9"
+
+
+@pytest.fixture
+def stage(qtbot, tmp_path, make_executor):
+    with closing(ExecutorStage(qtbot, tmp_path, make_executor())) as executor_stage:
+        yield executor_stage
+
+
+def add_person(stage: ExecutorStage) -> PeoplePage:
+    """Connect through the executor, add the admins' keys to the roster and click Add person."""
+    stage.log_in()
+    admins = tuple(RosterUser(name, "admin", name, key_of(name).public) for name in ADMINS)
+    members = (*admins, *stage.context.keeper.load().members)
+    stage.context.keeper.save(Roster(members), {admin.ident for admin in admins})
+    stage.do(lambda flow: flow.reload_roster())
+    stage.controller.turn_to(PEOPLE)
+    stage.settle()
+    assert stage.context.uses_executor
+    stage.press(stage.controller.people.add)
+    return stage.controller.people
+
+
+def answer_stop(stage: ExecutorStage, page: PeoplePage) -> None:
+    match stop := page.changing.stop:
+        case stops.ApprovalsStop(token=token):
+            data = approved(token.saved.path.read_bytes(), *ADMINS, role="admin")
+            (token.folder / "admins.json").write_bytes(data)
+            page.changing.poll()
+        case stops.RegistrationStop(token=token, key_fingerprint=None):
+            data = signed(token.saved.path.read_bytes(), NEWCOMER)
+            (token.folder / "newcomer.json").write_bytes(data)
+            (token.folder / "newcomer.pem").write_bytes(public_pem(NEWCOMER))
+            page.changing.poll()
+        case _:
+            for field in page.progress.view.findChildren(SecretField):
+                field.setText(password(stop.user.username).reveal().decode())
+            page.progress.primary.click()
+    stage.settle()
+    assert page.changing.stop != stop, told(page.progress)
+
+
+def test_change_is_refused_if_the_cluster_was_only_reached_through_an_executor(stage):
+    stage.open_window()
+
+    page = add_person(stage)
+
+    assert "Cannot change people through an executor" in told(page.trouble)
+    assert not stage.dialogs(PeopleChangeDialog)
+
+
+def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_commands(stage):
+    direct = parse(stage.host.connect)
+    stage.open_window(direct)
+    stage.do(lambda flow: flow.close())
+    page = add_person(stage)
+    stage.connections.clear()
+    form = stage.dialog(PeopleChangeDialog)
+    assert "Admins and newcomers log in without the executor" in told(form)
+    assert form.executor.isChecked()
+
+    form.name.setText(NEWCOMER)
+    stage.settle()
+    stage.press(form.primary)
+    while not isinstance(page.changing.stop, stops.ManualStop):
+        answer_stop(stage, page)
+
+    assert set(stage.connections) == {direct}
+    assert stage.host.can_log_in(NEWCOMER)
+    assert f"--lock {NEWCOMER}" in told(page.progress.view)
+    assert f"--share {NEWCOMER}" in told(page.progress.view)
+    assert stage.context.uses_executor
