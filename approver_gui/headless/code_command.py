@@ -88,25 +88,25 @@ def _files(terminal: Terminal, arguments: Namespace) -> CodeSeries:
     files = {path.name: read_file(path, MAX_BYTES * 4) for path in paths}
     payloads, covered = [], set[Path]()
     for path in () if arguments.no_payload else paths:
-        enclosed = None if path in covered else _sheet_of_request(path, files[path.name])
-        if enclosed is None:
+        attached = None if path in covered else _sheet_of_request(path, files[path.name])
+        if attached is None:
             continue
-        covered.update(part.path for part in enclosed.other_parts)
-        _add_other_parts(terminal, files, enclosed)
-        sheet = read_file(enclosed.path, MAX_FILE_BYTES)
+        covered.update(part.path for part in attached.other_parts)
+        _add_other_parts(terminal, files, attached)
+        sheet = read_file(attached.path, MAX_FILE_BYTES)
         if sheet not in files.values():
-            name = enclosed.path.name
+            name = attached.path.name
             files[sheet_path_for(path).name if name in files else name] = sheet
             terminal.remark(f"Added the sheet {safe_text(name)}.")
-        expected = enclosed.file.sheet.payload
+        expected = attached.file.sheet.payload
         if expected is None or any(
             sha256(data).digest() == expected.sha256 for data in files.values()
         ):
             continue
-        if enclosed.payload and enclosed.picture:
+        if attached.payload and attached.picture:
             # These are the bytes whose SHA-256 was compared with the sheet.
-            data = enclosed.picture.raw if expected.size <= parcel.MAX_BYTES else None
-            payloads.append(OptionalPayload(enclosed.payload.name, path.name, data))
+            data = attached.picture.raw if expected.size <= parcel.MAX_BYTES else None
+            payloads.append(OptionalPayload(attached.payload.name, path.name, data))
         else:
             name = safe_text(expected.name)
             terminal.remark(f"The payload {name} is not in the token's folder and is left out.")
@@ -116,11 +116,11 @@ def _files(terminal: Terminal, arguments: Namespace) -> CodeSeries:
 
 
 def _add_other_parts(
-    terminal: Terminal, files: dict[str, bytes], enclosed: AttachedSheet
+    terminal: Terminal, files: dict[str, bytes], attached: AttachedSheet
 ) -> None:
     added = 0
     for path in (
-        path for part in enclosed.other_parts for path in (part.path, part.sheet_path)
+        path for part in attached.other_parts for path in (part.path, part.sheet_path)
     ):
         if (data := read_file(path, MAX_FILE_BYTES)) not in files.values():
             names = (f"{number}-{path.name}" if number else path.name for number in count())
@@ -171,10 +171,10 @@ def _other_signed_parts(
     path: Path, username: str, parts: int
 ) -> list[tuple[ServiceToken, SignedOperationRequest | None]]:
     """Return the other tokens that a user signed. Raises RefusedError if any is missing."""
-    enclosed = collect_related_files(path).enclosed
+    attached = collect_related_files(path).enclosed
     others = [
         (part.token, _saved_sheet(part.path))
-        for part in (enclosed.other_parts if enclosed else ())
+        for part in (attached.other_parts if attached else ())
         if part.token.approvals and part.token.approvals[-1].username == username
     ]
     if len(others) + 1 < parts:
@@ -231,9 +231,9 @@ def _answer_files(answer: SignedAnswer, path: Path | None) -> dict[str, bytes]:
             say("The QR code contains signatures by {user}.").put(user=answer.username),
             say("Specify the original token file with --token FILE."),
         )
-    token, enclosed = _service_token(path), collect_related_files(path).enclosed
-    originals = [(path.name, token, enclosed.file if enclosed else None)]
-    for other in enclosed.other_parts if enclosed else ():
+    token, attached = _service_token(path), collect_related_files(path).enclosed
+    originals = [(path.name, token, attached.file if attached else None)]
+    for other in attached.other_parts if attached else ():
         originals.append((other.path.name, other.token, other.file))
     files: dict[str, bytes] = {}
     for part in answer.parts:

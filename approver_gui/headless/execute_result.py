@@ -47,7 +47,7 @@ class FolderResult:
     halt: ApproverError | None  # the error that stopped the whole batch
 
 
-Result = FolderResult | TransactionResult | batch.Deed
+Result = FolderResult | TransactionResult | batch.Execution
 
 
 def outcome(result: Result) -> tuple[ExitCode, str]:
@@ -93,7 +93,7 @@ def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:
     )
 
 
-def _code(execution: batch.Deed) -> ExitCode:
+def _code(execution: batch.Execution) -> ExitCode:
     match stage := execution.stage:
         case TokenUnusable(VoidReason.REJECTED) if execution.who.is_executor:
             return ExitCode.CLUSTER  # as for the executor's other refusals
@@ -200,7 +200,7 @@ def transaction_objections(ceremonies: Iterable[Ceremony]) -> list[str]:
     return list(dict.fromkeys(line for part in ceremonies for line in objection_lines(part)))
 
 
-def _objection_fields(executions: Iterable[batch.Deed | None]) -> dict[str, object]:
+def _objection_fields(executions: Iterable[batch.Execution | None]) -> dict[str, object]:
     ceremonies = [execution for execution in executions if isinstance(execution, Ceremony)]
     reasons = (ceremony.override_reason for ceremony in ceremonies)
     return {
@@ -249,7 +249,7 @@ def _fields(arguments: Namespace, result: Result) -> dict[str, object]:
     }
 
 
-def _execution_fields(execution: batch.Deed) -> dict[str, object]:
+def _execution_fields(execution: batch.Execution) -> dict[str, object]:
     fields: dict[str, object] = {"ceremony": execution.id, "stage": execution.stage.name}
     fields["operation"] = str(execution.operation.sentence())
     if isinstance(execution, Ceremony):

@@ -111,7 +111,7 @@ class ApprovalSession:
             self._remark("--override-reason is ignored, because an executor has no override.")
 
     @property
-    def _executions(self) -> tuple[batch.Deed, ...]:
+    def _executions(self) -> tuple[batch.Execution, ...]:
         state = self._flow.state
         return (*state.ceremonies, *state.runs)
 

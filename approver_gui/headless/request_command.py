@@ -277,9 +277,9 @@ def _send_rejections(
     open_hsm: Callable[[Connection], HsmSession] | None,
 ) -> None:
     """Connect to the cluster's executor if it lacks a rejection. This needs no password."""
-    face, store = recognition.face, RejectionStore(recognition.journal)
-    connection = cluster_connection.parse(face.ways[0]) if face and face.ways else None
-    if not isinstance(connection, ViaExecutor) or not (due := undelivered(store, face)):
+    cluster, store = recognition.face, RejectionStore(recognition.journal)
+    connection = cluster_connection.parse(cluster.ways[0]) if cluster and cluster.ways else None
+    if not isinstance(connection, ViaExecutor) or not (due := undelivered(store, cluster)):
         return
     why = say("To send it again, run request status, or connect to the executor.")
     if open_hsm:
@@ -294,7 +294,7 @@ def _send_rejections(
             why = Sentence("{cause} {next}").put(cause=error.detail, next=why)
         else:
             why = OLD_EXECUTOR if OLD_EXECUTOR in notices else _NOT_ACCEPTED
-    left = {rejection.id for rejection in undelivered(store, face)}
+    left = {rejection.id for rejection in undelivered(store, cluster)}
     for rejection in due:
         if rejection.id in left:
             terminal.warn(not_delivered(store, rejection, why))

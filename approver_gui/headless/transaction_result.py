@@ -35,7 +35,7 @@ class TransactionResult:
         return cast("UnsignedTransaction", self.status.batch.transaction)
 
     @property
-    def executions(self) -> tuple[batch.Deed, ...]:
+    def executions(self) -> tuple[batch.Execution, ...]:
         return tuple(part.deed for part in self.status.places if part.deed)
 
     @property
@@ -43,7 +43,7 @@ class TransactionResult:
         return [execution for execution in self.executions if isinstance(execution, Ceremony)]
 
     @property
-    def decisive(self) -> batch.Deed:
+    def decisive(self) -> batch.Execution:
         """The first execution that did not succeed, or the first if all of them did."""
         failed = (part for part in self.executions if not isinstance(part.stage, Executed))
         return next(failed, self.executions[0])

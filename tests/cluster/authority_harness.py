@@ -28,9 +28,9 @@ class AuthorityHarness:
         self.store = KeyStore(self.folder, lambda: self.box, self.clock, QUICK, AUTHORITY)
         self.authorities = CaStore(self.folder, self.store, self.clock)
 
-    def made(self, name: str = "ours", **wishes: int) -> CaInfo:
+    def made(self, name: str = "ours", **options: int) -> CaInfo:
         """Create a CA with a 2,048-bit key."""
-        return self.authorities.make(name, secret(), KEYRING, OURS, bits=2048, **wishes)
+        return self.authorities.make(name, secret(), KEYRING, OURS, bits=2048, **options)
 
     def imported(self, key: bytes | None = None, certificate: bytes | None = None) -> CaInfo:
         """Import the CA that consists of ``a_key`` and ``a_certificate``."""

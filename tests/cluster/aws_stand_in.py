@@ -23,9 +23,9 @@ Reply = Callable[[BaseHTTPRequestHandler], None]
 
 SIGNED = b"-----BEGIN CERTIFICATE-----\nMIIDsigned+/=\n-----END CERTIFICATE-----\n"
 ANCHOR = b"-----BEGIN CERTIFICATE-----\r\nMIIDanchor+/=\r\n-----END CERTIFICATE-----\r\n"
-WISH = NewCluster("hsm2m.medium", ("subnet-1", "subnet-2"), "NON_FIPS")
+NEW_CLUSTER = NewCluster("hsm2m.medium", ("subnet-1", "subnet-2"), "NON_FIPS")
 CHANGES: dict[str, Callable[[AwsControlPlane], object]] = {
-    "CreateCluster": lambda plane: plane.create(WISH),
+    "CreateCluster": lambda plane: plane.create(NEW_CLUSTER),
     "CreateHsm": lambda plane: plane.create_hsm(CLUSTER, "eu-central-1a"),
     "InitializeCluster": lambda plane: plane.initialise(CLUSTER, SIGNED, ANCHOR),
     "DeleteHsm": lambda plane: plane.delete_hsm(CLUSTER, HSM),

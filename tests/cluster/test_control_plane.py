@@ -44,9 +44,9 @@ from tests.cluster.aws_stand_in import (
     HSM,
     KEY,
     KEY_ID,
+    NEW_CLUSTER,
     REGION,
     SIGNED,
-    WISH,
     a_cluster,
     answer,
     cut_off,
@@ -69,7 +69,7 @@ def refusal_of(call) -> HsmRefusedError:
 def test_cluster_is_created_described_and_deleted_moto(moto_url):
     plane = plane_at(moto_url)
 
-    created = plane.create(WISH)
+    created = plane.create(NEW_CLUSTER)
 
     assert (created.hsm_type, created.hsms, created.certificates) == ("hsm2m.medium", (), {})
     assert created.created_at is not None

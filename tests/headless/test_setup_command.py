@@ -433,17 +433,17 @@ def test_setup_resumes_after_company_ca_signs_csr(site):
     ended = site.run()
     assert ended.code == REFUSED
     assert "C30: The chain has no root" in ended.err
-    assert site.deed().signed is None
+    assert site.ownership().signed is None
 
     # the order a certificate store exports
     (site.folder / "company.pem").write_bytes(root + policy + issuing)
     assert site.run().code == TOO_FEW
-    signed = signed_by(cas[0], csr=site.deed().csr, now=now())
+    signed = signed_by(cas[0], csr=site.ownership().csr, now=now())
     (site.folder / "signed.crt").write_bytes(signed)
     last = site.run()
     assert last.code == DONE, last.out + last.err
     assert "execution_done" in site.acts()
-    assert site.deed().anchor == issuing + policy + root
+    assert site.ownership().anchor == issuing + policy + root
 
 
 # --- New clusters and further HSMs ---
@@ -485,7 +485,7 @@ def test_second_hsm_is_added_in_the_same_run_once_aws_reports_active(empty_site)
         table = f'[[roots]]\nroot = "{root.value}"\nfingerprint = "{fingerprint(pem).hex()}"\n'
         site.plan.write_text(site.plan.read_text() + table)
     site.run()
-    host(Embedded(site.state)).place(site.deed().anchor)
+    host(Embedded(site.state)).place(site.ownership().anchor)
     describe, lag = plane.describe, iter(range(10))
 
     def lagging(cluster_id):
@@ -510,7 +510,7 @@ def test_plan_pays_for_hsms_only_if_it_states_their_number(empty_site):
         table = f'[[roots]]\nroot = "{root.value}"\nfingerprint = "{fingerprint(pem).hex()}"\n'
         site.plan.write_text(site.plan.read_text() + table)
     assert "wait   Connect cloudhsm-cli" in site.run().out
-    host(Embedded(site.state)).place(site.deed().anchor)
+    host(Embedded(site.state)).place(site.ownership().anchor)
     ended = site.run("--wait", 0)
     assert ("done   Users and roles" in ended.out, warning in ended.err) == (True, True)
     assert plane.zones == ["zone-a"]

@@ -166,7 +166,7 @@ class BackupTeam(Team):
         folders = [self.computers[name].home.folder, *(it.path for it in self.ledger.places)]
         kept, added = self._new_folder("undo"), {}
         copies = [shutil.copytree(it, kept / str(at)) for at, it in enumerate(folders)]
-        self.ledger.survey()
+        self.ledger.read_places()
         yield added
         self.computers[name].shut_down()
         for place in self.ledger.places:

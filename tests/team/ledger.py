@@ -154,7 +154,7 @@ class Ledger:
 
     # --- Files ---
 
-    def survey(self) -> None:
+    def read_places(self) -> None:
         """Read every place, and note the new requests, tokens, rejections and receipts."""
         before = self.contents
         self.contents = dict(file for place in self.places for file in files_in(place))

@@ -246,7 +246,7 @@ class Team:
             self.connect(place, job.coordinator)
             self.story.append(f"{job}: --out {place}")
             computer.run_request_create(job, place.path)
-            self.ledger.survey()
+            self.ledger.read_places()
         for place in places:
             self.copy(job, place)
 
@@ -258,7 +258,7 @@ class Team:
             self._begin(f"{job}: the window copies it to {place}")
             self.coordinators[job.coordinator].copy_to(job, place.path)
             self._watched[job.coordinator] = Watched(place, place.path)
-            self.ledger.survey()
+            self.ledger.read_places()
 
     def _reach(self, job: Job, attempt: Attempt) -> Reach:
         watched = attempt.watched or self._watched.get(job.coordinator)
@@ -298,14 +298,14 @@ class Team:
                 files = self._request_files(job)
                 command = computer.run_execute(job, files, place.path, overrides=overrides)
             self.attempts[job] = Attempt(Watched(place, place.path), overrides, command)
-            self.ledger.survey()
+            self.ledger.read_places()
             self.ledger.note_report(job.coordinator, command.output)
-        self.ledger.survey()
+        self.ledger.read_places()
 
     def _end_attempt(self, job: Job) -> None:
         if (attempt := self.attempts.pop(job, None)) and attempt.command:
             attempt.command.interrupt()
-            self.ledger.survey()
+            self.ledger.read_places()
 
     def _note_read(self, coordinator: str) -> None:
         """Note that a front end with a session has read replies, unlike ``request status``."""
@@ -332,7 +332,7 @@ class Team:
         """Let a coordinator's window read the connected places, and write what is due."""
         self._begin(f"{coordinator}'s window scans")
         self.coordinators[coordinator].poll()
-        self.ledger.survey()
+        self.ledger.read_places()
         places = [place for place in self.ledger.places if place.is_at(coordinator)]
         for job in self.ledger.jobs:
             if job.coordinator == coordinator and job.has_request and job.is_open:
@@ -400,7 +400,7 @@ class Team:
             if attempt.command is None:
                 self._awaiting_receipt.append(token)
         ledger.note_report(coordinator, attempt.report)
-        ledger.survey()
+        ledger.read_places()
 
     def ask_status(self, job: Job, place: Place) -> str:
         """Run ``request status``, and return its output."""
@@ -481,7 +481,7 @@ class Team:
         else:
             self._decide_in_window(reply, location, fate)
         ledger.replies.append(reply)
-        ledger.survey()
+        ledger.read_places()
         if computer.has_window:
             self._check_inbox(approver)
         files = ledger.files_of(reply)
@@ -539,7 +539,7 @@ class Team:
                 delayed.stand_ins.append(at := location.with_name(stand_in[0]))
                 at.path.write_bytes(stand_in[1])
                 self.ledger.unreadable[at] = reply
-        self.ledger.survey()
+        self.ledger.read_places()
         if fate is not Fate.DELETED:
             self.delayed.append(delayed)
         if fate is Fate.BY_HAND:
@@ -560,7 +560,7 @@ class Team:
         else:
             for location, data in delayed.files.items():
                 location.path.write_bytes(data)
-        self.ledger.survey()
+        self.ledger.read_places()
 
     def _add_by_hand(self, handout: Handout, files: dict[str, bytes]) -> bool:
         """Add files in the window or on the Set-up page. Returns whether that was possible."""
@@ -601,7 +601,7 @@ class Team:
     def _check_inbox(self, approver: str) -> None:
         ledger, now = self.ledger, self.clock()
         shown = self.approvers[approver].inbox()
-        ledger.survey()
+        ledger.read_places()
         ledger.note_inbox_scan(approver)
         context = "\n".join((f"{approver}'s inbox shows:", *(row.text for row in shown)))
         rows = [(ledger.operation_of(row.operation_id, row.name), row) for row in shown]

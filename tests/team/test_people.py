@@ -37,7 +37,7 @@ quorums = st.sampled_from([(2, 2), (3, 2), (2, 3), (3, 3)])
 verbs = weighted(
     (Verb.DELETE, 4), (Verb.UNSHARE, 3), (Verb.ATTRIBUTE, 2), *((v, 1) for v in Verb)
 )
-wishes = st.tuples(verbs, choices, choices, seldom)
+change_specs = st.tuples(verbs, choices, choices, seldom)
 """A verb, the choice of its key, the choice of its target, and whether that is an admin."""
 hows = st.builds(How, st.sampled_from(FRONT_ENDS), seldom)
 moves = st.tuples(st.sampled_from(["replace", "remove", "add"]), choices, seldom)
@@ -59,9 +59,9 @@ class PeopleMachine(RuleBasedStateMachine):
         seen_by=st.sampled_from(["north", "south", None]),
         first=computers,
         second=computers,
-        wish=wishes,
+        change_spec=change_specs,
         how=hows,
-        move=st.none() | st.tuples(computers, moves, stop_counts, interruptions, wishes),
+        move=st.none() | st.tuples(computers, moves, stop_counts, interruptions, change_specs),
     )
     def start(self, admin_quorum, is_lenient, owner, size, values, seen_by, move, **changes):
         folder = Path(self._temporary.name)
@@ -83,9 +83,9 @@ class PeopleMachine(RuleBasedStateMachine):
             self.counts.update(team.counts, runs=1)
         self._temporary.cleanup()
 
-    def change_for(self, wish) -> Change:
+    def change_for(self, change_spec) -> Change:
         """Return a change that the cluster would accept, if there is one."""
-        (verb, key, target, is_admin), truth = wish, self.team.truth
+        (verb, key, target, is_admin), truth = change_spec, self.team.truth
         label = ""
         if verb in (Verb.SHARE, Verb.UNSHARE, Verb.ATTRIBUTE):
             label, is_admin = pick(truth.keys, key), False
@@ -101,37 +101,45 @@ class PeopleMachine(RuleBasedStateMachine):
 
     # --- Changes ---
 
-    @rule(computer=computers, wish=wishes, how=hows)
-    def change(self, computer, wish, how):
-        self.team.change(computer, self.change_for(wish), how)
-
-    @rule(first=computers, second=computers, wish=wishes, verb=st.none() | verbs, how=hows)
-    def change_twice(self, first, second, wish, verb, how):
-        """Make two changes to the same key, or of the same role."""
-        self.team.change(first, self.change_for(wish), how)
-        self.team.change(second, self.change_for((verb or wish[0], *wish[1:])), how)
+    @rule(computer=computers, change_spec=change_specs, how=hows)
+    def change(self, computer, change_spec, how):
+        self.team.change(computer, self.change_for(change_spec), how)
 
     @rule(
         first=computers,
         second=computers,
-        wish=wishes,
+        change_spec=change_specs,
+        verb=st.none() | verbs,
+        how=hows,
+    )
+    def change_twice(self, first, second, change_spec, verb, how):
+        """Make two changes to the same key, or of the same role."""
+        self.team.change(first, self.change_for(change_spec), how)
+        self.team.change(
+            second, self.change_for((verb or change_spec[0], *change_spec[1:])), how
+        )
+
+    @rule(
+        first=computers,
+        second=computers,
+        change_spec=change_specs,
         verb=st.none() | verbs,
         order=usually,
         how=hows,
     )
-    def let_two_changes_wait(self, first, second, wish, verb, order, how):
-        other = verb or wish[0], wish[1], wish[2] + 1, wish[3]
+    def let_two_changes_wait(self, first, second, change_spec, verb, order, how):
+        other = verb or change_spec[0], change_spec[1], change_spec[2] + 1, change_spec[3]
         errands = [
-            self.team.start(first, self.change_for(wish), how),
+            self.team.start(first, self.change_for(change_spec), how),
             self.team.start(second, self.change_for(other), how),
         ]
         for errand in errands[:: 1 if order else -1]:
             self.team.finish(errand)
 
     @precondition(lambda self: len(self.team.waiting) < 2)
-    @rule(computer=computers, wish=wishes, how=hows)
-    def start_change(self, computer, wish, how):
-        self.team.start(computer, self.change_for(wish), how)
+    @rule(computer=computers, change_spec=change_specs, how=hows)
+    def start_change(self, computer, change_spec, how):
+        self.team.start(computer, self.change_for(change_spec), how)
 
     @precondition(lambda self: self.team.waiting)
     @rule(errand=choices)
@@ -170,8 +178,14 @@ class PeopleMachine(RuleBasedStateMachine):
         keys = [it.label for it in known if not leaving or leaving in it.users]
         return Move(joining, leaving, tuple(keys) if joining and not is_admin else ())
 
-    @rule(computer=computers, move=moves, stops=stop_counts, then=interruptions, wish=wishes)
-    def move_people(self, computer, move, stops, then, wish):
+    @rule(
+        computer=computers,
+        move=moves,
+        stops=stop_counts,
+        then=interruptions,
+        change_spec=change_specs,
+    )
+    def move_people(self, computer, move, stops, then, change_spec):
         """Begin or continue a change of people, and interrupt it once."""
         team = self.team
         if computer not in team.procedures:
@@ -184,7 +198,7 @@ class PeopleMachine(RuleBasedStateMachine):
             case "restart":
                 team.restart(computer)
             case "change":
-                team.change(other, self.change_for(wish), How(FrontEnd.COMMAND))
+                team.change(other, self.change_for(change_spec), How(FrontEnd.COMMAND))
             case "move" if other not in team.procedures:
                 team.begin_move(other, self.move_for(other, "remove", move[1] + 1, move[2]))
                 team.advance(other)

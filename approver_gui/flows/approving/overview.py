@@ -118,7 +118,7 @@ def overview(enclosed: AttachedSheet) -> OperationOverview:
 
 
 def _file(
-    enclosed: AttachedSheet,
+    attached: AttachedSheet,
     preview: PayloadPreview,
     name: str,
     kicker: Sentence,
@@ -129,9 +129,9 @@ def _file(
             kicker, CONTENT_NOT_SHOWN, _PAIR.put(first=preview.kind, second=size)
         )
     if preview.traits.payments:
-        return _payments(enclosed, preview, name)
+        return _payments(attached, preview, name)
     document = _document(preview, kicker, size)
-    if draft := summarise_draft(enclosed):
+    if draft := summarise_draft(attached):
         subjects = (certificate.subject for certificate in preview.traits.certificates)
         facts = (*_fact(say("Subject"), subjects), *document.facts)
         # Another name is shown too, because the requester chose it.
@@ -212,7 +212,7 @@ def operation_facts(enclosed: AttachedSheet) -> tuple[LabelledValue, ...]:
     )
 
 
-def _payments(enclosed: AttachedSheet, preview: PayloadPreview, name: str) -> OperationOverview:
+def _payments(attached: AttachedSheet, preview: PayloadPreview, name: str) -> OperationOverview:
     payments = preview.traits.payments
     is_debit = all(payment.is_debit for payment in payments)
     kicker = say("Sign payment file \u00b7 {name}")
@@ -237,19 +237,19 @@ def _payments(enclosed: AttachedSheet, preview: PayloadPreview, name: str) -> Op
         # A plain total would mislead, and the reader's summary explains why.
         return OperationOverview(kicker, preview.summary or count, preview.kind, facts)
     totals = (f"{currency} {amounts.shown(sums[currency])}".strip() for currency in sums)
-    if change := _change_of_total(enclosed, sums):
+    if change := _change_of_total(attached, sums):
         count = _PAIR.put(first=count, second=change)
     return OperationOverview(
         kicker, _VALUE.put(value=Figures(" + ".join(totals))), count, facts
     )
 
 
-def _change_of_total(enclosed: AttachedSheet, sums: Sums) -> Sentence | None:
+def _change_of_total(attached: AttachedSheet, sums: Sums) -> Sentence | None:
     """Compare the total with that of the last similar file.
 
     Returns None unless both files have one total, in the same currency.
     """
-    last = enclosed.compared.last if enclosed.compared else None
+    last = attached.compared.last if attached.compared else None
     if last is None or len(sums) > 1:
         return None
     ((currency, total),) = sums.items()

@@ -8,7 +8,7 @@ from approver_gui.flows.ceremony.batch import (
     Batch,
     BatchStatus,
     BatchStep,
-    Deed,
+    Execution,
     execute_one,
     request_next_token,
 )
@@ -96,7 +96,7 @@ def execute_ceremony(
     return flow.execute(ceremony.id, acknowledged=acknowledged, reader=reader)
 
 
-def may_repeat(execution: Deed) -> bool:
+def may_repeat(execution: Execution) -> bool:
     """Return whether a new token can be requested immediately for the same operation.
 
     This is allowed only if it is certain that the operation was not executed.

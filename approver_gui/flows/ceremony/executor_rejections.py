@@ -52,17 +52,17 @@ def not_delivered(
     return message.put(name=rejection.username, file=file, why=why)
 
 
-def undelivered(store: RejectionStore, face: KnownCluster | None) -> list[RecordedRejection]:
+def undelivered(store: RejectionStore, cluster: KnownCluster | None) -> list[RecordedRejection]:
     """Return the rejections that a cluster's executor should have, but has not confirmed."""
-    return [it for it, _ in _for_executor(store, cluster_of(face)) if not it.is_delivered]
+    return [it for it, _ in _for_executor(store, cluster_of(cluster)) if not it.is_delivered]
 
 
 def with_undelivered(
-    error: ApproverError, store: RejectionStore, face: KnownCluster | None
+    error: ApproverError, store: RejectionStore, cluster: KnownCluster | None
 ) -> ApproverError:
     """Return the error that ended a session, with the rejections that it left undelivered."""
     detail = error.detail
-    for rejection in undelivered(store, face):
+    for rejection in undelivered(store, cluster):
         why = say("The reason for the rejection: {reason}")
         warning = not_delivered(
             store, rejection, why.put(reason=rejection.added.text("reason"))

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.draft_titles import title_of_data
-from approver_gui.flows.ceremony.batch import Batch, BatchStatus, Deed, overview
+from approver_gui.flows.ceremony.batch import Batch, BatchStatus, Execution, overview
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     Collecting,
@@ -41,7 +41,7 @@ class CeremonyPageState:
     An ID field is an empty string if it does not refer to anything.
     """
 
-    deeds: tuple[Deed, ...] = ()  # ceremonies and direct operations, oldest first
+    deeds: tuple[Execution, ...] = ()  # ceremonies and direct operations, oldest first
     chosen: str = ""  # ID of the selected ceremony, direct operation, batch or request
     event_logs: Mapping[str, CeremonyEventLog] = field(default_factory=dict)  # event logs by ID
     acting: str = ""  # ID of the ceremony whose execution is waiting for the cluster
@@ -61,11 +61,11 @@ class CeremonyPageState:
         """Whether the selection is a batch of separate files, and not a transaction."""
         return self.batch is not None and self.batch.transaction is None
 
-    def find(self, item_id: str) -> Deed | None:
+    def find(self, item_id: str) -> Execution | None:
         return next((execution for execution in self.deeds if execution.id == item_id), None)
 
     @property
-    def deed(self) -> Deed | None:
+    def deed(self) -> Execution | None:
         """The selected ceremony or direct operation.
 
         It is None if a batch or nothing is selected.
@@ -73,7 +73,7 @@ class CeremonyPageState:
         return self.find(self.chosen)
 
     @property
-    def shown(self) -> tuple[Deed, ...]:
+    def shown(self) -> tuple[Execution, ...]:
         """The ceremonies and direct operations in the current selection."""
         batch = self.batch
         return tuple(
@@ -181,7 +181,7 @@ class CeremonyPageState:
         If ceremonies or direct operations were added, the newest one that is not part of a
         batch is selected.
         """
-        every: list[Deed] = [*state.ceremonies, *state.runs]
+        every: list[Execution] = [*state.ceremonies, *state.runs]
         executions = sorted(every, key=lambda execution: execution.requested_at)
         before = {execution.id: execution for execution in self.deeds}
         event_logs = {
@@ -201,7 +201,7 @@ class CeremonyPageState:
         return replace(self, deeds=tuple(executions), event_logs=event_logs).selecting(chosen)
 
     def _updated_log(
-        self, before: Deed | None, execution: Deed, now: datetime
+        self, before: Execution | None, execution: Execution, now: datetime
     ) -> CeremonyEventLog:
         if before is None:
             return first_events(execution).with_votes(execution, now)

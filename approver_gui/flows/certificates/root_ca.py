@@ -19,7 +19,7 @@ from approver_gui.errors import ApproverError, FileAccessError, RefusedError
 from approver_gui.flows.approving.draft_titles import draft_file_name, title_in_name
 from approver_gui.flows.ceremony import receipts, signatures
 from approver_gui.flows.ceremony.artefacts import read_certificate
-from approver_gui.flows.ceremony.batch import Deed
+from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import CoordinateState, Executed, SignedOut
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import SignPayload
@@ -513,7 +513,10 @@ def prepare_file(path: Path, now: datetime) -> PreparedDraft:
 
 
 def file_artefact(
-    execution: Deed, folders: Sequence[Path], journal: Journal, store: SignatureStore | None
+    execution: Execution,
+    folders: Sequence[Path],
+    journal: Journal,
+    store: SignatureStore | None,
 ) -> Path | None:
     """Save a finished certificate or CRL, and its receipt, in the folder of its CA.
 

@@ -114,9 +114,9 @@ class ClusterRecognition:
         """The record of the selected cluster's keys. It is empty if no cluster is selected."""
         from approver_gui.flows.cluster.known_keys import KnownKeysStore
 
-        face, folder = self.face, self._places.clusters_file.with_name("known-keys")
-        path = folder / f"{face.ident}.json" if face else None
-        return KnownKeysStore(path, self.journal, face.idents if face else frozenset())
+        cluster, folder = self.face, self._places.clusters_file.with_name("known-keys")
+        path = folder / f"{cluster.ident}.json" if cluster else None
+        return KnownKeysStore(path, self.journal, cluster.idents if cluster else frozenset())
 
     def approach(self, connection: Connection) -> KnownCluster | None:
         """Select the cluster that a connection last reached, before connecting."""
@@ -133,15 +133,15 @@ class ClusterRecognition:
         Raises RefusedError unless exactly one cluster matches.
         """
         self._merge_duplicates()
-        faces = self.book.faces()
+        clusters = self.book.faces()
         wanted = name.casefold()
         matches = [
             cluster
-            for cluster in faces
+            for cluster in clusters
             if wanted in ("", cluster.name.casefold(), *cluster.idents)
         ]
         if len(matches) != 1:
-            known = ", ".join(cluster.name for cluster in faces) or say("none")
+            known = ", ".join(cluster.name for cluster in clusters) or say("none")
             raise RefusedError(
                 say("Cannot determine which cluster to use"),
                 say("Known clusters: {clusters}.").put(clusters=known),
@@ -187,28 +187,36 @@ class ClusterRecognition:
         self._is_replaced, self._is_other, self._given = True, False, roster
 
     def compare(
-        self, survey: "ClusterState", export: Callable[[Iterable[str]], Mapping[str, str]]
+        self,
+        cluster_state: "ClusterState",
+        export: Callable[[Iterable[str]], Mapping[str, str]],
     ) -> tuple[Sentence, ...]:
         """Complete the identification with the keys of a login, and return any notices.
 
         ``export`` returns the user's key fingerprints by reference, the given ones first.
         Raises OtherClusterError if the keys or users are not the remembered ones.
         """
-        face, marks, notices = self.face, self._unproven, []
-        if face and marks:
-            keys = export(_keys_of(face)) if face.keys else {}
+        known_cluster, marks, notices = self.face, self._unproven, []
+        if known_cluster and marks:
+            keys = export(_keys_of(known_cluster)) if known_cluster.keys else {}
             with self._recording_other():
                 settled = self._settle(marks, keys)
-            is_blind = not face.keys and face.hsms.isdisjoint(marks.hsms)
-            if settled.ident == face.ident and (settled.unproven_hsms or is_blind):
+            is_blind = not known_cluster.keys and known_cluster.hsms.isdisjoint(marks.hsms)
+            if settled.ident == known_cluster.ident and (settled.unproven_hsms or is_blind):
                 notices.append(_ONLY_USERS)
-        elif face and (self._is_replaced or not face.keys) and not self.keeper.stored().steps:
-            others = [it for it in self.book.faces() if it.keys and it.ident != face.ident]
+        elif (
+            known_cluster
+            and (self._is_replaced or not known_cluster.keys)
+            and not self.keeper.stored().steps
+        ):
+            others = [
+                it for it in self.book.faces() if it.keys and it.ident != known_cluster.ident
+            ]
             keys = export(()) if others else {}
             earlier = (it for it in others if {*_keys_of(it).values()} & {*keys.values()})
             if cluster := next(earlier, None):
-                notices.append(self._resume(face, cluster, keys))
-        self._accept_given_roster(survey)
+                notices.append(self._resume(known_cluster, cluster, keys))
+        self._accept_given_roster(cluster_state)
         self._is_replaced = self._is_other = False
         return tuple(notices)
 
@@ -261,21 +269,25 @@ class ClusterRecognition:
         """Accept or refuse the candidate. ``keys`` has fingerprints by reference."""
         from approver_gui.flows.cluster.cluster_comparison import compare
 
-        face, connection = cast("KnownCluster", self.face), self._connection
+        known_cluster, connection = cast("KnownCluster", self.face), self._connection
         members = {member.username for member in self.keeper.stored().members}
-        result = compare(_keys_of(face), keys, face.users or (), members, marks.users)
+        result = compare(
+            _keys_of(known_cluster), keys, known_cluster.users or (), members, marks.users
+        )
         if self._is_replaced:  # Another computer may have changed the users.
-            missing = result.missing_users if face.hsms.isdisjoint(marks.hsms) else ()
+            missing = result.missing_users if known_cluster.hsms.isdisjoint(marks.hsms) else ()
             result = replace(result, added_users=(), missing_users=missing)
-        doubtful, why = _doubtful(face, marks), result.difference
+        doubtful, why = _doubtful(known_cluster, marks), result.difference
         refusals = self.journal.find(
             Act.OTHER_CLUSTER_ANSWERED, cluster=self.journal.cluster_id
         )
         if not result.has_key and any({*it.texts("hsms")} & {*doubtful} for it in refusals):
             why = why or say("They had another public key earlier.")
-            result = replace(result, other_keys=result.other_keys or tuple(_keys_of(face)))
-        is_expected = cluster_connection.to_text(connection) in face.ways
-        has_other_id = len({marks.cluster_id, face.cluster_id} - {""}) > 1
+            result = replace(
+                result, other_keys=result.other_keys or tuple(_keys_of(known_cluster))
+            )
+        is_expected = cluster_connection.to_text(connection) in known_cluster.ways
+        has_other_id = len({marks.cluster_id, known_cluster.cluster_id} - {""}) > 1
         is_other = has_other_id or (why and (result.other_keys or self._is_other))
         if is_other and not is_expected:  # It only shares a serial number with the candidate.
             self._unproven = None
@@ -285,12 +297,12 @@ class ClusterRecognition:
             return cluster
         if why:
             reached = say("the cluster has unknown HSMs: {hsms}").put(hsms=doubtful)
-            error = other_cluster_error(face, reached, why)
+            error = other_cluster_error(known_cluster, reached, why)
             if not result.other_keys:
                 raise offering_new_hsms(error)
             self._foreign = doubtful
             raise error
-        return self._accept(face, marks, keys)
+        return self._accept(known_cluster, marks, keys)
 
     def _accept(
         self, cluster: KnownCluster, marks: ClusterIdentity, keys: Mapping[str, str]
@@ -331,12 +343,12 @@ class ClusterRecognition:
         self.book.remove(new.ident)
         return _RESUMED.put(cluster=earlier.words())
 
-    def _accept_given_roster(self, survey: "ClusterState") -> None:
+    def _accept_given_roster(self, cluster_state: "ClusterState") -> None:
         """Link a cluster to a roster's policy that names only HSMs unknown to this computer."""
         from approver_gui.flows.cluster.cluster_comparison import earlier_hsms
 
         roster = self._given if self._is_replaced else None
-        if self.face and roster and (serials := earlier_hsms(roster, survey)):
+        if self.face and roster and (serials := earlier_hsms(roster, cluster_state)):
             self._turn(
                 self.book.update(self.face.ident, lambda it: it.with_former_hsms(serials))
             )

@@ -11,13 +11,16 @@ from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster.cluster_identity import KnownClusters, is_embedded_id
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.cluster.cluster_state import number_in
-from approver_gui.flows.evidence.history import Deed
+from approver_gui.flows.evidence.history import PastExecution
 from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome
 
 
 def was_rehearsal(
-    operation: Deed, entries: Sequence[Entry], journal: Journal, clusters: KnownClusters | None
+    operation: PastExecution,
+    entries: Sequence[Entry],
+    journal: Journal,
+    clusters: KnownClusters | None,
 ) -> bool:
     """Return whether an operation is known to have run on an embedded cluster.
 

@@ -108,8 +108,8 @@ def _is_named(fingerprint: str, stated: str) -> bool:
 
 def _knows_executor(flow: SetupFlow) -> bool:
     """Return whether this computer has reached the cluster through an executor."""
-    face = flow.means.meeting.face if flow.means.meeting else None
-    for way in face.ways if face else ():
+    cluster = flow.means.meeting.face if flow.means.meeting else None
+    for way in cluster.ways if cluster else ():
         with suppress(ValueError):
             if isinstance(cluster_connection.parse(way), cluster_connection.ViaExecutor):
                 return True

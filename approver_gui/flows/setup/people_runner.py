@@ -81,8 +81,8 @@ class _PeopleFlow(SetupFlow):
         if not self.registration:
             self._asked_at = self.means.clock()
             self._ask_tool()
-            if face := self.means.meeting and self.means.meeting.face:
-                self.adopt(face.cluster_id or face.ident)
+            if cluster := self.means.meeting and self.means.meeting.face:
+                self.adopt(cluster.cluster_id or cluster.ident)
         return self.look_here()
 
     def _ask_tool(self) -> None:
@@ -447,13 +447,13 @@ class PeopleRunner(SetupRunner):
         means, steps = self.flow.means, self.steps
         changing = PolicyChanging(means.keeper, means.journal, means.clock)
         leaving = [user.ident for user in self.change.leaving]
-        wish = WantedPolicy(
+        wanted = WantedPolicy(
             renewed_policy(means.keeper.load(), leaving),
             steps.requester,
             str(self.change.title()),
         )
         pending = PolicyRenewal(
-            changing, changing.draft(wish, steps.omitted(step)), means.journal
+            changing, changing.draft(wanted, steps.omitted(step)), means.journal
         )
         if pending.missing:
             self._hand_out(pending)

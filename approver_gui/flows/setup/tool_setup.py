@@ -136,9 +136,9 @@ def require_same(wish: NewKeyConfig, there: Key) -> None:
         comparisons[_SIZES[kind.attribute]] = (size, str(kind.told))
     if there.is_destroyable and not wish.destroyable:
         comparisons[say("destroyable")] = (say("yes"), say("no"))
-    template, none = say("{what}: {there} instead of {wished}."), say("none")
+    template, none = say("{what}: {there} instead of {wanted}."), say("none")
     different = [
-        str(template.put(what=what, there=actual or none, wished=wanted or none))
+        str(template.put(what=what, there=actual or none, wanted=wanted or none))
         for what, (actual, wanted) in comparisons.items()
         if actual != wanted
     ]

@@ -207,7 +207,7 @@ class TokenCountdown(TimeLeft):
 
     def __init__(self) -> None:
         super().__init__()
-        self.face.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.time_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
 
     def show_age(self, issued: datetime, now: datetime) -> None:
         left = TOKEN_LIFE - (now - issued)
@@ -216,11 +216,11 @@ class TokenCountdown(TimeLeft):
         if is_slightly_ahead(issued, now):
             self.state.show_text(tr("or less left; this computer's clock is slow"))
         elif left > TOKEN_LIFE:
-            self.face.show_text(tr("not yet"))
+            self.time_label.show_text(tr("not yet"))
             self.state.show_text(tr("issued in the future, by this computer's clock"))
         self.setToolTip(note)
-        for widget in (self, self.face):
-            set_accessible(widget, f"{self.face.text()} {self.state.text()}", note)
+        for widget in (self, self.time_label):
+            set_accessible(widget, f"{self.time_label.text()} {self.state.text()}", note)
 
 
 # --- Technical details ---
@@ -234,14 +234,14 @@ class OperationView(TurningRow):
         self.told = TokenFactsPanel("claimed", tr("Requester's description"))
         super().__init__(self.sheet, self.told)
 
-    def show_enclosed(self, enclosed: AttachedSheet | None) -> None:
+    def show_attached_sheet(self, attached: AttachedSheet | None) -> None:
         if self.parentWidget():
-            self.setVisible(enclosed is not None)
-        if enclosed is None:
+            self.setVisible(attached is not None)
+        if attached is None:
             return
-        sheet = enclosed.file.sheet
+        sheet = attached.file.sheet
         note = tr("your signature covers these fields")
-        statements = operation_statements(sheet, is_unverified=enclosed.seen.is_unverified)
+        statements = operation_statements(sheet, is_unverified=attached.seen.is_unverified)
         self.sheet.show_facts(note, facts_of(statements))
         note = tr("unverified: not confirmed by the token or the file")
         self.told.show_facts(note, facts_of(requester_statements(sheet)))

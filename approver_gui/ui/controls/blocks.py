@@ -134,10 +134,10 @@ class TimeLeft(QWidget):
     def __init__(self, *, is_large: bool = False) -> None:
         super().__init__()
         self._icon = Icon("clock", lambda: colours().muted, 22 if is_large else 18)
-        self.face = Label(role="hero" if is_large else "question")
+        self.time_label = Label(role="hero" if is_large else "question")
         self.state = Label(role="muted")
         self.is_urgent = False
-        self.setLayout(hbox(self._icon, self.face, self.state, None))
+        self.setLayout(hbox(self._icon, self.time_label, self.state, None))
 
     def show_left(self, left: timedelta) -> None:
         is_over = left <= timedelta()
@@ -148,13 +148,13 @@ class TimeLeft(QWidget):
             self._icon.draw("stop" if is_over else "doubt", lambda: colours().stop)
         else:
             self._icon.draw("clock", lambda: colours().muted)
-        set_property(self.face, "urgent", self.is_urgent)
+        set_property(self.time_label, "urgent", self.is_urgent)
         set_property(self.state, "role", "stop" if self.is_urgent else "muted")
         days = round(left / timedelta(days=1))
         in_days = tr("{count} days").format(count=days)
-        self.face.show_text(in_days if left.days > 1 else format_countdown(left))
+        self.time_label.show_text(in_days if left.days > 1 else format_countdown(left))
         self.state.show_text(words)
-        self.setAccessibleName(f"{self.face.text()} {words}")
+        self.setAccessibleName(f"{self.time_label.text()} {words}")
 
 
 class _IconColour(QWidget):

@@ -192,7 +192,7 @@ class TaskDialog(PlainDialog):
         """
         return ""
 
-    def wish(self) -> object:
+    def entered_values(self) -> object:
         """Return the entered values, which are passed to the dialog's caller."""
         return None
 
@@ -202,7 +202,7 @@ class TaskDialog(PlainDialog):
         self.open()
 
     def act(self) -> None:
-        self.wanted.emit(self.wish())
+        self.wanted.emit(self.entered_values())
 
     def refresh(self) -> None:
         is_complete = self.is_complete()

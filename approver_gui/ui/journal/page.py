@@ -150,7 +150,7 @@ class SealDialog(TaskDialog):
         example = tr("The first 8 words or 16 hex digits")
         self.noted = self.field(tr("Saved seal"), QLineEdit(placeholderText=example))
 
-    def wish(self) -> str:
+    def entered_values(self) -> str:
         return self.noted.text()
 
 

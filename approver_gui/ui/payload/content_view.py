@@ -132,7 +132,7 @@ class ContentView(Surface):
         super().__init__()
         self.row_warnings: tuple[Finding, ...] = ()
         self.table: ContentTable | None = None
-        self._enclosed: AttachedSheet | None = None
+        self._attached: AttachedSheet | None = None
         self._indexer = Timer(self, _STEP_INTERVAL_MS, self._search)
         self._chips = QButtonGroup(self)
         self.all_rows, self.flagged_rows = self._chip(), self._chip()
@@ -200,26 +200,26 @@ class ContentView(Surface):
 
     # --- Showing ---
 
-    def show_content(self, enclosed: AttachedSheet, warnings: Sequence[Finding] = ()) -> None:
+    def show_content(self, attached: AttachedSheet, warnings: Sequence[Finding] = ()) -> None:
         """Show an operation, with a check box for each payee who has a warning.
 
         ``warnings`` may also contain stops. A stop marks its row but adds no check box. The
         ticks are kept only if the sheet and the warnings about rows are unchanged.
         """
-        before, self._enclosed = self._enclosed, enclosed
+        before, self._attached = self._attached, attached
         earlier_warnings, ticked = self.row_warnings, self._ticked
-        preview = preview_with_names(enclosed)
+        preview = preview_with_names(attached)
         entries = MainList(preview) if preview else None
-        self._show_list(enclosed, entries, warnings)
-        is_same = before is not None and before.file.body == enclosed.file.body
+        self._show_list(attached, entries, warnings)
+        is_same = before is not None and before.file.body == attached.file.body
         if self.table and is_same and earlier_warnings == self.row_warnings:
             self.table.rows.ticked = ticked
-        self._show_details(enclosed, entries)
-        changes = len(enclosed.compared.found) if enclosed.compared else 0
-        self.differences.show_comparison(enclosed.compared)
+        self._show_details(attached, entries)
+        changes = len(attached.compared.found) if attached.compared else 0
+        self.differences.show_comparison(attached.compared)
         flagged = len(self.table.rows.flagged) if self.table else 0
         differences = tr("Differences {count}")
-        if enclosed.compared and lists_no_content(enclosed.compared.found):
+        if attached.compared and lists_no_content(attached.compared.found):
             differences = tr("Not identical")
         for chip, text, count in (
             (self.all_rows, tr("All {count}"), len(entries or ())),
@@ -241,7 +241,7 @@ class ContentView(Surface):
         self.ticks_changed.emit()
 
     def _show_list(
-        self, enclosed: AttachedSheet, entries: MainList | None, warnings: Sequence[Finding]
+        self, attached: AttachedSheet, entries: MainList | None, warnings: Sequence[Finding]
     ) -> None:
         self.table, self.row_warnings = None, ()
         self._indexer.stop()
@@ -249,7 +249,7 @@ class ContentView(Surface):
         clear(self._table_slot)
         clear(self._notes)
         self._detail_box.hide()
-        preview, compared = enclosed.picture, enclosed.compared or Comparison()
+        preview, compared = attached.picture, attached.compared or Comparison()
         if not entries or preview is None:
             return
         numbers = {payment.number for payment in entries.payments}
@@ -273,14 +273,14 @@ class ContentView(Surface):
         for widget in note_widgets(preview) if entries.comes_first else ():
             self._notes.addWidget(widget)
 
-    def _show_details(self, enclosed: AttachedSheet, entries: MainList | None) -> None:
-        sheet, preview, compared = enclosed.file.sheet, enclosed.picture, enclosed.compared
+    def _show_details(self, attached: AttachedSheet, entries: MainList | None) -> None:
+        sheet, preview, compared = attached.file.sheet, attached.picture, attached.compared
         is_missing = sheet.payload is not None and preview is None
         is_partial = preview is not None and preview.coverage is not Coverage.COMPLETE
         problem = advice = ""
         if is_missing:
             problem = tr("The payload is missing. Only its SHA-256 is known")
-            if enclosed.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
+            if attached.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
                 problem = tr("The supplied payload does not match and is not shown")
             advice = tr(
                 "If you have your own copy of the file, locate it to review its content."
@@ -292,7 +292,7 @@ class ContentView(Surface):
         self.compare.setVisible(is_missing or is_partial)
         self._actions.setVisible(is_missing or is_partial)
         clear(self._facts)
-        for fact in operation_facts(enclosed):
+        for fact in operation_facts(attached):
             text = "\n".join(map(translate, fact.values))
             self._facts.addWidget(CaptionedValue(translate(fact.label), text))
         has_notes_above = bool(entries and entries.comes_first)
@@ -347,11 +347,11 @@ class ContentView(Surface):
         self._show_status()
 
     def _show_status(self) -> None:
-        enclosed = self._enclosed
-        if enclosed and enclosed.picture:
-            self.status.show_text(" ".join(self._status_texts(enclosed, enclosed.picture)))
+        attached = self._attached
+        if attached and attached.picture:
+            self.status.show_text(" ".join(self._status_texts(attached, attached.picture)))
 
-    def _status_texts(self, enclosed: AttachedSheet, preview: PayloadPreview) -> list[str]:
+    def _status_texts(self, attached: AttachedSheet, preview: PayloadPreview) -> list[str]:
         hint = tr("Select a row to see its values in full.")
         coverage = translate(COVERAGE_WORDS[preview.coverage])
         if self.table is None or self._pages.currentWidget() is not self._list_page:
@@ -371,7 +371,7 @@ class ContentView(Surface):
             return texts
         if (
             model.entries.payments
-            and enclosed.compared
+            and attached.compared
             and model.row_flags.last_amounts is None
         ):
             texts.append(tr("This computer has no earlier payments to compare these with."))
@@ -393,11 +393,11 @@ class ContentView(Surface):
         return self.sections.is_building or self._indexer.isActive()
 
     def _show_raw(self) -> None:
-        if self._enclosed and self._enclosed.picture:
-            RawContentDialog(self._enclosed.picture, self).open()
+        if self._attached and self._attached.picture:
+            RawContentDialog(self._attached.picture, self).open()
 
     def _compare_digest(self) -> None:
-        if self._enclosed and (payload := self._enclosed.file.sheet.payload):
+        if self._attached and (payload := self._attached.file.sheet.payload):
             CompareDigestDialog(payload.sha256, self).open()
 
     # --- Ticks ---

@@ -217,8 +217,8 @@ def test_crl_names_the_approved_certificates_that_it_newly_revokes(approver):
     assert headline(crl(1, [1])) == "Revoke pay.example.com"
     assert headline(crl(1, [1, 6])) == "Revoke pay.example.com and 1 more"
     assert headline(crl(1, [1], issuer="Other")) == "CRL of Other: 1 revoked"
-    enclosed = open_draft(approver, crl(1, [1, 6])).enclosed
-    rows = MainList(preview_with_names(enclosed))
+    attached = open_draft(approver, crl(1, [1, 6])).enclosed
+    rows = MainList(preview_with_names(attached))
     assert [rows.cells(row)[1] for row in (0, 1)] == ["pay.example.com", "-"]
     approve(approver, crl(1, [1]))
     assert headline(crl(2, [1, 6])) == "CRL of Root: 2 revoked, 1 new"

@@ -108,8 +108,8 @@ def test_receipt_without_hsm_signature_is_recorded_as_unproven(approver):
 
 
 def test_approval_without_a_sheet_stays_pending_after_its_receipt_is_received(approver):
-    enclosed = approver.flow.open(write_request(approver.folder / "elsewhere")).enclosed
-    receipt = a_receipt(key_token(hsms=3), enclosed.file)
+    attached = approver.flow.open(write_request(approver.folder / "elsewhere")).enclosed
+    receipt = a_receipt(key_token(hsms=3), attached.file)
     assert problems(receive(approver, receipt)) == {"J1": "doubt"}
     for token in (receipt.token, a_registration_token(), a_login_token()):
         approver.sign(token, AT_ANY_RATE)

@@ -59,7 +59,7 @@ from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.signing.key_file import Secret
 from tests.cases import cases
 from tests.flows.cluster_harness import CoordinatorHarness, after, before, unknown, word
-from tests.flows.setup.tool_harness import WISH, FoundingHarness, login, role_of
+from tests.flows.setup.tool_harness import KEY_CONFIG, FoundingHarness, login, role_of
 from tests.hsm.embedded.owned import owned_cluster
 from tests.hsm.log_text import a_page, an_event
 from tests.keys.stand_ins import QUICK, Clock
@@ -636,7 +636,7 @@ def test_setup_steps_are_matched_in_audit_log(setup_harness):
     assert setup_harness.perform(create("user2")) == login_around(created)
     registered = setup_harness.perform(lambda: setup_harness.registered("user1"))
     assert registered == login_around(("CN_GET_TOKEN", "registration_asked"))
-    config = replace(WISH, share_with=("user2",))
+    config = replace(KEY_CONFIG, share_with=("user2",))
     generated = setup_harness.perform(lambda: founding.make_key(login("user1"), config))
     assert generated == login_around(("CN_GENERATE_KEY_PAIR", "key_making_done"))
     assert setup_harness.perform(lambda: founding.find_key(login("user1"), "release-key")) == (

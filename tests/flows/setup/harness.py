@@ -48,7 +48,7 @@ from tests.keys.stand_ins import QUICK, Clock, MemoryBox, secret
 
 A = TypeVar("A")
 USERS = ("user1", "user2", "user3")
-WISHES = ClusterConfig(
+CLUSTER_CONFIG = ClusterConfig(
     users=tuple(UserConfig(name, Role.CRYPTO_USER) for name in USERS),
     declined="three people, who are all here",
     key=NewKeyConfig("user1", "release-key", KeyKind.RSA_2048, USERS[1:]),
@@ -290,9 +290,9 @@ class SetupHarness:
         return self.refreshed_flow().place_at_host()
 
     @cached_step
-    def with_users(self, wishes: ClusterConfig = WISHES) -> Facts:
+    def with_users(self, config: ClusterConfig = CLUSTER_CONFIG) -> Facts:
         self.placed()
-        self.refreshed_flow().save_wishes(wishes)
+        self.refreshed_flow().save_wishes(config)
         facts = self.refreshed_flow().activate(word("admin"))
         for user in facts.lacking():
             facts = self.refreshed_flow().create_user(login("admin"), user, word(user.username))
@@ -305,9 +305,9 @@ class SetupHarness:
 
     @cached_step
     def registered(
-        self, wishes: ClusterConfig = WISHES, names: tuple[str, ...] = USERS
+        self, config: ClusterConfig = CLUSTER_CONFIG, names: tuple[str, ...] = USERS
     ) -> Facts:
-        self.with_users(wishes)
+        self.with_users(config)
         for name in names:
             self.register(name)
         return self.flow().look()

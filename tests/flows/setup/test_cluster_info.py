@@ -8,7 +8,7 @@ import pytest
 from approver_gui.cluster.certificates import ClusterCertificates, Root
 from approver_gui.cluster.port import BEFORE, CertificateRole
 from approver_gui.errors import CertificateError, FileAccessError
-from approver_gui.flows.setup.cluster_info import WISHES, ClusterFolder
+from approver_gui.flows.setup.cluster_info import CONFIG_FILE, ClusterFolder
 from approver_gui.flows.setup.config import ClusterConfig, suggestion
 from tests.cluster.authority_harness import a_request
 from tests.hsm.embedded.owned import issuer
@@ -71,7 +71,7 @@ def test_config_is_stored_and_invalid_config_file_is_rejected(folder):
     assert folder.put_wishes(suggestion())
     assert not folder.put_wishes(suggestion())
     assert folder.wishes() == suggestion()
-    (folder.path / WISHES).write_bytes(b"{}")
+    (folder.path / CONFIG_FILE).write_bytes(b"{}")
     with pytest.raises(FileAccessError):
         folder.wishes()
 

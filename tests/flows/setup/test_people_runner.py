@@ -75,8 +75,10 @@ class Team:
 
     def second_key(self) -> str:
         session = self.session("user2")
-        wish = NewKeyConfig("user2", "second", KeyKind("ec-secp256r1"), ("user1", "user3"))
-        reference = session.run(MakeKey(wish)).survey.keys[-1].reference
+        key_config = NewKeyConfig(
+            "user2", "second", KeyKind("ec-secp256r1"), ("user1", "user3")
+        )
+        reference = session.run(MakeKey(key_config)).survey.keys[-1].reference
         session.close()
         return reference
 

@@ -33,7 +33,7 @@ from approver_gui.signing.rsa_key import from_der
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
 from tests.flows.cluster_harness import word
-from tests.flows.setup.harness import USERS, WISHES, SetupHarness, login
+from tests.flows.setup.harness import CLUSTER_CONFIG, USERS, SetupHarness, login
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of
 from tests.flows.setup.runs import Run
 from tests.hsm.approvers import key_of
@@ -151,12 +151,15 @@ def test_nothing_is_recovered_without_a_cluster(harness):
 
 def test_draft_is_prefilled_from_a_cluster_that_another_computer_set_up(harness, tmp_path):
     harness.with_key()
-    key = harness.flow().at_tool.find_key(login("user1"), WISHES.key.label)
+    key = harness.flow().at_tool.find_key(login("user1"), CLUSTER_CONFIG.key.label)
     ports = replace(ports_of(harness), places=AppFolders.under(tmp_path / "other"))
     blank = a_draft(tmp_path, users=0).with_connection(harness.target.connection)
     draft = inspect_cluster(blank, ports, (key.public, key.private))
     assert (draft.admins, draft.crypto_users) == (("admin",), USERS)
-    assert (draft.config().key, draft.authority) == (WISHES.key, AuthoritySource.ELSEWHERE)
+    assert (draft.config().key, draft.authority) == (
+        CLUSTER_CONFIG.key,
+        AuthoritySource.ELSEWHERE,
+    )
     assert problems(draft) == ()
     (problem,) = problems(draft.with_approvals(3))
     assert str(problem.title) == "Another key has this label"

@@ -53,7 +53,7 @@ from tests.flows.cluster_harness import (
     unknown,
     word,
 )
-from tests.flows.setup.tool_harness import EVERYBODY, WISH, FoundingHarness, login
+from tests.flows.setup.tool_harness import EVERYBODY, KEY_CONFIG, FoundingHarness, login
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import Clock
 
@@ -187,7 +187,11 @@ ACTS = [
     (requests.Activate, "activation", lambda it: it.activate(word("admin"))),
     (requests.CreateUser, "user_creation", create),
     (requests.SetQuorumValue, "quorum_setting", lambda it: it.set_quorum_values(ADMIN, 2)),
-    (requests.GenerateKeyPair, "key_making", lambda it: it.make_key(login("user1"), WISH)),
+    (
+        requests.GenerateKeyPair,
+        "key_making",
+        lambda it: it.make_key(login("user1"), KEY_CONFIG),
+    ),
 ]
 
 
@@ -233,11 +237,11 @@ def test_abort_ends_running_step(env):
 def test_key_is_generated_once_by_its_owner_and_found_afterwards(env):
     env.populated(EVERYBODY, USERS[:2])
     with pytest.raises(RefusedError, match="Another user must generate the key"):
-        env.founding.make_key(login("user2"), WISH)
+        env.founding.make_key(login("user2"), KEY_CONFIG)
 
-    generated = env.founding.make_key(login("user1"), WISH)
-    again = env.founding.make_key(login("user1"), WISH)
-    listed = env.founding.find_key(login("user1"), WISH.label)
+    generated = env.founding.make_key(login("user1"), KEY_CONFIG)
+    again = env.founding.make_key(login("user1"), KEY_CONFIG)
+    listed = env.founding.find_key(login("user1"), KEY_CONFIG.label)
 
     assert (generated.was_there, again.was_there) == (False, True)
     pair = (generated.private, generated.public)
@@ -255,14 +259,14 @@ def test_key_is_generated_once_by_its_owner_and_found_afterwards(env):
         ({"use": 3}, "Approvals required to use the key: 2 instead of 3."),
     ):
         with pytest.raises(RefusedError, match="Another key has this label") as caught:
-            env.founding.make_key(login("user1"), replace(WISH, **change))
+            env.founding.make_key(login("user1"), replace(KEY_CONFIG, **change))
         assert message in str(caught.value.detail)
     assert env.asked_for(requests.GenerateKeyPair) == 1
 
     hsm = logged_in(env.cluster, "user1")
     hsm.ask(requests.GenerateKeyPair("release-key", "release-key", rsa_bits=2048))
     with pytest.raises(RefusedError, match="Several keys"):
-        env.founding.make_key(login("user1"), WISH)
+        env.founding.make_key(login("user1"), KEY_CONFIG)
 
 
 def a_user(name, *quorum, role="crypto-user", coverage="full", is_locked=False) -> User:
@@ -291,26 +295,26 @@ PEOPLE = tuple(a_user(name, "token-sign") for name in USERS)
 )
 def test_invalid_key_config_is_refused(change, message):
     with pytest.raises(RefusedError, match=message):
-        require_possible(replace(WISH, **change))
+        require_possible(replace(KEY_CONFIG, **change))
 
 
 def test_new_key_is_refused_for_unknown_users_and_gets_a_caution_for_unregistered_ones():
-    require_users(WISH, PEOPLE)
+    require_users(KEY_CONFIG, PEOPLE)
     with pytest.raises(RefusedError, match="user2, user3"):
-        require_users(WISH, (a_user("user2", role="admin"), a_user("user1")))
-    alone = replace(WISH, manage=0, use=0, share_with=())
+        require_users(KEY_CONFIG, (a_user("user2", role="admin"), a_user("user1")))
+    alone = replace(KEY_CONFIG, manage=0, use=0, share_with=())
     require_possible(alone)
     (caution,) = key_cautions(alone, PEOPLE)
     assert "can sign without anyone else" in str(caution)
-    mute, scarce = map(str, key_cautions(WISH, (PEOPLE[0], a_user("user2"), PEOPLE[2])))
+    mute, scarce = map(str, key_cautions(KEY_CONFIG, (PEOPLE[0], a_user("user2"), PEOPLE[2])))
     assert "user2" in mute
     assert "fewer than 4 approvers is risky" in scarce
-    many = replace(WISH, share_with=("user2", "user3", "user4"))
+    many = replace(KEY_CONFIG, share_with=("user2", "user3", "user4"))
     assert key_cautions(many, (*PEOPLE, a_user("user4", "token-sign"))) == ()
 
 
 def test_each_key_kind_maps_to_its_generation_parameters():
-    asked = [request(replace(WISH, kind=kind)) for kind in KeyKind]
+    asked = [request(replace(KEY_CONFIG, kind=kind)) for kind in KeyKind]
     pairs = (2048, 3072, 4096, Curve.P256, Curve.P384, Curve.P521, Curve.K256)
     pairs += ("ML-DSA-44", "ML-DSA-65", "ML-DSA-87", Curve.ED25519)
     assert (
@@ -319,13 +323,13 @@ def test_each_key_kind_maps_to_its_generation_parameters():
 
 
 def test_key_comparison_ignores_size_that_is_not_reported():
-    require_same(WISH, a_key())
-    rsa = replace(WISH, kind=KeyKind.RSA_2048)
+    require_same(KEY_CONFIG, a_key())
+    rsa = replace(KEY_CONFIG, kind=KeyKind.RSA_2048)
     attributes = (("modulus-size-bits", "3072"),)
     with pytest.raises(RefusedError, match="Bits: 3072 instead of 2048"):
         require_same(rsa, a_key(key_type="rsa", attributes=attributes))
     with pytest.raises(RefusedError, match="Shared with: none instead of user2, user3"):
-        require_same(WISH, a_key(shared_with=()))
+        require_same(KEY_CONFIG, a_key(shared_with=()))
 
 
 def test_find_key_reads_each_page_once_and_ignores_ambiguous_public_key():

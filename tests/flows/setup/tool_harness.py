@@ -28,7 +28,7 @@ from tests.keys.stand_ins import QUICK
 EVERYBODY = (*ADMINS[1:], *USERS)
 LOGIN_EVENTS = ("login_tried", "logged_in", "logged_out")
 """The journal events that surround every cloudhsm-cli operation."""
-WISH = NewKeyConfig("user1", "release-key", KeyKind.P256, share_with=USERS[1:])
+KEY_CONFIG = NewKeyConfig("user1", "release-key", KeyKind.P256, share_with=USERS[1:])
 _SNAPSHOTS: dict[object, tuple[object, ...]] = {}
 
 

@@ -39,7 +39,7 @@ class Order:
     """The point at which a coordinator process is killed."""
 
     folder: Path  # a copy of the template; receives the journal and the approved token
-    wish: str = "share"  # or "sign"
+    operation: str = "share"  # or "sign"
     at: int = NEVER  # the journal line, counted from 1 after the initial entry
     is_written: bool = True  # whether that line is written before the kill
     has_tool: bool = False
@@ -118,7 +118,7 @@ def coordinate(order: Order) -> None:
         if (key_info.label, key_info.key_class) == (KEY, KeyClass.PRIVATE)
     )
     operation: Operation = ShareKeyWith(key, SHARED_LATER)
-    if order.wish == "sign":
+    if order.operation == "sign":
         operation = SignPayload(key, ecdsa())
     (ceremony,) = flow.request(operation).ceremonies
     for name in USERS[:2]:

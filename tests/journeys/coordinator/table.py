@@ -20,7 +20,7 @@ class Table(CoordinatorEnv):
         self.stage, self.page = stage, stage.controller.ceremony
 
     @property
-    def wishes(self) -> OperationPage:
+    def operation_page(self) -> OperationPage:
         return self.stage.controller.operation
 
     # --- Actions ---
@@ -29,11 +29,11 @@ class Table(CoordinatorEnv):
         """Choose a file on the New operation page and request the token."""
         self.stage.controller.new_operation()
         (path := self.stage.folder / name).write_bytes(data)
-        self.wishes.sign.key.setCurrentIndex(0)
-        self.wishes.sign.take(path)
+        self.operation_page.sign.key.setCurrentIndex(0)
+        self.operation_page.sign.take(path)
         self.stage.settle()
-        assert self.wishes.ask.text() == "Request token"
-        self.wishes.ask.click()
+        assert self.operation_page.ask.text() == "Request token"
+        self.operation_page.ask.click()
         self.stage.settle()
         return self.ceremony
 

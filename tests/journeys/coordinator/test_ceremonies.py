@@ -92,19 +92,21 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
     assert len(stage.state.ceremony(second.id).tally.votes) == 1
     assert page.board.chosen == second.id  # the selection does not change
     assert not page.view.act.isEnabled()
-    page.deeds.list.itemClicked.emit(page.deeds.list.item(1))
+    page.ceremony_list.list.itemClicked.emit(page.ceremony_list.list.item(1))
     table.act()
     assert table.headline == "Signed and verified"
     assert isinstance(stage.state.ceremony(second.id).stage, Collecting)
     (asked,) = (request for request in stage.backstage.asked if isinstance(request, Sign))
     assert asked.payload == DOCUMENT
-    shown = [page.deeds.list.item(at).text() for at in range(page.deeds.list.count())]
+    shown = [
+        page.ceremony_list.list.item(at).text() for at in range(page.ceremony_list.list.count())
+    ]
     assert shown == [
         f"payment-0043.json\n1 of 2 approved, 10:00 left\n{second.operation_id}",
         f"payment-0042.json\ndone\n{first.operation_id}",
     ]
     page.outcome.new.click()
-    assert table.wishes.isVisible()
+    assert table.operation_page.isVisible()
 
 
 # --- Files that are not counted ---

@@ -214,10 +214,10 @@ def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(table, approver, t
     files = [tmp_path / f"payment-{at}.json" for at in range(3)]
     for path in files:
         path.write_text(path.name)
-    table.wishes.sign.key.setCurrentIndex(0)
-    table.wishes.sign.take_all(files)
+    table.operation_page.sign.key.setCurrentIndex(0)
+    table.operation_page.sign.take_all(files)
     stage.settle()
-    table.wishes.ask.click()
+    table.operation_page.ask.click()
     table.settle()
     table.page.batch_view.show_code.click()
     shown = stage.dialog(ShowCodeDialog)
@@ -236,10 +236,10 @@ def test_oversized_payload_is_omitted_from_qr_codes_with_warning(table, tmp_path
     stage = table.stage
     stage.controller.new_operation()
     (large := tmp_path / "firmware.bin").write_bytes(dice.randbytes(100_000))
-    table.wishes.sign.key.setCurrentIndex(0)
-    table.wishes.sign.take_all([large])
+    table.operation_page.sign.key.setCurrentIndex(0)
+    table.operation_page.sign.take_all([large])
     stage.settle()
-    table.wishes.ask.click()
+    table.operation_page.ask.click()
     table.settle()
     table.page.view.show_code.click()
     dialog = stage.dialog(ShowCodeDialog)

@@ -82,10 +82,10 @@ def test_column_widens_to_fit_a_long_value_in_a_late_row(show):
 
 def test_every_section_can_be_reached(approver):
     panel = open_payload(approver, "note.txt", b"text")
-    enclosed = approver.page.state.enclosed
+    attached = approver.page.state.enclosed
     count = SECTIONS_PER_CLICK + 2
     sections = tuple(PreviewSection(say("Text"), text=f"{index}") for index in range(count))
-    panel.show_content(replace(enclosed, picture=replace(enclosed.picture, parts=sections)))
+    panel.show_content(replace(attached, picture=replace(attached.picture, parts=sections)))
     approver.bot.waitUntil(lambda: not panel.is_building)
     assert panel.sections.more.text() == "Show more sections (2 left)"
     panel.sections.more.click()

@@ -76,8 +76,8 @@ def test_same_cluster_with_new_hsms_keeps_its_record(stage):
     stage.settle()
     stage.press(page.same)
     assert not page.same.isVisible()
-    face = stage.log_in().face
-    assert (face.ident, face.hsms) == (first.ident, {"3.0B0", "3.0B1"})
+    cluster = stage.log_in().face
+    assert (cluster.ident, cluster.hsms) == (first.ident, {"3.0B0", "3.0B1"})
 
 
 def test_window_offers_to_save_the_signature_of_a_closed_ceremony_until_it_is_saved(

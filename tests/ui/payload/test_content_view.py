@@ -258,14 +258,14 @@ def test_overview_shows_the_total_and_its_difference_from_the_previous_file(flow
 
 @pytest.mark.parametrize("operation", sorted(ARGUMENTS.keys() - {"sign", "sign-transaction"}))
 def test_operation_without_a_payload_shows_every_argument(flow, show, operation):
-    enclosed = open_next(flow, Request(b"text")).enclosed
+    attached = open_next(flow, Request(b"text")).enclosed
     arguments = tuple((name, f"x{at}") for at, name in enumerate(ARGUMENTS[operation]))
-    sheet = replace(enclosed.file.sheet, operation=operation, arguments=arguments, payload=None)
-    enclosed = replace(enclosed, file=replace(enclosed.file, sheet=sheet), picture=None)
+    sheet = replace(attached.file.sheet, operation=operation, arguments=arguments, payload=None)
+    attached = replace(attached, file=replace(attached.file, sheet=sheet), picture=None)
     view = show(ContentView())
-    view.show_content(enclosed)
-    assert "x" in str(overview(enclosed).headline)
-    assert operation_facts(enclosed)
+    view.show_content(attached)
+    assert "x" in str(overview(attached).headline)
+    assert operation_facts(attached)
     assert all(value in told(view) for _name, value in arguments)
 
 

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.batch import (
     Batch,
-    Deed,
+    Execution,
 )
 from approver_gui.flows.ceremony.page_state import CeremonyPageState, RequestRow
 from approver_gui.text import safe_text
@@ -31,7 +31,7 @@ class CeremonyList(QWidget):
         title = Label(tr("Operations"), role="question")
         vbox(self, title, self.list, margin=(12, 16, 4, 16), grows=1)
 
-    def show_deeds(self, board: CeremonyPageState, now: datetime) -> None:
+    def show_executions(self, board: CeremonyPageState, now: datetime) -> None:
         """Update the list, with one row per batch in place of the batch's members.
 
         The list is hidden if it has only one row, unless that row is a batch.
@@ -61,12 +61,12 @@ class CeremonyList(QWidget):
             self.list.setCurrentRow(row_ids.index(chosen))
 
 
-def _rows(board: CeremonyPageState) -> dict[str, Deed | Batch | RequestRow]:
+def _rows(board: CeremonyPageState) -> dict[str, Execution | Batch | RequestRow]:
     """Return the rows of the list by ID: open requests, then ceremonies, each newest first.
 
     A batch takes the position of its first ceremony.
     """
-    rows: dict[str, Deed | Batch | RequestRow] = {}
+    rows: dict[str, Execution | Batch | RequestRow] = {}
     for execution in board.deeds:
         row = next((batch for batch in board.batches if batch.has(execution)), execution)
         rows.setdefault(row.id, row)

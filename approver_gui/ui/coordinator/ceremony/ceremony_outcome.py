@@ -6,7 +6,7 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.flows.ceremony.batch import Deed
+from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     DirectOperation,
@@ -112,7 +112,7 @@ class OutcomeView(ScrolledView):
 
     def show_outcome(
         self,
-        execution: Deed,
+        execution: Execution,
         event_log: CeremonyEventLog,
         *,
         is_logged_in: bool,
@@ -121,7 +121,7 @@ class OutcomeView(ScrolledView):
         is_unsaved: bool = False,
         is_request_open: bool = False,
     ) -> None:
-        self.show_deed(execution, content)
+        self.show_execution(execution, content)
         self._draw_steps(execution, is_reviewed=is_reviewed)
         saved = (
             tr("The signature has not been saved yet.")
@@ -137,7 +137,7 @@ class OutcomeView(ScrolledView):
         self.show_log(event_log)
         self._draw_footer(execution, is_logged_in=is_logged_in, is_request_open=is_request_open)
 
-    def _draw_steps(self, execution: Deed, *, is_reviewed: bool) -> None:
+    def _draw_steps(self, execution: Execution, *, is_reviewed: bool) -> None:
         step, verdict = CeremonyStep.SIGN, status_of(execution.stage).verdict
         if isinstance(execution.stage, Executed):
             step = CeremonyStep.RECEIPT
@@ -150,7 +150,7 @@ class OutcomeView(ScrolledView):
         self.steps.show_step(step, is_reviewed=is_reviewed, signs=signs, mark=mark)
         self.steps.setVisible(isinstance(execution, Ceremony))
 
-    def _draw_stage(self, execution: Deed) -> None:
+    def _draw_stage(self, execution: Execution) -> None:
         stage, ended = execution.stage, status_of(execution.stage)
         if ended.verdict is None:
             raise AssertionError("the operation has not finished")
@@ -195,7 +195,7 @@ class OutcomeView(ScrolledView):
         self.save.setText(label)
 
     def _draw_footer(
-        self, execution: Deed, *, is_logged_in: bool, is_request_open: bool
+        self, execution: Execution, *, is_logged_in: bool, is_request_open: bool
     ) -> None:
         stage, may_ask_again = execution.stage, is_logged_in and may_repeat(execution)
         if isinstance(execution, Ceremony) and execution.review:
@@ -222,7 +222,7 @@ class OutcomeView(ScrolledView):
         set_property(self.new, "role", "" if is_plain else "primary")
 
 
-def _approvers_text(execution: Deed) -> str:
+def _approvers_text(execution: Execution) -> str:
     if isinstance(execution, DirectOperation):
         return ""
     names = ", ".join(vote.voter.username for vote in execution.tally.votes)

@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
 
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.sheet import AttachedSheet
-from approver_gui.flows.ceremony.batch import Deed
+from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     Deadline,
@@ -171,9 +171,9 @@ def in_line(facts: Iterable[Sentence]) -> str:
     return " \u00b7 ".join(map(translate, facts))
 
 
-def summary_of(enclosed: AttachedSheet) -> str:
+def summary_of(attached: AttachedSheet) -> str:
     """Return an operation's main facts and its key on one line."""
-    summary, key = overview(enclosed), enclosed.file.sheet.key
+    summary, key = overview(attached), attached.file.sheet.key
     parts = [translate(summary.headline), translate(summary.detail)]
     if key:
         parts.append(f"{key.label} ({key.reference})" if key.label else key.reference)
@@ -448,7 +448,7 @@ class Countdown(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.left, self.until = TimeLeft(is_large=True), Label(role="small", wrap=True)
-        self.face = self.left.face
+        self.time_label = self.left.time_label
         vbox(self, self.left, self.until, spacing=0)
 
     def show_time(self, deadline: Deadline, now: datetime) -> timedelta:
@@ -456,8 +456,8 @@ class Countdown(QWidget):
         left = max(deadline.at - now, timedelta())
         expiry = translate(expiry_message(deadline))
         self.left.show_left(left)
-        name = tr("{left} left, {until}").format(left=self.face.text(), until=expiry)
-        self.face.setAccessibleName(name)
+        name = tr("{left} left, {until}").format(left=self.time_label.text(), until=expiry)
+        self.time_label.setAccessibleName(name)
         self.until.show_text(expiry)
         return left
 
@@ -570,7 +570,9 @@ class ScrolledView(QWidget):
         self.summary.show_text(summary_of(content) if content and has_payload else summary)
         self.view_content.setVisible(has_payload)
 
-    def show_deed(self, execution: Deed, content: AttachedSheet | None = None) -> None:
+    def show_execution(
+        self, execution: Execution, content: AttachedSheet | None = None
+    ) -> None:
         operation = execution.operation
         what = tr("ID in the journal: {id}")
         self.show_title(translate(operation.title()), translate(operation.sentence()), content)

@@ -10,7 +10,7 @@ from PySide6.QtCore import Signal
 from approver_gui.flows.ceremony import receipts
 from approver_gui.flows.ceremony.batch import (
     Batch,
-    Deed,
+    Execution,
     overview,
     save_transaction,
 )
@@ -45,7 +45,7 @@ class OutcomeStage(PagePart):
         super().__init__(model)
         self._requests, self._review = requests, review
 
-    def show(self, view: OutcomeView, execution: Deed) -> None:
+    def show(self, view: OutcomeView, execution: Execution) -> None:
         state, ceremony = self._state, self._state.ceremony
         view.show_outcome(
             execution,

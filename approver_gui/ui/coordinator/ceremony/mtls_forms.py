@@ -74,7 +74,7 @@ class RegisterAnchorForm(OperationForm):
             return tr("Choose the PEM file of the CA that issues your client certificates.")
         return "" if self._chain else tr("Reading the file...")
 
-    def wish(self, password: Secret) -> RegisterAnchorOperation:
+    def build_operation(self, password: Secret) -> RegisterAnchorOperation:
         if self._chain is None:
             raise AssertionError("no certificate is selected")
         return RegisterAnchorOperation(self._chain)
@@ -99,7 +99,7 @@ class DeregisterAnchorForm(OperationForm):
     def missing(self) -> str:
         return "" if self.anchor.thing() else tr("The cluster has no trust anchor.")
 
-    def wish(self, password: Secret) -> DeregisterAnchorOperation:
+    def build_operation(self, password: Secret) -> DeregisterAnchorOperation:
         anchor = self.anchor.thing()
         if not isinstance(anchor, RegisteredAnchor):
             raise AssertionError("no trust anchor is selected")  # noqa: TRY004
@@ -124,5 +124,5 @@ class EnforcementForm(OperationForm):
     def show_state(self, state: LoggedIn) -> None:
         self.current.show_text(state.survey.mtls_level or "?")
 
-    def wish(self, password: Secret) -> SetEnforcementOperation:
+    def build_operation(self, password: Secret) -> SetEnforcementOperation:
         return SetEnforcementOperation(MtlsLevel(str(self.level.thing())))

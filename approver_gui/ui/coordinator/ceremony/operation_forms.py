@@ -62,10 +62,11 @@ VALUES = (0, *range(LEAST_M, MOST_M + 1))
 class OperationForm(QWidget):
     """The base class for the form of one type of operation.
 
-    ``missing`` describes any input that is still required. Once nothing is missing, ``wish``
-    returns the operation, or raises RefusedError if the operation is invalid. A review needs
-    only the input that ``missing_for_review`` asks for. The page builds the approvers' preview
-    from the operation, so a new form needs only an entry in ``OperationPage``.
+    ``missing`` describes any input that is still required. Once nothing is missing,
+    ``build_operation`` returns the operation, or raises RefusedError if the operation is
+    invalid. A review needs only the input that ``missing_for_review`` asks for. The page builds
+    the approvers' preview from the operation, so a new form needs only an entry in
+    ``OperationPage``.
     """
 
     changed = Signal()
@@ -91,7 +92,7 @@ class OperationForm(QWidget):
     def missing_for_review(self) -> str:
         return self.missing()
 
-    def wish(self, password: Secret) -> Operation:
+    def build_operation(self, password: Secret) -> Operation:
         raise NotImplementedError
 
     def password(self) -> SecretField | None:
@@ -274,7 +275,7 @@ class CreateForm(_PasswordForm):
         fault = name_fault(name)
         return translate(fault) if fault else ""
 
-    def wish(self, password: Secret) -> CreateUserOperation:
+    def build_operation(self, password: Secret) -> CreateUserOperation:
         role = Role(self.role.currentText())
         return CreateUserOperation(self.username.text().strip(), role, password)
 
@@ -307,7 +308,7 @@ class DeleteForm(OperationForm):
             "" if is_typed else tr("Type the user name to confirm. Deletion cannot be undone.")
         )
 
-    def wish(self, password: Secret) -> DeleteUserOperation:
+    def build_operation(self, password: Secret) -> DeleteUserOperation:
         return DeleteUserOperation(*self.user.user())
 
     def clear(self) -> None:
@@ -332,7 +333,7 @@ class PasswordForm(_PasswordForm):
     def missing_for_review(self) -> str:
         return self.user.lacks(tr("Choose the user."))
 
-    def wish(self, password: Secret) -> ChangePasswordOperation:
+    def build_operation(self, password: Secret) -> ChangePasswordOperation:
         return ChangePasswordOperation(*self.user.user(), password)
 
 
@@ -366,7 +367,7 @@ class RemoveMfaForm(_PasswordForm):
     def missing_for_review(self) -> str:
         return self.user.lacks(tr("No user has MFA."))
 
-    def wish(self, password: Secret) -> RemoveMfaOperation:
+    def build_operation(self, password: Secret) -> RemoveMfaOperation:
         return RemoveMfaOperation(*self.user.user(), password)
 
 
@@ -391,7 +392,7 @@ class QuorumForm(OperationForm):
     def missing(self) -> str:
         return "" if self.target.thing() else tr("The cluster reports no quorum values.")
 
-    def wish(self, password: Secret) -> SetQuorum:
+    def build_operation(self, password: Secret) -> SetQuorum:
         return SetQuorum(Service(str(self.target.thing())), int(self.value.currentText()))
 
 
@@ -433,7 +434,7 @@ class ShareForm(OperationForm):
         empty_message = shared if self._gives else tr("This key is not shared with any user.")
         return self.key.lacks_key() or self.user.lacks(empty_message)
 
-    def wish(self, password: Secret) -> ShareKeyWith | UnshareKeyFrom:
+    def build_operation(self, password: Secret) -> ShareKeyWith | UnshareKeyFrom:
         kind = ShareKeyWith if self._gives else UnshareKeyFrom
         return kind(self.key.chosen(), str(self.user.thing()))
 
@@ -466,7 +467,7 @@ class AttributeForm(OperationForm):
         message = "" if is_typed else tr("Enter the attribute name and its new value.")
         return self.key.lacks_key() or message
 
-    def wish(self, password: Secret) -> ChangeKeyAttribute:
+    def build_operation(self, password: Secret) -> ChangeKeyAttribute:
         return ChangeKeyAttribute(self.key.chosen(), self.name.currentText(), self.value.text())
 
     def clear(self) -> None:
@@ -518,11 +519,11 @@ class NewKeyForm(OperationForm):
         self._set_aside.clear()
 
     def offer(
-        self, survey: ClusterState | None, owners: Sequence[str], users: Sequence[str]
+        self, cluster_state: ClusterState | None, owners: Sequence[str], users: Sequence[str]
     ) -> None:
         """List the key types that the cluster supports, and its crypto users."""
         self._users = tuple(users)
-        self.kind.offer([(kind, _kind_label(kind)) for kind in possible_kinds(survey)])
+        self.kind.offer([(kind, _kind_label(kind)) for kind in possible_kinds(cluster_state)])
         self.owner.offer_names(owners)
         self._offer_shares()
 
@@ -535,17 +536,17 @@ class NewKeyForm(OperationForm):
             self.shares.tick(name)
         self._set_aside = ticked.difference(others)
 
-    def fill(self, wished: NewKeyConfig) -> None:
-        self.label.setText(wished.label)
-        self.kind.choose(wished.kind)
-        self.owner.setCurrentText(wished.owner)
+    def fill(self, key_config: NewKeyConfig) -> None:
+        self.label.setText(key_config.label)
+        self.kind.choose(key_config.kind)
+        self.owner.setCurrentText(key_config.owner)
         for name in self._users:
             if name != self.owner.currentText():
-                self.shares.tick(name, on=name.lower() in wished.share_with)
+                self.shares.tick(name, on=name.lower() in key_config.share_with)
         self._set_aside.clear()
-        self.use.setCurrentIndex(VALUES.index(wished.use))
-        self.manage.setCurrentIndex(VALUES.index(wished.manage))
-        self.protected.setChecked(not wished.destroyable)
+        self.use.setCurrentIndex(VALUES.index(key_config.use))
+        self.manage.setCurrentIndex(VALUES.index(key_config.manage))
+        self.protected.setChecked(not key_config.destroyable)
 
     def config(self) -> NewKeyConfig:
         return NewKeyConfig(
@@ -561,7 +562,7 @@ class NewKeyForm(OperationForm):
     def missing(self) -> str:
         return "" if self.label.text().strip() else tr("Enter a label for the new key.")
 
-    def wish(self, password: Secret) -> MakeKey:
+    def build_operation(self, password: Secret) -> MakeKey:
         return MakeKey(self.config())
 
     def clear(self) -> None:

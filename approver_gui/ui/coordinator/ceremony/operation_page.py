@@ -455,7 +455,7 @@ class OperationPage(FileDropPage):
 
     def _build_operation(self, password: Secret) -> Operation | RefusedError:
         try:
-            return self._form().wish(password)
+            return self._form().build_operation(password)
         except RefusedError as error:
             return error
 
@@ -673,15 +673,15 @@ class OperationPage(FileDropPage):
         if (field := form.password()) and not form.missing():
             password = Secret(field.text())
             try:
-                form.wish(password)  # refuses a user name that contains the password
+                form.build_operation(password)  # refuses a user name that contains the password
             finally:
                 password.wipe()
-        return files or (form.wish(placeholder_password()),)
+        return files or (form.build_operation(placeholder_password()),)
 
     def _files(self) -> tuple[BatchFile, ...]:
         """Return the files to sign, or an empty tuple if another form is selected."""
         form = self._form()
-        return form.wishes() if isinstance(form, SignForm | TransactionForm) else ()
+        return form.batch_files() if isinstance(form, SignForm | TransactionForm) else ()
 
     def _fit_button(self) -> None:
         back_width = self.back.sizeHint().width() + 12 if self.back.isVisibleTo(self) else 0

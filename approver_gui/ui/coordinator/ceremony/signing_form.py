@@ -500,12 +500,14 @@ class SignForm(OperationForm):
         if self.output.form() is OutputForm.CMS and not self._certificate:
             return tr("Choose the key's certificate. It must be included in a CMS signature.")
         none = tr("None of these files can be signed.")
-        return "" if self.wishes() else none if count > 1 else tr("Choose the file to sign.")
+        return (
+            "" if self.batch_files() else none if count > 1 else tr("Choose the file to sign.")
+        )
 
-    def wish(self, password: Secret) -> SignPayload:
-        return self.wishes()[0].wish
+    def build_operation(self, password: Secret) -> SignPayload:
+        return self.batch_files()[0].wish
 
-    def wishes(self) -> tuple[BatchFile, ...]:
+    def batch_files(self) -> tuple[BatchFile, ...]:
         """Return the batch of files to sign, omitting those that cannot be signed."""
         key, output = self.key.name(), self.output.form()
         sign = partial(

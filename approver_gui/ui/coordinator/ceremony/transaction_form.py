@@ -256,10 +256,10 @@ class TransactionForm(OperationForm):
             return lacking
         return "" if self._operations else tr("Choose another file, key or network.")
 
-    def wish(self, password: Secret) -> SignPayload:
+    def build_operation(self, password: Secret) -> SignPayload:
         return self._operations[0]
 
-    def wishes(self) -> tuple[BatchFile, ...]:
+    def batch_files(self) -> tuple[BatchFile, ...]:
         """Return one item for each signature that the transaction needs."""
         return tuple(BatchFile(self._path or Path(), part) for part in self._operations)
 

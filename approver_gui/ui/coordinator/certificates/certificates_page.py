@@ -10,7 +10,7 @@ from PySide6.QtGui import QResizeEvent, QShowEvent
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.draft_titles import title_in_name
-from approver_gui.flows.ceremony.batch import Deed
+from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.certificates import root_ca
 from approver_gui.flows.certificates.issued_certificates import (
@@ -161,7 +161,7 @@ class CertificatesPage(Page):
             partial(show, None),
         )
 
-    def file_artefact(self, execution: Deed) -> None:
+    def file_artefact(self, execution: Execution) -> None:
         """Save a finished certificate or CRL, if it belongs in a remembered CA's folder."""
         context = self._context
         folders = tuple(map(Path, context.settings.ca_folders))

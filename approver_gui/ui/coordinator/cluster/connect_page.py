@@ -242,9 +242,9 @@ class KnownClusterList(QWidget):
         self.setLayout(hbox(label, self.choice, None, spacing=12))
         self.hide()
 
-    def show_faces(self, faces: Sequence[KnownCluster], connection: str) -> None:
+    def show_clusters(self, clusters: Sequence[KnownCluster], connection: str) -> None:
         """List the clusters that have a known connection, and select the current one."""
-        reached = [cluster for cluster in faces if cluster.ways]
+        reached = [cluster for cluster in clusters if cluster.ways]
         self.choice.clear()
         for cluster in reached:
             self._add(cluster)
@@ -422,7 +422,7 @@ class ConnectPage(Page):
         self.headline = Label(role="headline", wrap=True)
         self.words = Label(role="muted", wrap=True)
         self.known, self.way, self.login = KnownClusterList(), ConnectionForm(), LoginForm()
-        self._faces: Sequence[KnownCluster] = ()
+        self._clusters: Sequence[KnownCluster] = ()
         self.trouble = MessageBar()
         self.missing = Label(role="small", wrap=True)
         self._progress = progress_bar(tr("Querying the cluster"))
@@ -478,9 +478,9 @@ class ConnectPage(Page):
         if recognition is None:
             return
 
-        def show(faces: Sequence[KnownCluster]) -> None:
-            self._faces = faces
-            if any(cluster.ways for cluster in faces):
+        def show(clusters: Sequence[KnownCluster]) -> None:
+            self._clusters = clusters
+            if any(cluster.ways for cluster in clusters):
                 self.needed.emit()
             self._show_known()
 
@@ -502,7 +502,7 @@ class ConnectPage(Page):
 
     def _show_known(self) -> None:
         connection = self.way.connection()
-        self.known.show_faces(self._faces, to_text(connection) if connection else "")
+        self.known.show_clusters(self._clusters, to_text(connection) if connection else "")
         if not isinstance(self._context.state, SignedOut):
             self.known.hide()
 

@@ -203,6 +203,6 @@ class PeopleChangeDialog(TaskDialog):
         self._is_closed = True  # a preview may still be running
         super().done(result)
 
-    def wish(self) -> tuple[PeopleChange, tuple[Sentence, ...]]:
+    def entered_values(self) -> tuple[PeopleChange, tuple[Sentence, ...]]:
         result = self._preview()
         return self._change(), result.warnings[:MOST_LINES] if result else ()

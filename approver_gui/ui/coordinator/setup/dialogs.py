@@ -55,7 +55,7 @@ class PasteDialog(TaskDialog):
             return tr("The text is too long for a single certificate.")
         return "" if pasted else tr("Paste the text of the certificate.")
 
-    def wish(self) -> tuple[CertificateRole | Root, str]:
+    def entered_values(self) -> tuple[CertificateRole | Root, str]:
         return self._kinds[self.kind.currentIndex()], self.text.toPlainText()
 
 
@@ -76,7 +76,7 @@ class ImportSignedDialog(TaskDialog):
     def lacks(self) -> str:
         return self.signed.lacks() or self.issuer.lacks()
 
-    def wish(self) -> tuple[Path | None, ...]:
+    def entered_values(self) -> tuple[Path | None, ...]:
         return self.signed.path, self.issuer.path, self.chain.path
 
 
@@ -97,7 +97,7 @@ class SkipBackupDialog(TaskDialog):
             tr("Reason (optional)"), QLineEdit(maxLength=MAX_REASON_CHARACTERS), optional=True
         )
 
-    def wish(self) -> str:
+    def entered_values(self) -> str:
         return self.reason.text()
 
 

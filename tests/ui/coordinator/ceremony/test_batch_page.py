@@ -68,9 +68,9 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     first, second, third = batch_ui.begin_all()
     view, bar = batch_ui.view, batch_ui.bar
     assert view.isVisible()
-    assert not batch_ui.page.deeds.isVisible()
+    assert not batch_ui.page.ceremony_list.isVisible()
     assert view.headline.text() == "0 of 3 files have enough approvals"
-    assert view.clock.face.text() == "10:00"
+    assert view.clock.time_label.text() == "10:00"
     assert not bar.act.isEnabled()
     batch_ui.approve(first, third)
     assert batch_ui.statuses == [
@@ -139,7 +139,7 @@ def test_batch_page_logs_unrelated_files_without_changing_any_tally(batch_ui, co
     ]
     batch_ui.view.table.activated.emit(batch_ui.view.rows.index(1, 0))
     assert batch_ui.page.board.deed is ceremonies[1]
-    listed = batch_ui.page.deeds.list
+    listed = batch_ui.page.ceremony_list.list
     assert listed.isVisible()
     assert (
         listed.item(0).text()

@@ -47,7 +47,7 @@ def signed(at) -> CoordinatorEnv:
 def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     view, outcome = at.page.view, at.page.outcome
     assert told(at.page._views) == ""
-    assert not at.page.deeds.isVisible()
+    assert not at.page.ceremony_list.isVisible()
     asked = (view.act, view.give_up, view.hand_out, view.read_aloud)
     for button in (*asked, outcome.again, outcome.save):
         button.clicked.emit()  # does nothing without a ceremony
@@ -58,9 +58,9 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     assert view.headline.text() == "2 more approvals needed to sign payment-0042.json"
     assert view.headline.accessibleDescription().startswith("with key release-key (0x220e)")
     assert view.counted.text() == "0 of 2 approvals"
-    assert view.clock.face.text() == "10:00"
+    assert view.clock.time_label.text() == "10:00"
     until = "Expires 12:10:00 UTC (assuming 10 minutes)"
-    assert view.clock.face.accessibleName() == f"10:00 left, {until}"
+    assert view.clock.time_label.accessibleName() == f"10:00 left, {until}"
     assert view.act.text() == "Sign with release-key"
     assert (
         view.act.accessibleName() == "Sign payment-0042.json with key release-key (0x220e) now"
@@ -108,7 +108,7 @@ def test_countdown_updates_and_names_source_of_deadline(at):
     for seconds, shown, is_late in ((539, "1:01", False), (2, "0:59", True)):
         at.stage.pass_time(seconds)
         at.page.tick()
-        assert view.clock.face.text() == shown
+        assert view.clock.time_label.text() == shown
         assert view.clock.left.is_urgent is is_late
     whose = ("reported by the cluster", "calculated by this computer", "assuming 10 minutes")
     for source, label in zip(DeadlineSource, whose, strict=True):
@@ -117,7 +117,7 @@ def test_countdown_updates_and_names_source_of_deadline(at):
         assert view.clock.until.text() == f"Expires 12:10:00 UTC ({label})"
     longer = Deadline(ceremony.deadline.at + timedelta(hours=2), source)
     view.show_time(replace(ceremony, deadline=longer), ceremony.requested_at)
-    assert view.clock.face.text() == "2:10:00"
+    assert view.clock.time_label.text() == "2:10:00"
 
 
 def test_last_approval_notifies_coordinator_and_enables_signing(at):

@@ -41,7 +41,7 @@ def test_share_and_unshare_forms_list_only_the_applicable_users(operation_ui, co
     assert page.missing.text() == "All crypto users already have access to this key."
     show(page.share, "user2")
     assert texts(page.share.user) == ["user3"]
-    operation = page.share.wish(word("user1"))
+    operation = page.share.build_operation(word("user1"))
     assert operation == ShareKeyWith(operation.key, "user3")
     show(page.unshare)
     assert page.unshare.missing() == "This key is not shared with any user."

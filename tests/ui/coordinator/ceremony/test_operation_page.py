@@ -72,7 +72,7 @@ def test_available_mechanisms_and_hashes_depend_on_the_key_type(operation_ui, co
         coordinator_ui.settle()
         assert texts(sign.hash) == offered
         assert sign.hash.currentText() == offered[0]
-        assert sign.wish(Secret("")).payload.hash_function.words == offered[0]
+        assert sign.build_operation(Secret("")).payload.hash_function.words == offered[0]
     assert texts(sign.mechanism) == ["RSA PKCS#1 v1.5", "RSA PSS"]
     sign.mechanism.setCurrentIndex(1)
     sign.hash.setCurrentIndex(1)
@@ -88,7 +88,7 @@ def test_available_mechanisms_and_hashes_depend_on_the_key_type(operation_ui, co
     operation_ui.page.start_like(before)
     assert operation_ui.page.missing.text() == "Choose the file to sign."
     operation_ui.take(b"data")
-    assert sign.wish(Secret("")) == before
+    assert sign.build_operation(Secret("")) == before
 
 
 def test_precomputed_digest_is_signed_unchanged_and_wrong_size_is_refused(

@@ -185,7 +185,7 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     stage, view, outcome = window.stage, window.view, window.outcome
     parts = window.begin()
     assert (len(parts), view.title.text()) == (3, "payment.psbt")
-    assert window.page.deeds.list.count() == 2  # the other row generated the key
+    assert window.page.ceremony_list.list.count() == 2  # the other row generated the key
     assert view.signatures.text().startswith("3 signatures")
     assert view.phrase.words == words_of(parts)
     window.page.show_ceremony(parts[1].id)
@@ -314,7 +314,7 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     assert window.page.trouble.isVisible()
     stage.backstage.troubles.clear()
     window.press(outcome.again)
-    assert (len(stage.state.live()), window.page.deeds.list.count()) == (3, 2)
+    assert (len(stage.state.live()), window.page.ceremony_list.list.count()) == (3, 2)
 
 
 def test_partly_signed_transaction_cannot_be_saved(window):

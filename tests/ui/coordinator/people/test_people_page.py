@@ -250,7 +250,7 @@ def test_people_page_can_name_a_person_and_remove_their_key(coordinator_ui, page
 def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):
     policy = Policy(12, frozenset({"admin"}), frozenset({"Person user3"}), False, True)
     filled = PolicyDialog(policy, a_roster(), page)
-    assert (filled.wish(), filled.is_complete()) == (policy, False)
+    assert (filled.entered_values(), filled.is_complete()) == (policy, False)
     assert "A user in each of these roles must approve: admin." in policy_words(policy)
     assert "No additional policy" in told(page.policy_panel)
     page.policy_panel.change.click()

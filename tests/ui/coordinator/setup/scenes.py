@@ -21,7 +21,7 @@ from approver_gui.ui.coordinator.setup import dialogs
 from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
 from approver_gui.ui.coordinator.setup.plan_page import StartDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
-from tests.flows.setup.harness import USERS, WISHES
+from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.scenes import SUBJECT
 from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
@@ -94,8 +94,8 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
         stops.ManualStop(SetupStep.INITIALISE, text, (fetch,)),
         stops.ManualStop(SetupStep.HOST, text, (by_hand.configure_tool(line),), is_advice=True),
         stops.HostStop(host, text, "192.0.2.1", ("192.0.2.1", "192.0.2.2"), text),
-        stops.RaiseQuorumStop(2, WISHES.admins, (text,)),
-        stops.KeyStop(WISHES.key, (text,)),
+        stops.RaiseQuorumStop(2, CLUSTER_CONFIG.admins, (text,)),
+        stops.KeyStop(CLUSTER_CONFIG.key, (text,)),
         finished.stop,
     ):
         controller.progress = replace(finished, stop=stop)

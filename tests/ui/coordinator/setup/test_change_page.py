@@ -13,12 +13,12 @@ from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from tests.flows.cluster_harness import word
-from tests.flows.setup.harness import USERS, WISHES
+from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
 from tests.ui.findings import rows, told
 
-KEY = WISHES.key.label
+KEY = CLUSTER_CONFIG.key.label
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ def test_admin_sees_the_stored_keys_with_their_date(stage):
 
 
 def test_form_does_not_promise_to_delete_a_keys_owner(stage):
-    for name, is_deleted in ((USERS[1], True), (WISHES.key.owner, False)):
+    for name, is_deleted in ((USERS[1], True), (CLUSTER_CONFIG.key.owner, False)):
         form = stage.people_form(PeopleAction.REMOVE, name)
         assert (f"Delete the user {name}" in told(form)) == is_deleted
         form.reject()

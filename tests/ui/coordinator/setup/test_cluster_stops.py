@@ -440,7 +440,7 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
         dialog.text.setPlainText("nonsense")
         stage.confirm(dialog)
         assert dialog.trouble.isVisible()
-        dialog.text.setPlainText(certificates[dialog.wish()[0]].decode())
+        dialog.text.setPlainText(certificates[dialog.entered_values()[0]].decode())
         stage.confirm(dialog)
     assert not stage.view.commands.isVisible()
     for root, pem in plane.roots(own_id).items():

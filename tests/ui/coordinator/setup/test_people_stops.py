@@ -22,7 +22,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecuti
 from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
 from tests.flows.cluster_harness import after
-from tests.flows.setup.harness import USERS, WISHES
+from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.hsm.approvers import approved, key_of
 from tests.journeys.test_accessibility import unheard
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
@@ -225,13 +225,13 @@ def test_file_chooser_closes_when_reply_is_found(visiting):
 def test_expired_token_is_replaced(visiting):
     visiting.enter_password()
     words = visiting.view.phrase.words
-    assert visiting.view.left.face.text() == "10:00"
+    assert visiting.view.left.time_label.text() == "10:00"
     visiting.clock.move(minutes=11)
     visiting.poll()
     assert visiting.view.heading.text() == "The token has expired"
     assert not visiting.view.phrase.isVisible()
     visiting.press("Request a new token")
-    assert visiting.view.left.face.text() == "10:00"
+    assert visiting.view.left.time_label.text() == "10:00"
     assert visiting.view.phrase.words != words
 
 
@@ -255,7 +255,9 @@ def test_unknown_outcome_stops_and_change_is_not_repeated(visiting):
 
 def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
     admins = tuple(UserConfig(name, Role.ADMIN) for name in ("admin", "officer1"))
-    config = replace(WISHES, users=(*admins, *WISHES.users), admin_quorum=2, declined="")
+    config = replace(
+        CLUSTER_CONFIG, users=(*admins, *CLUSTER_CONFIG.users), admin_quorum=2, declined=""
+    )
     stage.backstage.registered(config, ("admin", "officer1", *USERS))
     stage.resume(config)
     stage.enter_password()
@@ -280,8 +282,8 @@ def test_token_and_approval_are_exchanged_as_qr_codes(approving):
 def test_enter_does_not_confirm_permanent_values(approving):
     controller = approving.page.controller
     views = (
-        KeyView(controller, stops.KeyStop(WISHES.key, ())),
-        RaiseQuorumView(controller, stops.RaiseQuorumStop(2, WISHES.admins, ())),
+        KeyView(controller, stops.KeyStop(CLUSTER_CONFIG.key, ())),
+        RaiseQuorumView(controller, stops.RaiseQuorumStop(2, CLUSTER_CONFIG.admins, ())),
     )
     assert "2 of 3" in told(views[0])
     for view in views:
