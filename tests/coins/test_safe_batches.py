@@ -162,6 +162,13 @@ def test_batch_is_a_stop_unless_safe_lists_its_contract_for_the_chain(changes):
     assert ("X12 stop" in alarms(result), result.transfers) == (True, ())
 
 
+@pytest.mark.parametrize("chain", [1, 10, 100, 137, 8453, 42161, 43114])
+def test_batch_of_safe_1_5_is_shown_as_payments_on_the_built_in_chains(chain):
+    data = batch((FIRST, 1, b""), (SECOND, 2, b""), to=NEWEST, chain=chain)
+    result = read(data, f"eip155:{chain}")
+    assert (alarms(result), [it.units for it in result.transfers]) == ([], [1, 2])
+
+
 def test_plain_call_of_multi_send_is_not_shown_as_payments_from_the_safe():
     result = review(batch(*PAYMENTS, operation=0))
     assert (alarms(result), result.transfers) == (["X10 doubt"], ())

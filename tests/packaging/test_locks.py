@@ -120,7 +120,7 @@ def test_blockchain_tools_are_pinned_by_hash_without_urls():
     assert [package.file for package in npm_source.locked(npm)] == [
         "foundry-rs-anvil-linux-amd64-1.7.1.tgz",
         "safe-global-safe-contracts-1.4.1.tgz",
-        "safe-global-safe-deployments-1.37.56.tgz",
+        "safe-global-safe-deployments-1.37.63.tgz",
     ]
     assert "://" not in tools + build + npm
 
