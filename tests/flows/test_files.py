@@ -318,3 +318,10 @@ def test_spreadsheet_cells_survive_round_trip(separator):
         for row in csv.reader(StringIO(data.decode("utf-8-sig"), newline=""), delimiter=other):
             assert not any(cell.lstrip().startswith(tuple("=+-@")) for cell in row)
     assert b"\\udc80" in spreadsheet(("a",), [["\udc80"]])  # a lone surrogate
+
+
+@pytest.mark.parametrize("separator", [",", ";", "\t"], ids=["comma", "semicolon", "tab"])
+def test_spreadsheet_escapes_formulas_after_any_separator_in_titles_and_cells(separator):
+    texts = ("a;=1+1", "a,=1+1", "a\t=1+1", 'a;"=1+1"', "=1+1")
+    data = spreadsheet(texts, [texts], separator)
+    assert data.count(b"'=1+1") == data.count(b"=") == 10
