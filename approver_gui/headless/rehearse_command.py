@@ -42,6 +42,10 @@ def run(terminal: Terminal, arguments: Namespace, perform: Perform) -> ExitCode:
     work = Path(tempfile.mkdtemp(prefix="approver-rehearsal-"))
     try:
         steps = perform(work, out, lambda step: _show(terminal, step))
+    except KeyboardInterrupt:
+        if arguments.keep:
+            terminal.remark(f"Kept the unfinished rehearsal's folder: {_safe_path(work)}")
+        raise
     finally:
         if not arguments.keep:
             shutil.rmtree(work, ignore_errors=True)

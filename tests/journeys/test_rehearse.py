@@ -4,6 +4,7 @@
 import json
 import re
 import shutil
+import signal
 from pathlib import Path
 
 import pytest
@@ -12,7 +13,7 @@ from securesystemslib.exceptions import VerificationError
 from securesystemslib.signer import SSlibKey
 
 from approver_gui.keys.pem import parse_public_pem
-from tests.headless.console import Console, child, everything_below
+from tests.headless.console import Console, child, everything_below, start
 from tests.keys.soft_card import needs_soft_card
 
 WITH_CARD = () if needs_soft_card.args[0] else ("--card",)
@@ -111,3 +112,18 @@ def test_independent_dsse_library_verifies_sheet_signatures(rehearsed):
     sheet.payload = sheet.payload.replace(b"payment-0042", b"payment-0043")
     with pytest.raises(VerificationError):
         sheet.verify(keys, threshold=1)
+
+
+@pytest.mark.parametrize(
+    ("name", "after"), [("SIGTERM", "create four crypto users"), ("SIGHUP", "1  passed")]
+)
+def test_signal_stops_the_rehearsal_cleanly(tmp_path, name, after):
+    number = signal.Signals[name]
+    (temporary := tmp_path / "temporary").mkdir()
+    with start("rehearse", home=tmp_path, environ={"TMPDIR": str(temporary)}) as process:
+        next(line for line in process.stdout if after.encode() in line)
+        process.send_signal(number)
+        out, err = (data.decode() for data in process.communicate())
+    assert (process.returncode, "FAILED" in out) == (128 + number, False)
+    assert err.strip().startswith(f"Stopped by {name}.")
+    assert not list(temporary.glob("approver-*"))

@@ -2,6 +2,7 @@
 """Tests for waiting, timeouts and errors in the rehearsal's window drivers."""
 
 import json
+import signal
 import sys
 from collections.abc import Iterator
 from contextlib import closing
@@ -9,11 +10,13 @@ from datetime import UTC, datetime
 from itertools import chain
 
 import pytest
+from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QDialog, QWidget
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.rehearsal.rehearsal_cluster import RehearsalStep
+from approver_gui.headless.signals import SignalHandler, StoppedError
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.tool_host import ToolCommandLine
 from approver_gui.keys.store import KeyStore
@@ -196,3 +199,11 @@ def test_exception_in_slot_is_recorded_and_printed(monkeypatch):
         sys.excepthook(ZeroDivisionError, bug, None)
     assert bugs == printed == [bug]
     assert sys.excepthook is hook
+
+
+def test_signal_inside_a_slot_ends_the_wait_without_an_unexpected_exception(qapp):
+    stops = SignalHandler()
+    driver = WindowDriver(qapp, go_on=stops.go_on)
+    QTimer.singleShot(0, lambda: signal.raise_signal(signal.SIGINT))
+    with stops.heard(), stops.whole(), pytest.raises(StoppedError):
+        driver.wait(lambda: False, "nothing")
