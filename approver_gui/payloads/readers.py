@@ -175,6 +175,8 @@ def _with_source_checks(
                 " payments, but is not a payment list that can be read."
             )
             checks += not_checked("payments", message)
+    if format_of(preview).has_free_text:
+        preview = _with_hex_records(preview, source)
     doubts, notes = preview.doubts, preview.notes
     if preview.is_understood and source.decoded:
         doubts += (*source.decoded.doubts, *_line_endings(preview, source.decoded.text))
@@ -186,6 +188,16 @@ def _with_source_checks(
         checks=tuple(checks),
         looks_like_payments=looks_like_payments,
     )
+
+
+def _with_hex_records(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:
+    from approver_gui.payloads.generic.encoded_values import hex_record_format
+
+    if not (name := hex_record_format(source.text)):
+        return preview
+    message = say("The text contains data in the {format} format, which was not decoded.")
+    notes = (*preview.notes, message.put(format=name))
+    return replace(preview, coverage=Coverage.PARTIAL, notes=notes)
 
 
 def _checked(preview: PayloadPreview, source: RawPayload) -> PayloadPreview:

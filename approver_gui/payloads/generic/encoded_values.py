@@ -62,8 +62,16 @@ _KEY_START = re.compile(
     + rb"|\0\0\0.(?:ssh-|ecdsa-|sk-|rsa-)|SSHSIG",
     re.DOTALL,
 )
+_SSH_CERTIFICATE = re.compile(rb"\0\0\0.[a-z0-9-]{1,60}-cert-v[0-9]{2}@openssh\.com", re.DOTALL)
 _OPENPGP = re.compile(rb"[\x88-\x8a\x98-\x9a\xc2\xc6]")  # a signature or public key packet
 _MOST_KEY_BYTES = 16 * 1024
+
+_HEX_RECORDS = (
+    # The name, a record, the bytes that its first byte does not count, and its sum modulo 256
+    ("Intel HEX", re.compile(":([0-9A-Fa-f]{6}0[0-5][0-9A-Fa-f]{2,512}+)"), 5, 0x00),
+    ("Motorola S-record", re.compile("S[0-9]([0-9A-Fa-f]{8,512}+)"), 1, 0xFF),
+)
+_LONG_RECORD_BYTES, _MOST_RECORD_GAP = 20, 40
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,6 +92,8 @@ class EncodedValue:
     def is_key_or_signature(self) -> bool:
         """Whether the value has the structure, or the name and size, of a key or signature."""
         data = self.data
+        if _SSH_CERTIFICATE.match(data):  # It starts like a key, but grants rights to names.
+            return False
         if len(data) <= _MOST_KEY_BYTES and _KEY_START.match(data):
             return True
         is_openpgp = self.pem_label.startswith("PGP") or len(data) <= _MOST_KEY_BYTES // 16
@@ -131,6 +141,22 @@ def find_in_text(text: str, label: Value, row: int = 0) -> Iterator[EncodedValue
             ):
                 before = "signature"  # of a JWT
             yield EncodedValue(place, data, f"{label} {before}", pem_label)
+
+
+def hex_record_format(text: str) -> str:
+    """Return the name of the firmware format whose records appear in a text, or "".
+
+    An identifier can be a valid short record by chance, so a second one must follow it.
+    """
+    for name, pattern, uncounted, total in _HEX_RECORDS:
+        reach = -1
+        for match in pattern.finditer(text):
+            record = b"" if len(match[1]) % 2 else bytes.fromhex(match[1])
+            if record and len(record) == record[0] + uncounted and sum(record) % 256 == total:
+                if len(record) >= _LONG_RECORD_BYTES or match.start() <= reach:
+                    return name
+                reach = match.end() + _MOST_RECORD_GAP
+    return ""
 
 
 def _pem_parts(text: str) -> Iterator[tuple[str, str]]:

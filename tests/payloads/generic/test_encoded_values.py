@@ -9,7 +9,13 @@ from random import Random
 from textwrap import fill
 
 import pytest
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+from cryptography.hazmat.primitives.asymmetric import ec, ed25519
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    PublicFormat,
+    SSHCertificateBuilder,
+    SSHCertificateType,
+)
 
 from approver_gui.payloads.decoded_previews import MAX_VALUES
 from approver_gui.payloads.formats import Purpose, purpose_of
@@ -124,7 +130,59 @@ def test_payments_after_the_limit_of_values_are_a_warning():
     assert (preview.coverage, len(preview.doubts)) == (Coverage.PARTIAL, 1)
 
 
+# The records were written by objcopy.
+FIRMWARE = {
+    "Intel HEX": ":10000000F5B165224A58B791DF6AF1D8303E61CD2B\n:00000001FF\n",
+    "short Intel HEX": ":03000000B16522C5\n:00000001FF\n",
+    "S-records": "S00400006F8C\nS1130000F5B165224A58B791DF6AF1D8303E61CD27\nS9030000FC\n",
+    "short S-records": "S00400006F8C\nS1060000B16522C1\nS9030000FC\n",
+}
+
+
+@pytest.mark.parametrize("container", ["JSON", "XML", "CSV", "text"])
+@pytest.mark.parametrize("name", FIRMWARE)
+def test_firmware_records_make_the_coverage_partial(name, container):
+    text = FIRMWARE[name]
+    for data in (
+        text.encode(),
+        *map(CONTAINERS[container], (text, text.lower().replace("s", "S"))),
+    ):
+        preview = build_preview(data)
+        assert (preview.coverage, preview.doubts) == (Coverage.PARTIAL, ())
+        assert any("format, which was not decoded" in str(note) for note in preview.notes)
+
+
+@pytest.mark.parametrize("container", CONTAINERS)
+@pytest.mark.parametrize(
+    "key",
+    [
+        ed25519.Ed25519PrivateKey.from_private_bytes(noise(32)),
+        ec.derive_private_key(7, ec.SECP256R1()),
+    ],
+    ids=["Ed25519", "ECDSA"],
+)
+def test_openssh_certificate_is_partial_and_its_public_key_is_complete(key, container):
+    certificate = (
+        SSHCertificateBuilder()
+        .public_key(key.public_key())
+        .type(SSHCertificateType.USER)
+        .valid_principals([b"root"])
+        .valid_after(0)
+        .valid_before(2**40)
+        .sign(key)
+    )
+    public = key.public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH)
+    for line, coverage in (
+        (certificate.public_bytes(), Coverage.PARTIAL),
+        (public, Coverage.COMPLETE),
+    ):
+        assert build_preview(line).coverage is coverage
+        assert build_preview(CONTAINERS[container](line.decode())).coverage is coverage
+
+
 HONEST = {
+    "order numbers": "".join(f"S104{at:08} :{at:010}\n" for at in range(1, 3000)).encode(),
+    "digests": "".join(f"sha256:{noise(32, at).hex()}\n" for at in range(3000)).encode(),
     "hashes": in_json(
         hashes=[noise(n, at).hex() for at in range(300) for n in (16, 20, 32, 64)]
     ),
