@@ -40,6 +40,9 @@ def run(
         return _list(terminal, profiles, as_json=arguments.json)
     try:
         key = profiles.resolve(arguments.key, arguments.cluster)
+        creates = arguments.act == "set" or (arguments.act == "learn" and not arguments.clear)
+        if creates and (warning := profiles.second_profile_warning(key)):
+            terminal.warn(warning)
         if arguments.act == "set":
             _show(terminal, profiles, profiles.set(key, _change(arguments)))
             return ExitCode.DONE

@@ -60,3 +60,17 @@ def test_unknown_columns_can_be_chosen_and_are_remembered(console, tmp_path):
     assert (preview.code, len(shown(console)["baseline"])) == (3, 1)
     assert [it["kind"] for it in preview.json["files"][0]["changes"]] == ["changed", "new"]
     assert console.run(*learn, "--json", "--yes").json == preview.json | {"added": 1}
+
+
+def test_second_profile_for_a_key_reference_is_created_with_a_warning(console, tmp_path):
+    (path := tmp_path / "march.xml").write_bytes(payments(SUPPLIERS))
+    learn = ("profile", "learn", "0x220e", "--yes", path, "--cluster")
+    change = ("profile", "set", "0x220e", "--purpose", "any", "--cluster")
+    assert console.run(*learn, "Payments").err == ""
+    assert console.run(*change, "Payments").err == ""
+    for ended in (console.run(*change, "Paymnets"), console.run(*learn, "Test")):
+        assert ended.code == 0
+        assert "already has a profile for the cluster " in ended.err
+        assert "Payments" in ended.err
+    assert console.run(*change, "Test").err == ""
+    assert console.run("profile", "set", "0x220f", "--cluster", "Other").err == ""

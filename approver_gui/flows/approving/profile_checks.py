@@ -13,7 +13,7 @@ from approver_gui.flows.approving.setup_test_file import is_setup_test
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
 from approver_gui.payloads.formats import OPAQUE, Purpose, format_of_family, purpose_of
 from approver_gui.payloads.preview import urgent
-from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop
+from approver_gui.signing.checks import Finding, Verdict, doubt, good, note, stop
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import say
 
@@ -55,6 +55,13 @@ def check_profile(
     yield from _check_requester(related, stored.profile, store)
     if stored.profile and related.enclosed:
         yield from _check_purpose(related.enclosed, stored.profile)
+        if clusters := store.hidden_baselines(stored):
+            message = say(
+                "The baseline for this key reference was not used, because it was loaded for"
+                " another cluster: {clusters}. If that name is mistyped, load the baseline"
+                " again from this review."
+            )
+            yield note("S10", message, clusters=clusters)
 
 
 def signed_requester(related: RelatedFiles) -> str:

@@ -110,6 +110,10 @@ def baseline_ranks(files: Iterable[EntryHeading]) -> Iterator[tuple[float, float
         yield min(loaded, paid), position
 
 
+def _has_baseline(profile_path: Path) -> bool:
+    return os.path.lexists(profile_path.with_suffix(".jsonl"))
+
+
 class ProfileStore:
     """The ``profiles`` folder. Reading never writes, and several processes may share it."""
 
@@ -147,7 +151,8 @@ class ProfileStore:
             own = profiles[path].key
             has_fingerprint = bool(key.fingerprint) and key.fingerprint == own.fingerprint
             is_in_cluster = bool(own.cluster) and own.is_in_cluster_of(key)
-            return own == key, has_fingerprint, is_in_cluster, not own.cluster
+            is_for_any = not own.cluster
+            return own == key, has_fingerprint, is_in_cluster, is_for_any, _has_baseline(path)
 
         matching = (path for path, profile in profiles.items() if profile.key.is_same(key))
         if (path := max(matching, key=closeness, default=None)) is None:
@@ -161,6 +166,21 @@ class ProfileStore:
         if baseline.is_damaged or not all(entry.is_intact for entry in baseline.entries()):
             damaged = (*damaged, baseline.path)
         return StoredProfile(profiles[path], path, damaged, baseline)
+
+    def hidden_baselines(self, stored: StoredProfile) -> tuple[str, ...]:
+        """Return the clusters of the baselines that a profile without one may be hiding.
+
+        They have its key reference, and a cluster that was typed and so may be mistyped.
+        """
+        if stored.profile is None or stored.path is None or _has_baseline(stored.path):
+            return ()
+        return tuple(
+            other.key.cluster
+            for path, other in self.read()[0].items()
+            if other.key.reference == stored.profile.key.reference
+            and not other.key.fingerprint
+            and _has_baseline(path)
+        )
 
     def new_path(self, key: ClusterKey) -> Path:
         return self.folder / f"{key.reference}.{os.urandom(4).hex()}.json"

@@ -229,6 +229,24 @@ class KeyProfiles:
             raise ProfileOptionError(message.put(key=reference, names=names))
         return keys[0] if keys else ClusterKey(cluster, reference, "", "", cluster)
 
+    def second_profile_warning(self, key: ClusterKey) -> Sentence | None:
+        """Return a warning if changing a key's profile would create a second one.
+
+        There is none if fingerprints show that the keys differ, so no name can be mistyped.
+        """
+        clusters = tuple(
+            it.key.cluster_name or it.key.cluster
+            for it in self._store.read()[0].values()
+            if it.key.reference == key.reference and it.key.is_same(key)
+        )
+        if not clusters or self._own(key).profile:
+            return None
+        return say(
+            "The key {key} already has a profile for the cluster {clusters}. This creates a"
+            " second one for {cluster}, with its own settings and baseline. That is correct"
+            " only if these are different clusters, so check the spelling."
+        ).put(key=key.reference, clusters=clusters, cluster=key.cluster_name or key.cluster)
+
     def set(self, key: ClusterKey, change: ProfileChange | None = None) -> KeyProfile:
         """Create or change a key's profile. Raises ProfileOptionError."""
         change = change or ProfileChange()

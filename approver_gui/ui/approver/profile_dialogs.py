@@ -381,6 +381,19 @@ class KeyProfileDialog(TaskDialog):
             partial(finish, self.fail),
         )
 
+    def _confirm_key(self, then: Callable[[ClusterKey], None]) -> None:
+        """Call ``then`` with the key, unless the user declines to create a second profile."""
+
+        def ask(result: tuple[ClusterKey, Sentence | None]) -> None:
+            key, warning = result
+            title, act = tr("Key profile"), tr("Create second profile")
+            if warning is None or ask_to_discard(self, title, translate(warning), act):
+                then(key)
+            else:
+                self.go_on()
+
+        self._with_key(lambda key: (key, self._profiles.second_profile_warning(key)), ask)
+
     def _read_baseline(self) -> None:
         def show(files: tuple[EntryHeading, ...]) -> None:
             names = [safe_text(file.name) for file in files[-_MOST_LISTED:]]
@@ -403,7 +416,7 @@ class KeyProfileDialog(TaskDialog):
             dialog.changed.connect(self._on_baseline_changed)
             dialog.open()
 
-        self._with_key(lambda key: key, ask)
+        self._confirm_key(ask)
 
     def _clear(self) -> None:
         question = tr("Delete this key's baseline? Your own earlier approvals are kept.")
@@ -435,4 +448,5 @@ class KeyProfileDialog(TaskDialog):
             chains=lines(self.chains),
             tokens=lines(self.tokens),
         )
-        self._with_key(lambda key: self._profiles.set(key, change), done)
+        save = partial(self._profiles.set, change=change)
+        self._confirm_key(lambda _key: self._with_key(save, done))

@@ -369,6 +369,7 @@ def ask_to_discard(parent: QWidget, title: str, question: str, act: str = "") ->
     message_box = QtWidgets.QMessageBox(
         kind, title, question, choices.Discard | choices.Cancel, parent
     )
+    message_box.setTextFormat(Qt.TextFormat.PlainText)
     message_box.button(choices.Discard).setText(act or tr("Discard"))
     message_box.button(choices.Cancel).setText(tr("Go back"))
     message_box.setDefaultButton(choices.Cancel)

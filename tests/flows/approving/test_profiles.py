@@ -328,6 +328,35 @@ def test_reference_in_two_clusters_needs_the_cluster(approver):
     assert open_next(approver, march(**sheet)).profile is None
 
 
+def test_keys_with_different_fingerprints_get_no_warning_about_a_second_profile(approver):
+    profiles = approver.flow.profiles
+    profiles.set(ClusterKey("One", "0x220d", "", "11"))
+    assert profiles.second_profile_warning(ClusterKey("Two", "0x220d", "", "22")) is None
+    assert profiles.second_profile_warning(ClusterKey("Onr", "0x220d", "", ""))
+
+
+def test_review_names_a_baseline_that_a_second_profile_hides(approver):
+    def notes():
+        opened = open_next(approver, march(cluster=SheetCluster("Payments", "id-1")))
+        return [str(it.words) for it in opened.findings if "was not used" in str(it.words)]
+
+    profiles = approver.flow.profiles
+    (path := approver.folder / "baseline").write_bytes(payments(SUPPLIERS))
+    files = read_baseline_files([path])
+    profiles.learn(profiles.resolve("0x220d", "Paymnets"), files, NOW)
+    for typed in (
+        "Paymens",
+        "Pyments",
+        "payments",
+    ):  # No profile fits, so the baseline applies.
+        profiles.set(profiles.resolve("0x220d", typed))
+        assert notes() == []
+    profiles.set(key := profiles.resolve("0x220d", "Payments"))
+    assert ["another cluster: Paymnets." in note for note in notes()] == [True]
+    profiles.learn(key, files, NOW)
+    assert notes() == []
+
+
 def test_named_token_is_known_unless_it_is_built_in():
     other = "0x" + "12" * 20
     names = AssetNames(((1, "Mine", "ABC"),), ((1, USDC, "ABC", 0), (1, other, "XYZ", 2)))

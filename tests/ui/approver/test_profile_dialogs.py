@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for loading a baseline and editing a key profile in the approver's window."""
 
+from PySide6.QtWidgets import QMessageBox
+
 from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileDialog
 from tests.flows.approving.operation import lay_payload
@@ -79,6 +81,21 @@ def test_profile_can_be_created_without_an_open_file(approver):
     approver.click(dialog.primary)
     ((profile,), _damaged) = approver.context.approving.profiles.all()
     assert (profile.key.reference, profile.requester) == ("0x220e", "anna")
+
+
+def test_second_profile_for_a_key_reference_needs_confirmation(approver):
+    profiles = approver.context.approving.profiles
+    profiles.set(profiles.resolve("0x220e", "Payments"))
+    approver.page.edit_profile()
+    dialog = approver.dialog(KeyProfileDialog)
+    dialog.key.choose("")
+    dialog.reference.setText("0x220e")
+    dialog.cluster.setText("Paymnets")
+    choices = QMessageBox.StandardButton
+    for answer, count in ((choices.Cancel, 1), (choices.Discard, 2)):
+        asked = approver.answer(answer)
+        approver.click(dialog.primary)
+        assert (len(asked), len(profiles.all()[0])) == (1, count)
 
 
 def test_first_approval_creates_the_profile(approver):
