@@ -43,6 +43,8 @@ def issued(terminal: Terminal, arguments: Namespace, now: datetime) -> ExitCode:
     except ApproverError as error:
         answer = {"format": FORMAT} if arguments.json else None
         return fail(terminal, error, answer, is_locked=False)
+    for warning in record.warnings:
+        terminal.remark(f"Warning: {warning}")
     if arguments.json:
         rows = [
             {"serial": f"{c.serial:x}", "subject": c.subject, "revoked": bool(c.revoked_at)}

@@ -4,9 +4,11 @@
 from argparse import Namespace
 from collections.abc import Iterable
 from dataclasses import dataclass
+from pathlib import Path
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import batch, objections
+from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
     Collecting,
@@ -19,7 +21,7 @@ from approver_gui.flows.ceremony.ceremony import (
     status_of,
 )
 from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.ceremony.signatures import artefact_name
+from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.headless.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import finding_fields, show_rows
@@ -121,6 +123,20 @@ def _code_of_file(file_status: batch.BatchFileStatus, halt: ApproverError | None
     return exit_code(error) if error and code in (ExitCode.CLUSTER, ExitCode.TOO_FEW) else code
 
 
+def warn_of_duplicate_crls(terminal: Terminal, paths: Iterable[Path | None]) -> None:
+    for error in duplicate_crls(paths):
+        terminal.warn(f"{error.detail} {error.hint}")
+
+
+def _saved_pem_files(arguments: Namespace, result: Result) -> list[Path | None]:
+    if isinstance(result, FolderResult):
+        items = (file.item for file in result.found.places)
+        return [item.saved for item in items if item.wish.output is OutputForm.PEM]
+    if isinstance(result, TransactionResult) or not isinstance(result.stage, Executed):
+        return []
+    return [arguments.out] if result.stage.receipt.output is OutputForm.PEM else []
+
+
 def show(
     terminal: Terminal,
     arguments: Namespace,
@@ -129,6 +145,7 @@ def show(
     words: str,
 ) -> None:
     """Print the result. For a folder, print the outcome of each file."""
+    warn_of_duplicate_crls(terminal, _saved_pem_files(arguments, result))
     if arguments.json:
         head = {"format": FORMAT, "exit_code": int(code), "words": words}
         terminal.show_json(

@@ -9,6 +9,7 @@ from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.transactions import finish_from_receipts
 from approver_gui.flows.files import read_file, require_free, write_file
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.headless.execute_result import warn_of_duplicate_crls
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.operation_options import refuse_options
 from approver_gui.headless.terminal import Terminal
@@ -36,4 +37,6 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
     path = safe_text(str(arguments.out))
     terminal.show(f"{kind}, verified with the public key: {path}")
     terminal.show("The approvals were not checked. Use 'receipt verify' to check them.")
+    if arguments.form == OutputForm.PEM.value:
+        warn_of_duplicate_crls(terminal, [arguments.out])
     return ExitCode.DONE

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Warn of names that a certificate will lack, although its order is valid."""
+"""Warn of what a certificate or CRL will lack, although its order is valid."""
 
 import warnings
 from collections.abc import Iterable, Iterator, Mapping
@@ -9,15 +9,21 @@ from pathlib import Path
 from cryptography import x509
 
 from approver_gui.incoming.file_types import whole_elements
-from approver_gui.keys.certifying import NOT_UNDERSTOOD
+from approver_gui.keys.certifying import NOT_UNDERSTOOD, is_authority, key_identifier
 from approver_gui.pki.alternative_names import type_of, valid_names
-from approver_gui.pki.drafts import check_server_names, read_draft
+from approver_gui.pki.drafts import check_server_names, extension, read_draft
 from approver_gui.pki.order_file import OrderTable
-from approver_gui.pki.orders import read_holder
+from approver_gui.pki.orders import read_holder, read_old_root
+from approver_gui.pki.record import crls_like, is_from, lost_revocations, readable_files
 from approver_gui.text import Sentence, say, verbatim
 
 _Holder = x509.Certificate | x509.CertificateSigningRequest
 _UPN = x509.ObjectIdentifier("1.3.6.1.4.1.311.20.2.3")
+_ROOT_LIMITS: Mapping[str, type[x509.ExtensionType]] = {
+    "path_length": x509.BasicConstraints,
+    "permitted_dns": x509.NameConstraints,
+    "policies": x509.CertificatePolicies,
+}
 
 
 def order_warnings(
@@ -25,13 +31,74 @@ def order_warnings(
 ) -> tuple[Sentence, ...]:
     """Return the warnings about the draft that was prepared from an order."""
     parsed = read_draft(draft)
-    if parsed is None or isinstance(parsed.parsed, x509.CertificateRevocationList):
+    if parsed is None:
         return ()
+    order, new = OrderTable(values, folder), parsed.parsed
     messages: list[Sentence] = []
-    if "for" in values:
-        holder, _key = OrderTable(values, folder).file("for", read_holder)
-        messages += _left_out(holder, labelled_names(parsed.parsed))
+    with warnings.catch_warnings(action="ignore"):  # such as a negative serial number
+        if isinstance(new, x509.CertificateRevocationList):
+            return tuple(lost_revocations(crls_like(new, order.file("record", Path)), new))
+        if "for" in order:
+            messages += _left_out(order.file("for", read_holder)[0], labelled_names(new))
+        elif isinstance(new, x509.Certificate) and "renews" in order:
+            messages += _check_renewal(new, order.file("renews", Path))
+        elif isinstance(new, x509.Certificate):
+            is_renewal = values.get("subject_order") == "rfc4514"  # It has no other use.
+            messages += _check_new_root(new, folder, is_renewal=is_renewal)
     return (*messages, *(finding.words for finding in check_server_names(parsed)))
+
+
+def _check_renewal(new: x509.Certificate, path: Path) -> Iterator[Sentence]:
+    old, _key = read_old_root(path)
+    limits = _ROOT_LIMITS.items()
+    if keys := tuple(k for k, kind in limits if extension(old, kind) != extension(new, kind)):
+        yield say("The renewed root differs from {file} in: {keys}.").put(
+            file=path.name, keys=keys
+        )
+    names = tuple(
+        other_path.name
+        for other_path, other in readable_files(path.parent)
+        if (named := extension(other, x509.AuthorityKeyIdentifier))
+        and named.authority_cert_serial_number == old.serial_number
+        and other.issuer == old.subject != getattr(other, "subject", None)
+    )
+    if names:
+        yield say(
+            "These files name the old root's serial number, so OpenSSL will not verify them"
+            " with the renewed root: {files}. Issue them again."
+        ).put(files=names)
+
+
+def _check_new_root(
+    new: x509.Certificate, folder: Path, *, is_renewal: bool
+) -> Iterator[Sentence]:
+    """Warn if a root cannot replace an earlier root of the same key near its order."""
+    places = [folder, *([folder.parent] if folder.name == "orders" else [])]
+    with suppress(OSError):
+        places += sorted(folder.iterdir())
+    roots = [
+        (path, old)
+        for place in places
+        for path, old in readable_files(place)
+        if isinstance(old, x509.Certificate)
+        and is_from(old, old)
+        and is_authority(old)
+        and old.public_key() == new.public_key()
+    ]
+    identity = new.subject.public_bytes(), key_identifier(new)
+    if any((old.subject.public_bytes(), key_identifier(old)) == identity for _, old in roots):
+        return
+    if roots:
+        yield say(
+            "{file} is a root for the same key with another key identifier or encoded name, so"
+            " its certificates may not verify with this root. To renew it, name it in the"
+            " order's renews field."
+        ).put(file=roots[0][0].name)
+    elif is_renewal:
+        yield say(
+            "If this renews a root, name it in the order's renews field. Otherwise the key"
+            " identifier or the encoded name may change, and its certificates may not verify."
+        )
 
 
 def csr_warnings(pem: bytes, names: str) -> tuple[Sentence, ...]:

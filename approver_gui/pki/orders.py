@@ -77,7 +77,7 @@ _NAMES = tuple(name_type.order_key for name_type in NAME_TYPES)
 _PROFILE = ("ca", *_CA_PROFILE, "key_usage", "purposes", *_NAMES)
 _URLS = ("crl_url", "issuer_url", "ocsp_url")
 KEYS = {
-    "root": ("public_key", *_SUBJECT, *_VALIDITY, *_CA_PROFILE),
+    "root": ("renews", "public_key", *_SUBJECT, *_VALIDITY, *_CA_PROFILE),
     "request": ("public_key", *_SUBJECT, *_PROFILE),
     "certificate": ("issuer", "for", *_SUBJECT, *_VALIDITY, *_PROFILE, *_URLS),
     "crl": ("issuer", "record", "first", "revoke", *_VALIDITY),
@@ -139,14 +139,12 @@ def _prepare(order: OrderTable, now: datetime) -> bytes:
     order.allow_only(("kind", *KEYS[kind], "hash"))
     if "subject_order" in order and "subject" not in order:
         raise order.error("subject_order", say("this field requires subject"))
-    if kind in ("root", "request"):
+    if kind == "root":
+        return _root(order, now)
+    if kind == "request":
         key, name = order.file("public_key", _read_key), order.subject()
-        if kind == "request":
-            csr = x509.CertificateSigningRequestBuilder(name)
-            return _draft(order, csr, _profile(order, name, key, is_ca=order.flag("ca")), key)
-        own = x509.AuthorityKeyIdentifier.from_issuer_public_key(cast("Any", key))
-        root = certificate_builder(name, name, key, order.validity(now))
-        return _draft(order, root, [*_profile(order, name, key, is_ca=True), (own, False)], key)
+        csr = x509.CertificateSigningRequestBuilder(name)
+        return _draft(order, csr, _profile(order, name, key, is_ca=order.flag("ca")), key)
     chain = order.file("issuer", read_issuer)
     if (expiry := chain[0].not_valid_after_utc) <= now:
         raise order.error("issuer", say("the certificate expired at {time}").put(time=expiry))
@@ -170,7 +168,7 @@ def _draft(
             drafts.append(bytes(data))
             return b"\0"
 
-    signer_key = "issuer" if "issuer" in order else "public_key"
+    signer_key = next(key for key in ("issuer", "renews", "public_key") if key in order)
     half = next((v for kind, v in _PRIVATE_HALVES.items() if isinstance(signer, kind)), None)
     curve = signer.curve.name if isinstance(signer, ec.EllipticCurvePublicKey) else None
     if curve == Curve.K256:
@@ -359,6 +357,33 @@ def _key_usage(order: OrderTable, key: _Key, *, is_ca: bool) -> x509.KeyUsage:
     else:
         return key_usage(*uses)
     raise order.error("key_usage", problem)
+
+
+# --- Roots ---
+
+
+def _root(order: OrderTable, now: datetime) -> bytes:
+    if "renews" in order:
+        old, key = order.file("renews", read_old_root)
+        if "public_key" in order and order.file("public_key", _read_key) != key:
+            raise order.error("public_key", say("it differs from the root that is renewed"))
+        if "subject" in order and order.subject() != old.subject:
+            raise order.error("subject", say("it differs from the root that is renewed"))
+        name, identifier = old.subject, key_identifier(old)  # The name keeps its string types.
+    else:
+        key, name = order.file("public_key", _read_key), order.subject()
+        identifier = x509.SubjectKeyIdentifier.from_public_key(key)
+    own = x509.AuthorityKeyIdentifier(identifier.digest, None, None)
+    root = certificate_builder(name, name, key, order.validity(now), identifier=identifier)
+    return _draft(order, root, [*_profile(order, name, key, is_ca=True), (own, False)], key)
+
+
+def read_old_root(path: Path) -> tuple[x509.Certificate, _Key]:
+    """Return the root certificate that an order renews, and its public key."""
+    root = read_issuer(path)[0]
+    if not is_from(root, root):
+        raise ParseError(say("the certificate is not a self-signed root"))
+    return root, read_holder(path)[1]
 
 
 # --- Issued certificates ---

@@ -5,6 +5,7 @@ There is no database. A file belongs to the record if the CA's key signed it.
 """
 
 import warnings
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
@@ -41,6 +42,8 @@ MAX_FILE_BYTES = 32 * 2**20
 SUFFIXES = (".pem", ".crt", ".crl")
 _Crl = x509.CertificateRevocationList
 _Signed = x509.Certificate | _Crl
+_SAME_NUMBER = say("{first} and {second} are different CRLs with the same number, {number}.")
+_MOST_SERIALS = 10
 _LOADERS: tuple[Callable[[bytes], Any], ...] = (
     x509.load_der_x509_certificate,
     x509.load_der_x509_crl,
@@ -84,6 +87,7 @@ class CaRecord:
     certificates: tuple[IssuedCertificate, ...]
     crl: NewestCrl | None
     path_length: int | None = None  # the limit in the CA's own certificate
+    warnings: tuple[Sentence, ...] = ()
 
 
 # --- Files ---
@@ -236,17 +240,19 @@ def _read_record(folder: Path, issuer: Path) -> CaRecord:
         hint = error.next_step(say("Choose the file that contains the CA's own certificate."))
         title = say("Cannot use the issuer's certificate")
         raise RefusedError(title, about(issuer.name, error.what), hint) from error
-    certificates, newest = scan(folder, authority)
-    crl, revoked = None, {}
-    if newest is not None:
+    certificates, crls = _scan(folder, authority)
+    crl, revoked, lost = None, {}, []
+    if newest := _newest(crls):
         path, last = newest
+        lost = [*lost_revocations(crls, last)]
         revoked = {entry.serial_number: entry for entry in last}
         updates = last.last_update_utc, last.next_update_utc
         crl = NewestCrl(path, crl_number(last), *updates, len(revoked))
     rows = tuple(_row(*pair, authority, revoked) for pair in certificates)
     limits = extension(authority, x509.BasicConstraints)
     subject, expiry = authority.subject.rfc4514_string(), authority.not_valid_after_utc
-    return CaRecord(subject, expiry, rows, crl, limits.path_length if limits else None)
+    path_length = limits.path_length if limits else None
+    return CaRecord(subject, expiry, rows, crl, path_length, tuple(lost))
 
 
 def _row(
@@ -302,6 +308,13 @@ def scan(
 
     Duplicate certificates are returned once. The CRL is None if the folder has none.
     """
+    certificates, crls = _scan(folder, issuer)
+    return certificates, _newest(crls)
+
+
+def _scan(
+    folder: Path, issuer: x509.Certificate
+) -> tuple[list[tuple[Path, x509.Certificate]], list[tuple[Path, _Crl]]]:
     everything = list(signed_files(folder))
     others = _KnownIssuers(item for _path, item in everything)
     certificates: dict[bytes, tuple[Path, x509.Certificate]] = {}
@@ -318,7 +331,7 @@ def scan(
             raise _damaged(
                 path, say("it claims to be from this issuer, but its signature does not verify")
             )
-    return list(certificates.values()), _newest(list(crls.values()))
+    return list(certificates.values()), list(crls.values())
 
 
 def signed_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
@@ -331,6 +344,17 @@ def signed_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
             with _parsing(path):
                 objects = read_objects(path)
             yield from ((path, item) for item in objects if isinstance(item, _Signed))
+
+
+def readable_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
+    """Yield the certificates and CRLs in any folder, unverified. Other files are skipped."""
+    with suppress(OSError):
+        for path in sorted(folder.iterdir()):
+            with suppress(OSError, ParseError, FileAccessError):
+                if path.suffix.lower() in (*SUFFIXES, ".cer", ".der") and path.is_file():
+                    yield from (
+                        (path, it) for it in read_objects(path) if isinstance(it, _Signed)
+                    )
 
 
 def _claims(signed: _Signed, issuer: x509.Certificate) -> bool:
@@ -352,10 +376,9 @@ def _newest(crls: Sequence[tuple[Path, _Crl]]) -> tuple[Path, _Crl] | None:
     highest = max(crl_number(crl) for _path, crl in crls)
     (path, crl), *rivals = (pair for pair in crls if crl_number(pair[1]) == highest)
     if rivals:
-        detail = say("{first} and {second} are different CRLs with the same number, {number}.")
         raise RefusedError(
             say("Cannot identify the newest CRL"),
-            detail.put(first=path.name, second=rivals[0][0].name, number=highest),
+            _SAME_NUMBER.put(first=path.name, second=rivals[0][0].name, number=highest),
             say(
                 "Move one of the two CRLs out of the folder. If any certificates are revoked"
                 " only in that CRL, revoke them again in the next CRL."
@@ -374,6 +397,76 @@ def _newest(crls: Sequence[tuple[Path, _Crl]]) -> tuple[Path, _Crl] | None:
 def crl_number(crl: _Crl) -> int:
     number = extension(crl, x509.CRLNumber)
     return 0 if number is None else number.crl_number
+
+
+def crls_like(crl: _Crl, folder: Path) -> list[tuple[Path, _Crl]]:
+    """Return the distinct CRLs in a folder that name the same issuer and key as a CRL."""
+
+    def key_id(item: _Crl) -> bytes | None:
+        named = extension(item, x509.AuthorityKeyIdentifier)
+        return named.key_identifier if named else None
+
+    key_ids = None, key_id(crl)
+    crls: dict[bytes, tuple[Path, _Crl]] = {}
+    for path, item in readable_files(folder):
+        if isinstance(item, _Crl) and item.issuer == crl.issuer and key_id(item) in key_ids:
+            crls.setdefault(item.tbs_certlist_bytes, (path, item))
+    return list(crls.values())
+
+
+def _complete_number(crl: _Crl) -> int | None:
+    """Return a CRL's number, or None if it has none or may share it, as a delta CRL does."""
+    number = extension(crl, x509.CRLNumber)
+    is_complete = not any(item.critical for item in crl.extensions)
+    return number.crl_number if number and is_complete else None
+
+
+def duplicate_crl_error(path: Path) -> RefusedError | None:
+    """Return an error if a saved file is a CRL whose number another CRL in its folder has."""
+    with suppress(ParseError, FileAccessError), warnings.catch_warnings(action="ignore"):
+        for crl in (item for item in read_objects(path) if isinstance(item, _Crl)):
+            number = _complete_number(crl)
+            for other_path, other in crls_like(crl, path.parent) if number is not None else ():
+                is_different = other.tbs_certlist_bytes != crl.tbs_certlist_bytes
+                if is_different and _complete_number(other) == number:
+                    return RefusedError(
+                        say("The saved CRL's number is already used"),
+                        _SAME_NUMBER.put(
+                            first=path.name, second=other_path.name, number=number
+                        ),
+                        say(
+                            "Do not publish the new CRL. Move it out of the folder, and make"
+                            " its revocations again in the next CRL."
+                        ),
+                    )
+    return None
+
+
+def lost_revocations(crls: Sequence[tuple[Path, _Crl]], newest: _Crl) -> Iterator[Sentence]:
+    """Warn of each CRL that shares its number and has entries that ``newest`` lacks.
+
+    Other CRLs are not compared, because a CA may drop the entries of expired certificates.
+    """
+    counts = Counter(_complete_number(crl) for _path, crl in crls)
+    for path, crl in crls:
+        if (number := _complete_number(crl)) is None or counts[number] == 1:
+            continue
+        listed = {entry.serial_number for entry in newest}
+        with _parsing(path):
+            serials = [
+                f"{entry.serial_number:x}"
+                for entry in crl
+                if entry.serial_number not in listed
+                and revocation_reason(entry) not in ("certificateHold", "removeFromCRL")
+            ]
+        if serials:
+            shown: list[str | Sentence] = [*serials[:_MOST_SERIALS]]
+            if more := len(serials) - len(shown):
+                shown.append(say("and {count} more").put(count=more))
+            yield say(
+                "Several CRLs have the number {number}, and the newest CRL lacks revocations"
+                " from {file}. Revoke these serial numbers again: {serials}."
+            ).put(number=number, file=path.name, serials=tuple(shown))
 
 
 def about(place: object, words: Sentence) -> Sentence:

@@ -69,3 +69,25 @@ def test_issued_command_escapes_control_characters_in_subjects(console, ca):
     assert "Expired" in shown
     assert "\x1b" not in shown
     assert "\nRevoked" not in shown
+
+
+def test_revocations_of_a_crl_with_a_repeated_number_are_reported_until_repeated(console, ca):
+    def warnings(order):
+        (out := ca.folder / "draft").unlink(missing_ok=True)
+        listed = console.run("issued", ca.folder, "--issuer", ca.folder / "root.pem")
+        prepared = console.run("prepare", ca.order(order), "--out", out)
+        assert (listed.code, prepared.code) == (0, 0)
+        return listed.err, prepared.err
+
+    serial = ca.issue("leaf.pem", LEAF).serial_number
+    revoking = CRL | {"revoke": [{"certificate": "leaf.pem"}]}
+    ca.issue("theirs.txt", revoking | {"first": True})
+    ca.issue("1.crl", CRL | {"first": True})
+    ca.issue("2.crl", CRL)
+    assert warnings(CRL) == ("", "")
+    (ca.folder / "theirs.txt").rename(ca.folder / "theirs.crl")
+    for text in warnings(CRL):
+        assert f"from theirs.crl. Revoke these serial numbers again: {serial:x}." in text
+    assert warnings(revoking)[1] == ""
+    ca.issue("3.crl", revoking)
+    assert warnings(CRL) == ("", "")

@@ -36,7 +36,7 @@ def saved(terminal, name, data):
     return terminal.folder / name
 
 
-def sign(terminal, name, data, *options, key="release-key"):
+def sign(terminal, name, data, *options, key="release-key", warning=""):
     """Sign data with approvals of the token and the sheet, and return the output file."""
 
     def approve():
@@ -51,6 +51,7 @@ def sign(terminal, name, data, *options, key="release-key"):
         "--sign", source, "--key", key, "--out", out, *options, meanwhile=[approve]
     )
     assert ended.code == DONE, ended.err
+    assert warning in ended.err if warning else "same number" not in ended.err
     return out
 
 
@@ -241,3 +242,17 @@ def test_hsm_public_key_writes_a_new_pem_file(terminal):
     assert terminal.out.read_bytes() == terminal.public("seal-key")
     with pytest.raises(FileAccessError):
         export("seal-key")
+
+
+def test_crl_with_a_used_number_is_saved_with_a_warning(terminal):
+    own, console = terminal.public(), Console(terminal.folder / "home")
+    root = saved(terminal, "root.pem", certificate_of(own))
+    options = ("--form", "pem", "--certificate", root)
+    sign(terminal, "a.crl", crl_draft(own, 1, number=4), *options)
+    out = sign(
+        terminal, "b.crl", crl_draft(own, 2, number=4), *options, warning="and a.crl are"
+    )
+    assert len(x509.load_pem_x509_crl(out.read_bytes())) == 2
+    finish = ("finish", receipt_of(out), "--payload", f"{out}.der", *options)
+    ended = console.run(*finish, "--out", out.with_name("c.crl"))
+    assert (ended.code, "c.crl and a.crl are different CRLs" in ended.err) == (DONE, True)

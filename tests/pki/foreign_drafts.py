@@ -60,9 +60,13 @@ def certificate_draft(
     return _for_signer(certificate.tbs_certificate_bytes, signer, hash_name)
 
 
-def crl_draft(signer: bytes, entries: int = 1, hash_name: str = "sha256") -> bytes:
+def crl_draft(
+    signer: bytes, entries: int = 1, hash_name: str = "sha256", number: int = 0
+) -> bytes:
     revoked = [x509.RevokedCertificateBuilder(n + 1, START).build() for n in range(entries)]
     builder = x509.CertificateRevocationListBuilder(name("Root"), START, END, [], revoked)
+    if number:
+        builder = builder.add_extension(x509.CRLNumber(number), False)
     crl = builder.add_extension(_authority(signer), False).sign(STRANGER, None)
     return _for_signer(crl.tbs_certlist_bytes, signer, hash_name)
 

@@ -14,7 +14,7 @@ from approver_gui.errors import RefusedError
 from approver_gui.incoming.file_types import SEQUENCE, element
 from approver_gui.pki.ca_folder import find_root
 from approver_gui.pki.drafts import check_draft, children, read_draft, with_signature
-from approver_gui.pki.record import read_record
+from approver_gui.pki.record import duplicate_crl_error, read_record
 from tests.pki.authority import CRL, LEAF, NOW, SoftwareCa, csr
 
 
@@ -85,6 +85,19 @@ def test_ca_record_is_refused_if_two_different_crls_share_the_highest_number(ca)
     (ca.folder / "a.txt").rename(ca.folder / "a.crl")
     with pytest.raises(RefusedError, match=r"a\.crl and c\.crl are different CRLs"):
         record_of(ca)
+
+
+def test_copies_delta_crls_and_other_cas_do_not_count_as_a_repeated_crl_number(ca):
+    saved = ca.folder / "7.crl"
+    ca.save("copy.crl", ca.foreign_crl(saved.name))
+    ca.foreign_crl("delta.crl", extensions=[x509.DeltaCRLIndicator(2)])
+    other = SoftwareCa(ca.folder.parent / "other")  # the same name with another key
+    ca.save("other.crl", other.issue("1.crl", CRL | {"first": True}))
+    (ca.folder / "damaged.pem").write_text("damaged")
+    assert [duplicate_crl_error(it) for it in (saved, ca.folder / "b.crl")] == [None, None]
+    ca.foreign_crl("rival.crl", [x509.RevokedCertificateBuilder(5, NOW).build()])
+    detail = "7.crl and rival.crl are different CRLs with the same number, 7."
+    assert str(duplicate_crl_error(saved).detail) == detail
 
 
 def test_ca_record_is_refused_if_the_newest_crl_is_a_delta_crl(ca):

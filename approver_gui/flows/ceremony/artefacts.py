@@ -5,6 +5,7 @@
 """
 
 import base64
+from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -130,6 +131,13 @@ def read_approved_file(receipt: receipt_file.ReceiptFile, file: Path) -> FileSou
         message = say("The file is not the one that was approved as {name}.")
         raise _unusable(message.put(name=payload.name))
     return source
+
+
+def duplicate_crls(paths: Iterable[Path | None]) -> list[RefusedError]:
+    """Return an error for each saved result that is a CRL whose number is already used."""
+    from approver_gui.pki.record import duplicate_crl_error
+
+    return [error for path in paths if path and (error := duplicate_crl_error(path))]
 
 
 def _unusable(why: Sentence) -> RefusedError:

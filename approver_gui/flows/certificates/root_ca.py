@@ -150,6 +150,7 @@ class CaFolder:
     has_crl_under_review: bool = False
     key_reference: str = ""  # of the key that the latest order was written for
     crl_url: str = ""  # from the latest order that has any; several are separated by spaces
+    warnings: tuple[Sentence, ...] = ()  # about revocations that the newest CRL lacks
 
     def days_left(self, now: datetime) -> int:
         """Return the number of full days until the root expires, with a one-hour margin."""
@@ -169,6 +170,8 @@ class CaFolder:
             return Verdict.DOUBT, say(
                 "Publish the first CRL. Revocation checks fail without one."
             )
+        if self.warnings:
+            return Verdict.STOP, self.warnings[0]
         due = self.crl.next_update
         if due is None:
             return Verdict.DOUBT, say(
@@ -227,6 +230,7 @@ def read_folder(folder: Path, drafts: Sequence[FileSource], now: datetime) -> Ca
         any(kind is DraftKind.CRL for _name, kind in kinds),
         key,
         crl_url,
+        record.warnings,
     )
 
 

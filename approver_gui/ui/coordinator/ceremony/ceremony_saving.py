@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """The outcome stage: saving results and receipts, and repeating or removing an operation."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import Signal
 
+from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import receipts
+from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.batch import (
     Batch,
     Execution,
@@ -18,7 +21,7 @@ from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
 from approver_gui.flows.ceremony.execution_steps import may_repeat, request_again
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import idle_batch
-from approver_gui.flows.ceremony.signatures import free_path, propose_name, save
+from approver_gui.flows.ceremony.signatures import OutputForm, free_path, propose_name, save
 from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.text import say
@@ -147,7 +150,16 @@ class ResultSaver(PagePart):
         message = say("The signature was saved to {path}, read back and compared.")
         if path.suffix in (".pem", ".csr", ".crl"):
             message = say("The result was saved to {path}, read back and compared.")
+            self._check_crl_numbers([path])
         self._model.log_success(execution_id, message.put(path=str(path)))
+
+    def _check_crl_numbers(self, paths: Sequence[Path | None]) -> None:
+        def show(errors: Sequence[ApproverError]) -> None:
+            if errors:
+                self._model.fail(errors[0])
+
+        if paths:
+            self._context.worker.run(partial(duplicate_crls, paths), show, self._model.fail)
 
     def save_batch(self) -> None:
         if status := idle_batch(self._state):
@@ -157,6 +169,8 @@ class ResultSaver(PagePart):
 
     def _on_batch_saved(self, batch: Batch) -> None:
         self._model.set(self._state.with_saved_batch(batch))
+        finished = (item for item in batch.items if item.wish.output is OutputForm.PEM)
+        self._check_crl_numbers([item.saved for item in finished])
 
     def save_transaction(self, chosen: Path | None = None) -> None:
         """Save a signed transaction as one file, and its receipts next to it.

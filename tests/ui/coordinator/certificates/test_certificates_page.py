@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives.serialization import Encoding
 from PySide6.QtWidgets import QApplication, QTableView
 
 from approver_gui import settings
@@ -26,6 +28,7 @@ from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.flows.cluster_harness import USERS
 from tests.journeys.coordinator.conftest import approver
 from tests.journeys.test_review_first import DAY_S, Approver, ByDrive, Coordinator
+from tests.pki.foreign_drafts import STRANGER
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
 
@@ -244,6 +247,24 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
         stage.pass_time(days * DAY_S)
         operator.press(operator.certificates().refresh)
         assert status in told(page.crl)
+
+
+def test_crl_whose_number_is_used_meanwhile_is_saved_with_an_error(operator, tmp_path):
+    stage, folder = operator.stage, tmp_path / "ca"
+    folder.mkdir()
+    create_root(operator, folder)
+    page = operator.certificates()
+    root, now = page.ca.root.certificate, stage.clock()
+    operator.press(page.publish)
+    operator.submit(stage.dialog(PublishCrlDialog))
+    # The comparison of numbers does not verify signatures, so any key can sign this CRL.
+    builder = x509.CertificateRevocationListBuilder(root.subject, now, now)
+    theirs = builder.add_extension(x509.CRLNumber(1), False).sign(STRANGER, None)
+    (folder / "theirs.crl").write_bytes(theirs.public_bytes(Encoding.PEM))
+    operator.approve_and_execute()
+    problem = "crl-1.crl and theirs.crl are different CRLs with the same number, 1."
+    assert problem in told(operator.page.trouble)
+    assert (folder / "crl-1.crl.receipt.json").exists()
 
 
 def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
