@@ -6,14 +6,12 @@ import random
 from pathlib import Path
 
 from bench.figures import child, say
-from bench.journal import write_journal
+from bench.journal import FIVE_YEARS, OPERATION_ENTRIES, write_journal
 
 from approver_gui.keys.sealed import new_recovery_code
 from approver_gui.settings import AppFolders
 
-FIVE_YEARS = 1_250
-"""The number of operations, at one for each working day."""
-_ENTRIES, _FILE_BYTES = 15, 1_900  # With its five files, an operation takes 20 kB.
+_FILE_BYTES = 1_900  # With its five files, an operation takes 20 kB.
 _FILES = (
     *(f"state/operations/{{}}.{kind}.json" for kind in ("request", "token", "sheet")),
     *(f"data/signatures/{kind}/{{}}.json" for kind in ("saved", "receipts")),
@@ -36,7 +34,7 @@ def measure_backup(home: Path) -> None:
 
 def _write_home(home: Path, operations: int) -> None:
     dice = random.Random(operations)  # noqa: S311  # It only fills files.
-    write_journal(AppFolders.under(home).journal_file, operations * _ENTRIES)
+    write_journal(AppFolders.under(home).journal_file, operations * OPERATION_ENTRIES)
     for pattern in _FILES:
         (home / pattern).parent.mkdir(parents=True, exist_ok=True)
         for _ in range(operations):

@@ -2,19 +2,26 @@
 """Benchmarks long journals: memory use, verification speed and the journal page."""
 
 import hashlib
+import os
 import re
 import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 
 from bench.figures import best_times, child, say
+from bench.payment_files import write_request
+from tooling.sample_operation import supplier_payment
 
 from approver_gui.journal import summarise
 from approver_gui.settings import AppFolders
 
 ENTRIES, MANY, FEW = 1_000_000, 100_000, 20_000
-MANUAL = Path(__file__).resolve().parents[2] / "resources/help/journal.md"
+FIVE_YEARS, OPERATION_ENTRIES = 1_250, 15
+"""The number of operations, at one for each working day, and the journal entries of each."""
+ROOT = Path(__file__).resolve().parents[2]
+MANUAL = ROOT / "resources/help/journal.md"
 _BEGUN = datetime(2021, 1, 1, tzinfo=UTC)
 
 
@@ -33,11 +40,33 @@ def journals(home: Path) -> None:
     say("memory to verify 1,000,000 entries / 20,000", f"{many_mib / few_mib:.2f}")
     say("  1,000,000 entries", f"{many_mib:.0f} MiB", "<= 200 MiB")
     _speed(AppFolders.under(short).journal_file)
+    _time_inspect(home)
     stall_ms, rows_ms, peak_mib = child("journal", usual)[1]
     label = "longest stall opening and filtering 100,000 journal entries"
     say(label, f"{stall_ms:.0f} ms", "<= 100 ms")
     say("  time until the latest entries are shown", f"{rows_ms:.0f} ms")
     say("  memory of the window", f"{peak_mib:.0f} MiB")
+
+
+def _time_inspect(folder: Path) -> None:
+    """Time ``inspect`` in a new process, with the journal of five years and without one."""
+    write_journal(AppFolders.under(folder / "old").journal_file, FIVE_YEARS * OPERATION_ENTRIES)
+    now = datetime.now(UTC).replace(microsecond=0)
+    token = write_request(folder / "request", "payments.csv", supplier_payment(1), now)
+    environment = {**os.environ, "PYTHONPYCACHEPREFIX": str(folder / "compiled")}
+    environment.pop("PYTHONDONTWRITEBYTECODE", None)
+
+    def inspect(home: Path) -> None:
+        program = [sys.executable, "-m", "approver_gui", "--home", str(home)]
+        command = [*program, "inspect", str(token)]
+        subprocess.run(
+            command, cwd=ROOT, env=environment, stdout=subprocess.DEVNULL, check=True
+        )
+
+    homes = {name: partial(inspect, folder / name) for name in ("old", "new")}
+    old_s, new_s = best_times(homes, 1, 5)
+    say("inspect of one payment with a five-year journal", f"{old_s * 1000:.0f} ms")
+    say("  without a journal", f"{new_s * 1000:.0f} ms")
 
 
 def _speed(journal: Path) -> None:
