@@ -295,8 +295,9 @@ class ContentModel(QAbstractTableModel):
     # --- Filtering and sorting ---
 
     def set_filter(self, query: str, *, only_flagged: bool) -> None:
-        self._query, self._only_flagged = _searchable(query), only_flagged
-        self._update_rows()
+        if (wanted := (_searchable(query), only_flagged)) != (self._query, self._only_flagged):
+            self._query, self._only_flagged = wanted
+            self._update_rows()
 
     def sort(self, column: int, order: Qt.SortOrder = Qt.SortOrder.AscendingOrder) -> None:
         """Sort by a column, or restore the default order if it is -1.

@@ -17,7 +17,7 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import ElidedLabel, Label, button, with_accessible_name
 
 _SHORT_NAME = 12  # in characters; a longer name is elided if its chip does not fit
-_FIRST_CHIPS = 20  # the rest of a long list is shown on request
+_MOST_CHIPS, _FIRST_CHIPS = 20, 8  # the rest of a longer list is shown on request
 _NARROWEST_FIELD = 140  # fits a short choice such as "2 (minimum)"
 
 
@@ -150,7 +150,8 @@ class NameChips(QWidget):
             chip.deleteLater()
         for widget in (*self._chips, *controls):
             self._flow.removeWidget(widget)
-        shown = self._shown if self._is_expanded else self._shown[:_FIRST_CHIPS]
+        is_whole = self._is_expanded or len(self._shown) <= _MOST_CHIPS
+        shown = self._shown if is_whole else self._shown[:_FIRST_CHIPS]
         self._chips = [self._chip(name, is_fixed=is_fixed) for name, is_fixed in shown]
         for widget in (*self._chips, *controls):
             self._flow.addWidget(widget)

@@ -314,11 +314,11 @@ class PlanPage(Page):
         if ports and state.needs_checks and state.inputs != state.pending:
             is_connected = self._context.connection == draft.connection()
             keys = session.survey.keys if isinstance(session, LoggedIn) and is_connected else ()
-            state = replace(state, pending=state.inputs)
-            self._checker.run(
+            self._render(state := replace(state, pending=state.inputs))
+            self._checker.run(  # only now, because a running job slows down rendering
                 partial(state.run_checks, ports, keys), self._take, self.error.fail
             )
-        if state is not self.state:
+        elif state is not self.state:
             self._render(state)
 
     def _take(self, outcome: PlanCheckResults) -> None:

@@ -378,7 +378,7 @@ def test_note_counts_the_users_of_a_large_cluster_that_are_not_prefilled(ui):
 def test_long_list_of_names_is_shown_on_request(ui):
     ui.page.show_draft(large_cluster_draft(ui.harness, 40, 0))
     chips = ui.page.form.chips[Role.ADMIN]
-    assert len(chips.remove_buttons) == 19  # the first admin cannot be removed
+    assert len(chips.remove_buttons) == 7  # the first admin cannot be removed
     ui.press("Show all 41")
     assert (len(chips.remove_buttons), chips.show_all.isVisible()) == (40, False)
     ui.press("Remove admin39")
