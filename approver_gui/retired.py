@@ -9,30 +9,98 @@ import gc
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import partial
+from itertools import pairwise
 from pathlib import Path
 from typing import Annotated, Any, NoReturn, ParamSpec, TypeVar, cast
 
 from cryptography import x509
 
-from approver_gui.errors import BadSignatureError, TokenFileError
+from approver_gui.cluster.certificates import ClusterCertificates, _field
+from approver_gui.cluster.port import CertificateRole, NewCluster
+from approver_gui.codes.pictures import ImageScanner
+from approver_gui.coins.typed_data import TypedData, hash_typed_data, parse_document
+from approver_gui.errors import (
+    ApproverError,
+    BadSignatureError,
+    HsmRefusedError,
+    TokenFileError,
+)
 from approver_gui.flows.approving.record import (
     AcceptedRequest,
     OperationRecords,
     PendingApproval,
     records_of,
 )
+from approver_gui.flows.approving.request_list import ListedRequest, NextStep, latest_scans
+from approver_gui.flows.approving.signer import MissingKey
+from approver_gui.flows.approving.token_queue import (
+    FileOutcome,
+    with_batch_folders,
+    with_folders,
+)
+from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState
+from approver_gui.flows.ceremony.consequences import consequences, warnings_of
 from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.operations import DeleteUserOperation
+from approver_gui.flows.ceremony.payload import of_data
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
+from approver_gui.flows.ceremony.sheets import pack_tokens
+from approver_gui.flows.cluster.cluster_state import (
+    CanAsk,
+    ClusterState,
+    registered_users,
+    users_with_key,
+)
+from approver_gui.flows.cluster.known_keys import KnownKeys
+from approver_gui.flows.evidence.history import (
+    CeremonyIndex,
+    History,
+    JournalledCeremony,
+    PastOperation,
+)
+from approver_gui.flows.setup.by_hand import (
+    AwsLocation,
+    Instruction,
+    _change,
+    _describe,
+    _id,
+    _line,
+    _query_args,
+    _refused,
+)
+from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.steps import _STEPS, SetupStep, views
+from approver_gui.hsm import requests
+from approver_gui.hsm.answers import Key, Timeouts
+from approver_gui.hsm.audit_log import AuditEvent, LogSummary, LogWatch
+from approver_gui.hsm.embedded import quorum_rules
+from approver_gui.hsm.embedded.rules import carry_out
+from approver_gui.hsm.embedded.state import (
+    ClusterData,
+    CommandResult,
+    Environment,
+    Log,
+    Session,
+    StoredKey,
+    WorkingCopy,
+)
+from approver_gui.hsm.refusals import Refusal
+from approver_gui.hsm.types import Role, Service
 from approver_gui.incoming import records
 from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.journal import Entry, Journal
 from approver_gui.journal.acts import Act
-from approver_gui.keys.roster import Roster
+from approver_gui.journal.verifier import FullJournalCheck, copy, examine
+from approver_gui.keys.certifying import NOT_UNDERSTOOD, _chain, _is_issued_by
+from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.store import KeyInfo
 from approver_gui.payloads.certificates.x509 import certificate
 from approver_gui.payloads.generic import csv_tables, json_documents
+from approver_gui.payloads.generic.xml_documents import read_xml
 from approver_gui.payloads.history import comparing
 from approver_gui.payloads.payments import iso20022
 from approver_gui.payloads.payments.payment_columns import Row, find_columns
@@ -43,6 +111,7 @@ from approver_gui.payloads.payments.payment_lists import (
     distinct_payees,
 )
 from approver_gui.payloads.preview import (
+    MAX_DRAWN_BYTES,
     Payee,
     PayloadPreview,
     PreviewSection,
@@ -50,17 +119,20 @@ from approver_gui.payloads.preview import (
     Value,
 )
 from approver_gui.payloads.tree import FieldRecord
+from approver_gui.pki.ca_folder import _certificates, _purposes, find_root
+from approver_gui.pki.record import is_from
 from approver_gui.settings import Settings
 from approver_gui.signing import checks, token_file
 from approver_gui.signing.approval import Decision, signed_file
 from approver_gui.signing.checks import Finding, FindOwnKey, Verdict
+from approver_gui.signing.rsa_key import APPROVER
 from approver_gui.signing.token_file import (
     ASK_AGAIN,
     ClusterToken,
     LoginToken,
     RegistrationToken,
 )
-from approver_gui.text import Sentence
+from approver_gui.text import Sentence, grouped_hex, say
 from approver_gui.tokens import operation_file, sheet
 
 S = TypeVar("S")
@@ -422,3 +494,429 @@ def record_named_rejections(
 ) -> tuple[Path, ...]:
     """Record the rejections in some folders, and return the files that may be one."""
     return FinalReader(None, watched=watched, nearby=others).record(store, roster, ())
+
+
+# From cluster.certificates
+
+
+def certificates_of(
+    parts: Mapping[CertificateRole, bytes],
+    aws_root: bytes | None,
+    manufacturer_root: bytes | None,
+) -> ClusterCertificates:
+    """Combine the certificates from a control plane with the two root certificates."""
+    named: dict[str, Any] = {_field(part): pem for part, pem in parts.items()}
+    return ClusterCertificates(aws_root=aws_root, manufacturer_root=manufacturer_root, **named)
+
+
+# From codes.pictures
+
+
+def read_picture(untrusted: bytes) -> tuple[str, ...]:
+    """Return the texts of the QR codes in a single image. See ``ImageScanner.scan``."""
+    with ImageScanner() as scanner:
+        return scanner.scan(untrusted)
+
+
+# From coins.typed_data
+
+
+def parse_typed_data(untrusted: bytes) -> TypedData:
+    """Parse typed data and compute its digest. Raises TransactionError."""
+    return hash_typed_data(parse_document(untrusted))
+
+
+# From flows.approving.retired_list
+
+
+def files_on(drives: Iterable[Path], received: Path) -> tuple[Path, ...]:
+    """Return the tokens and requests on some drives and in the latest QR code scans."""
+    paths: list[Path] = []
+    for folder in (*with_batch_folders(tuple(drives)), *latest_scans(received)):
+        with suppress(ApproverError):  # the user did not choose this folder
+            paths += with_folders((folder,), registrations=True) if folder.is_dir() else ()
+    return tuple(paths)
+
+
+def merged(
+    queued: Sequence[ListedRequest],
+    found: Sequence[ListedRequest],
+    awaiting: Sequence[AcceptedRequest],
+    now: datetime,
+) -> tuple[ListedRequest, ...]:
+    """Combine the queue, the files found elsewhere and the accepted requests into one list.
+
+    Each token appears once. An accepted request is replaced by its token when that arrives.
+    """
+    rows = [row.at(now) for row in queued]
+    known = {"", *(row.digest for row in rows)}
+    for row in found:
+        if known.isdisjoint((row.digest, *row.other_digests)):
+            known.add(row.digest)
+            rows.append(row.at(now))
+    arrived = {row.content for row in rows if row.is_open and not row.is_request}
+    for review in awaiting:
+        if now < review.until and review.content not in arrived:
+            name = review.payload_name or review.summary
+            waiting = ListedRequest(
+                None, name, step=NextStep.TOKEN, expires=review.until, acceptance=review
+            )
+            rows = [row for row in rows if row.digest != review.request or row.is_open]
+            rows.append(waiting)
+    return tuple(rows)
+
+
+# From flows.approving.signer
+
+
+LACK_WORDS = {lack: lack.value for lack in MissingKey}
+
+
+# From flows.approving.token_queue
+
+
+MAX_BATCH_FOLDERS = 3  # the number of folders that version 0.2.0 reads
+
+
+OUTCOME_WORDS = {outcome: outcome.value for outcome in FileOutcome}
+
+
+# From flows.ceremony.checks
+
+
+def approvers_of_key(key: Key, survey: ClusterState, without: str) -> frozenset[str]:
+    """Return the lower-case names of a key's approvers, excluding one user."""
+    return (registered_users(survey.users) & users_with_key(key)) - {without.lower()}
+
+
+# From flows.ceremony.payload
+
+
+of_digest = partial(of_data, is_digest=True)
+
+
+# From flows.ceremony.sheets
+
+
+def token_parcel(ceremonies: Sequence[Ceremony], *, with_payloads: bool) -> bytes:
+    """Pack the tokens of these ceremonies into a parcel for QR codes.
+
+    See ``pack_tokens``.
+    """
+    return pack_tokens(ceremonies, with_payloads=with_payloads).parcel
+
+
+# From flows.cluster.cluster_state
+
+
+def timeouts_of(ask: CanAsk) -> Timeouts | None:
+    """Return the token lifetimes, or None if the cluster does not report them.
+
+    Approver GUI never calls this: the current cloudhsm-cli does not support the command and
+    may end the session.
+    """
+    try:
+        return ask(requests.ListTimeouts())
+    except HsmRefusedError:
+        return None
+
+
+# From flows.evidence.history
+
+
+def ceremonies_in_journal(entries: Iterable[Entry]) -> tuple[JournalledCeremony, ...]:
+    """Return the ceremonies in journal entries from earlier runs, oldest first."""
+    memory = CeremonyIndex()
+    for entry in entries:
+        memory.take(entry)
+    return memory.ceremonies
+
+
+def history(
+    state: CoordinateState, entries: Sequence[Entry], begun_at: int
+) -> tuple[PastOperation, ...]:
+    """Return all past operations, newest first.
+
+    ``begun_at`` is the number of entries that the journal had when this run started.
+    """
+    past = History()
+    for part in (entries[:begun_at], entries[begun_at:]):
+        for entry in part:
+            past.memory.take(entry)
+        past.tell(state)
+    return past.tell(state)
+
+
+# From flows.people.roster
+
+
+def loss_consequences(
+    member: RosterUser,
+    survey: ClusterState,
+    known_keys: KnownKeys | None = None,
+    roster: Roster | None = None,
+) -> tuple[Sentence, ...]:
+    """Return the consequences of losing a user, worst first."""
+    role = Role.ADMIN if member.role == Role.ADMIN else Role.CRYPTO_USER
+    deletion = DeleteUserOperation(member.username, role)
+    found = consequences([deletion], survey, known_keys or KnownKeys(), roster or Roster())
+    return (
+        *warnings_of(found),
+        *dict.fromkeys(it.words for it in found if it.verdict is Verdict.GOOD),
+    )
+
+
+# From flows.setup.by_hand
+
+
+def create_cluster(where: AwsLocation, wish: NewCluster) -> Instruction:
+    """Return the manual instruction for creating a cluster.
+
+    Raises RefusedError if a value cannot be used in a command line.
+    """
+    if not wish.subnets:
+        raise _refused(say("A cluster needs one subnet in each of its zones."))
+    if why := wish.problem_at_aws():
+        raise _refused(why)
+    args = ("--hsm-type", wish.hsm_type, "--mode", wish.mode, "--subnet-ids", *wish.subnets)
+    return Instruction(
+        say("Create a cluster"),
+        (_change(where, "create-cluster", *args, *_query_args("Cluster.ClusterId")),),
+        say(
+            "The command prints the cluster ID. A cluster without HSMs costs nothing. If the"
+            " command fails with a network error, check the list of clusters before you run it"
+            " again."
+        ),
+    )
+
+
+def list_clusters(where: AwsLocation) -> Instruction:
+    query = _query_args("Clusters[].[ClusterId,State,CreateTimestamp]")
+    return Instruction(
+        say("List the clusters"),
+        (_line(where, "describe-clusters", *query),),
+        say(
+            "The command prints the ID, state and creation time of each cluster, one per line."
+        ),
+    )
+
+
+def delete_hsm(where: AwsLocation, cluster_id: str, hsm_id: str) -> Instruction:
+    args = ("--cluster-id", _id(cluster_id), "--hsm-id", _id(hsm_id))
+    return Instruction(
+        say("Delete an HSM"),
+        (_change(where, "delete-hsm", *args),),
+        say(
+            "Check the cluster's state until the HSM has been deleted. You are charged for it"
+            " until then."
+        ),
+    )
+
+
+def delete_cluster(where: AwsLocation, cluster_id: str) -> Instruction:
+    backups = "Backups[].[BackupId,BackupState,CreateTimestamp]"
+    return Instruction(
+        say("Delete the cluster"),
+        (
+            _change(where, "delete-cluster", "--cluster-id", _id(cluster_id)),
+            _describe(where, cluster_id, backups, "describe-backups"),
+        ),
+        say(
+            "This cannot be undone. Delete all HSMs first. The second command lists the"
+            " backups, which are kept."
+        ),
+    )
+
+
+# From flows.setup.config
+
+
+@dataclass(frozen=True, slots=True)
+class RoleOfUser:
+    """A row of the permissions table: an operation and the roles allowed to run it."""
+
+    name: Sentence
+    admin: bool
+    crypto_user: bool
+    appliance_user: bool = False
+    anybody: bool = False  # not logged in
+
+
+ROLES_TABLE = (
+    RoleOfUser(say("View basic cluster information"), True, True, True, True),
+    RoleOfUser(say("Change your own password"), True, True, True),
+    RoleOfUser(say("Change another user's password"), True, False),
+    RoleOfUser(say("Add and remove users"), True, False),
+    RoleOfUser(say("Check whether the HSMs are consistent"), True, True, True),
+    RoleOfUser(say("Read and write masked objects"), True, True, True),
+    RoleOfUser(say("Generate, share and delete keys"), False, True),
+    RoleOfUser(say("Encrypt and decrypt"), False, True),
+    RoleOfUser(say("Sign and verify"), False, True),
+    RoleOfUser(say("Compute digests and HMACs"), False, True),
+)
+"""Permissions by role. Source: AWS CloudHSM User Guide, "HSM user permissions table"."""
+
+
+# From flows.setup.steps
+
+
+def next_step(facts: Facts) -> SetupStep | None:
+    return next((step_view.step for step_view in views(facts) if not step_view.is_behind), None)
+
+
+TITLES = {step: title for step, (title, _judge) in _STEPS.items()}
+
+
+# From hsm.audit_log
+
+
+def examine_audit_log(events: Iterable[AuditEvent]) -> LogSummary:
+    watch = LogWatch()
+    for event in events:
+        watch.look(event)
+    return watch.summary()
+
+
+# From hsm.embedded.rules
+
+
+def old_rule(*given: Any, **named: Any) -> CommandResult:  # noqa: ANN401
+    """Execute a request, accepting the parameter names of earlier versions.
+
+    In those versions, the names of unused parameters started with an underscore, so underscores
+    are stripped from the keyword names.
+    """
+    return carry_out(*given, **{name.strip("_"): value for name, value in named.items()})
+
+
+def old_check(
+    state: ClusterData,
+    session: Session,
+    approval: bytes | None,
+    service: Service,
+    world: Environment,
+    *,
+    key: StoredKey | None = None,
+) -> tuple[str | None, Log]:
+    cluster = WorkingCopy(state, session, world)
+    digest = quorum_rules.require_approval(cluster, approval, service, key)
+    return digest, tuple(cluster.log)
+
+
+def old_approve(state: ClusterData, *given: Any, **named: Any) -> tuple[ClusterData, Log]:  # noqa: ANN401
+    digest, log = old_check(state, *given, **named)
+    return quorum_rules.without_token(state, digest), log
+
+
+# From hsm.refusals
+
+
+MEANINGS = tuple(Refusal)[:-1]
+"""All refusal reasons except ``UNKNOWN``."""
+
+
+# From journal.verifier
+
+
+def export_journal(path: Path, out: Path) -> FullJournalCheck:
+    """Copy a journal as :func:`copy` does, and return the result of verifying it."""
+    copy(path, out)
+    return examine(out)
+
+
+# From keys.certifying
+
+
+def is_certificate(pem: bytes) -> bool:
+    """Return whether an untrusted PEM file contains a certificate or a chain."""
+    return bool(_chain(pem, len(pem)))
+
+
+def is_issued_by(pem: bytes, ca_pem: bytes) -> bool:
+    """Return whether an untrusted PEM chain leads up to the first certificate of ``ca_pem``."""
+    chain, ca_chain = _chain(pem, len(pem)), _chain(ca_pem, len(ca_pem))
+    if not chain or not ca_chain:
+        return False
+    with suppress(ValueError, *NOT_UNDERSTOOD):  # ValueError: the issuer's name differs
+        for certificate, issuer in pairwise((*chain, ca_chain[0])):
+            if certificate.issuer == ca_chain[0].subject:
+                return _is_issued_by(certificate, ca_chain[0])
+            if not _is_issued_by(certificate, issuer):
+                break
+    return False
+
+
+# From keys.passphrase
+
+
+LABEL = say("The label")
+
+
+# From keys.sealed
+
+
+KEY_FILE_FORMAT = APPROVER.format
+
+
+# From payloads.certificates.x509
+
+
+MAX_X509_BYTES = MAX_DRAWN_BYTES
+
+
+# From payloads.generic.xml_documents
+
+
+def xml_tree(text: str) -> PayloadPreview | None:
+    """Preview an XML document. Return None if the text is not XML that can be read."""
+    try:
+        return read_xml(text)
+    except UnreadablePayloadError:
+        return None
+
+
+# From payloads.preview
+
+
+MAX_LINES = 2_000
+"""The maximum number of rows or lines per section in a view that cannot scroll."""
+
+
+# From payloads.software.firmware_images
+
+
+Node = Mapping[str, bytes]
+"""A device tree node's properties."""
+
+
+# From pki.ca_folder
+
+
+def purposes_by_serial(folder: Path) -> dict[int, tuple[str, ...]]:
+    """Return the Extended Key Usages of each certificate that a folder's root has issued.
+
+    Serial numbers are unique only for one issuer, so other certificates are left out.
+    """
+    root = find_root(folder)
+    return {
+        certificate.serial_number: _purposes(certificate)
+        for _path, certificate in _certificates(folder)
+        if root and is_from(certificate, root.certificate)
+    }
+
+
+# From settings
+
+
+MAX_TARGET_CHARACTERS = 4_096
+
+
+DEFAULTS = Settings()
+
+
+# From tokens.findings
+
+
+def short_digest(digest: bytes) -> str:
+    """Return a digest's first 4 bytes in hex, enough to identify it on screen."""
+    return grouped_hex(digest[:4])

@@ -132,12 +132,6 @@ def is_image(header: bytes) -> bool:
     return bool(_SUPPORTED_IMAGE.match(header) or _OTHER_IMAGE.match(header))
 
 
-def read_picture(untrusted: bytes) -> tuple[str, ...]:
-    """Return the texts of the QR codes in a single image. See ``ImageScanner.scan``."""
-    with ImageScanner() as scanner:
-        return scanner.scan(untrusted)
-
-
 class ImageScanner:
     """Finds QR codes in any number of images, using one reader process.
 

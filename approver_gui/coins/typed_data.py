@@ -91,11 +91,6 @@ class TypedData:
         return str(item)
 
 
-def parse_typed_data(untrusted: bytes) -> TypedData:
-    """Parse typed data and compute its digest. Raises TransactionError."""
-    return hash_typed_data(parse_document(untrusted))
-
-
 def parse_document(untrusted: bytes) -> object:
     """Parse JSON, which may be wrapped in a JSON string. Raises TransactionError."""
     parse = partial(strict_json, may_be_mail=False, max_depth=MAX_DEPTH)

@@ -22,8 +22,6 @@ HEAD_BYTES = 2 * 1024 * 1024
 
 It must cover a package's header, which lists all the package's files.
 """
-MAX_LINES = 2_000
-"""The maximum number of rows or lines per section in a view that cannot scroll."""
 MAX_CELL_CHARACTERS = 500
 MOST_NAMED = 5
 """The maximum number of findings of one kind to list. The rest are only counted."""

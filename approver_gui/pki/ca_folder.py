@@ -82,19 +82,6 @@ def find_root(folder: Path) -> RootFile | None:
     return min(roots, key=lambda root: root.path.stat().st_size, default=None)
 
 
-def purposes_by_serial(folder: Path) -> dict[int, tuple[str, ...]]:
-    """Return the Extended Key Usages of each certificate that a folder's root has issued.
-
-    Serial numbers are unique only for one issuer, so other certificates are left out.
-    """
-    root = find_root(folder)
-    return {
-        certificate.serial_number: _purposes(certificate)
-        for _path, certificate in _certificates(folder)
-        if root and is_from(certificate, root.certificate)
-    }
-
-
 def _purposes(certificate: x509.Certificate) -> tuple[str, ...]:
     names = {oid: name for name, oid in PURPOSES.items()}
     usages = extension(certificate, x509.ExtendedKeyUsage) or ()

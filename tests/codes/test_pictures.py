@@ -15,17 +15,10 @@ from PySide6.QtGui import QImage, QPainter
 
 from approver_gui.codes import parcel
 from approver_gui.codes.camera import names
-from approver_gui.codes.pictures import (
-    SEEN,
-    TEXT,
-    CodeReader,
-    ImageScanner,
-    encode_grid,
-    png,
-    read_picture,
-)
+from approver_gui.codes.pictures import SEEN, TEXT, CodeReader, ImageScanner, encode_grid, png
 from approver_gui.codes.series import ReadCodes, split
 from approver_gui.errors import FileAccessError
+from approver_gui.retired import read_picture
 from approver_gui.tokens.sheet import SheetCluster
 from tests.codes.photographs import HEIGHT, WIDTH, photograph
 from tests.flows.approving.operation import a_sheet, key_token, lay

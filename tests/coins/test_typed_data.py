@@ -9,7 +9,7 @@ from Crypto.Hash import keccak
 from approver_gui.coins.ethereum import PERMIT
 from approver_gui.coins.ethereum_transaction import key_address
 from approver_gui.coins.refusals import TransactionError
-from approver_gui.coins.typed_data import parse_typed_data
+from approver_gui.retired import parse_typed_data
 from tests.coins.reviews import (
     ETHEREUM,
     alarms,

@@ -9,8 +9,9 @@ from cryptography import x509
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from approver_gui.payloads.preview import MAX_LINES, PayloadPreview
+from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview
+from approver_gui.retired import MAX_LINES
 from tests.cases import cases
 from tests.payloads.real_life import (
     ATTRIBUTES,

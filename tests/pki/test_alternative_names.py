@@ -11,10 +11,10 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.pki.alternative_names import requested_names, valid_names
-from approver_gui.pki.ca_folder import purposes_by_serial
 from approver_gui.pki.drafts import extension
 from approver_gui.pki.order_warnings import csr_warnings
 from approver_gui.pki.orders import OrderError
+from approver_gui.retired import purposes_by_serial
 from tests.pki.authority import LEAF, NOW, SoftwareCa
 
 URI = x509.UniformResourceIdentifier

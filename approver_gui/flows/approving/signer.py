@@ -127,9 +127,6 @@ class MissingKey(Enum):
     ANY_KEY = say("You have no key yet. Generate one and register it with this token.")
 
 
-LACK_WORDS = {lack: lack.value for lack in MissingKey}
-
-
 def missing_key_kind(token: Token) -> MissingKey:
     """Return the message for an approver who has no key to sign this token with.
 

@@ -23,7 +23,6 @@ from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 
 MAX_FILES = 200
-MAX_BATCH_FOLDERS = 3  # the number of folders that version 0.2.0 reads
 MAX_OPERATION_FOLDERS = 2_000  # the most that the inbox lists for one drive or folder
 
 
@@ -40,9 +39,6 @@ class FileOutcome(Enum):
     EXPIRED = say("expired")
     REPLACED = say("replaced by its token")
     WITHDRAWN = say("acceptance withdrawn")
-
-
-OUTCOME_WORDS = {outcome: outcome.value for outcome in FileOutcome}
 
 
 @dataclass(frozen=True, slots=True)

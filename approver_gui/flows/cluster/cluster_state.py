@@ -313,18 +313,6 @@ def ask_cluster_state(
     )
 
 
-def timeouts_of(ask: CanAsk) -> Timeouts | None:
-    """Return the token lifetimes, or None if the cluster does not report them.
-
-    Approver GUI never calls this: the current cloudhsm-cli does not support the command and
-    may end the session.
-    """
-    try:
-        return ask(requests.ListTimeouts())
-    except HsmRefusedError:
-        return None
-
-
 def all_keys(
     ask: Callable[[requests.ListKeys], KeyPage], wanted: KeyFilter | None = None
 ) -> Iterator[Key]:

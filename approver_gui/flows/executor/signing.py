@@ -85,7 +85,6 @@ from approver_gui.tokens.sheet import (
     impossible_signing,
 )
 
-key_fault = readiness.key_fault
 _USAGE = Service.KEY_USAGE
 _JOINED = Sentence("{first} {second}")
 _CLUSTER_ID = re.compile("cluster-[a-z0-9-]+")

@@ -19,13 +19,12 @@ from approver_gui.flows.ceremony.consequences import (
     warnings_of,
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.operations import LEAST_M, DeleteUserOperation, join_names
-from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.ceremony.operations import LEAST_M, join_names
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper, PolicyMemory, keys_at
 from approver_gui.flows.files import read_file
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
-from approver_gui.hsm.types import Role, Service
+from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import (
     MAX_FILE_BYTES,
@@ -256,22 +255,6 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
                 "{users} have the same key, so one of them could approve for all of them."
             )
             yield message.put(users=tuple(member.username for member in members))
-
-
-def loss_consequences(
-    member: RosterUser,
-    survey: ClusterState,
-    known_keys: KnownKeys | None = None,
-    roster: Roster | None = None,
-) -> tuple[Sentence, ...]:
-    """Return the consequences of losing a user, worst first."""
-    role = Role.ADMIN if member.role == Role.ADMIN else Role.CRYPTO_USER
-    deletion = DeleteUserOperation(member.username, role)
-    found = consequences([deletion], survey, known_keys or KnownKeys(), roster or Roster())
-    return (
-        *warnings_of(found),
-        *dict.fromkeys(it.words for it in found if it.verdict is Verdict.GOOD),
-    )
 
 
 def read_roster(

@@ -6,7 +6,7 @@ POSIX shell. Certificates are written with ``--output text``, which may omit the
 The commands append one, because files without it break when concatenated. ``file://`` paths are
 plain file names in the folder that the command changes to, because the CLI would expand ``$``
 and ``~`` in longer paths. Commands that change something disable retries; by default the CLI
-makes up to five attempts.
+makes up to five attempts. A value that cannot be used in a command line raises RefusedError.
 
 Source: AWS CLI Command Reference, "cloudhsmv2", "logs filter-log-events"; AWS CloudHSM User
 Guide, "Initialize the cluster", "Deleting an AWS CloudHSM cluster".
@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from approver_gui.cluster.certificates import FILE_NAMES
-from approver_gui.cluster.port import BEFORE, CertificateRole, NewCluster
+from approver_gui.cluster.port import BEFORE, CertificateRole
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_connection import AWS_ID
 from approver_gui.flows.setup.cluster_info import ISSUER, SIGNED
@@ -43,39 +43,6 @@ class Instruction:
     title: Sentence
     lines: tuple[str, ...]
     remark: Sentence
-
-
-def create_cluster(where: AwsLocation, wish: NewCluster) -> Instruction:
-    """Return the manual instruction for creating a cluster.
-
-    Like all functions in this module, it raises RefusedError if a value cannot be used in a
-    command line.
-    """
-    if not wish.subnets:
-        raise _refused(say("A cluster needs one subnet in each of its zones."))
-    if why := wish.problem_at_aws():
-        raise _refused(why)
-    args = ("--hsm-type", wish.hsm_type, "--mode", wish.mode, "--subnet-ids", *wish.subnets)
-    return Instruction(
-        say("Create a cluster"),
-        (_change(where, "create-cluster", *args, *_query_args("Cluster.ClusterId")),),
-        say(
-            "The command prints the cluster ID. A cluster without HSMs costs nothing. If the"
-            " command fails with a network error, check the list of clusters before you run it"
-            " again."
-        ),
-    )
-
-
-def list_clusters(where: AwsLocation) -> Instruction:
-    query = _query_args("Clusters[].[ClusterId,State,CreateTimestamp]")
-    return Instruction(
-        say("List the clusters"),
-        (_line(where, "describe-clusters", *query),),
-        say(
-            "The command prints the ID, state and creation time of each cluster, one per line."
-        ),
-    )
 
 
 def describe_cluster(where: AwsLocation, cluster_id: str) -> Instruction:
@@ -177,33 +144,6 @@ def fetch_logs(where: AwsLocation, cluster_id: str) -> Instruction:
         say(
             "The command writes the logs of all HSMs to one file. Open that file here. Signing"
             " operations are not logged."
-        ),
-    )
-
-
-def delete_hsm(where: AwsLocation, cluster_id: str, hsm_id: str) -> Instruction:
-    args = ("--cluster-id", _id(cluster_id), "--hsm-id", _id(hsm_id))
-    return Instruction(
-        say("Delete an HSM"),
-        (_change(where, "delete-hsm", *args),),
-        say(
-            "Check the cluster's state until the HSM has been deleted. You are charged for it"
-            " until then."
-        ),
-    )
-
-
-def delete_cluster(where: AwsLocation, cluster_id: str) -> Instruction:
-    backups = "Backups[].[BackupId,BackupState,CreateTimestamp]"
-    return Instruction(
-        say("Delete the cluster"),
-        (
-            _change(where, "delete-cluster", "--cluster-id", _id(cluster_id)),
-            _describe(where, cluster_id, backups, "describe-backups"),
-        ),
-        say(
-            "This cannot be undone. Delete all HSMs first. The second command lists the"
-            " backups, which are kept."
         ),
     )
 

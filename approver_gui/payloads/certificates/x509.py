@@ -39,7 +39,6 @@ from approver_gui.payloads.certificates.x509_strength import (
     read_key,
 )
 from approver_gui.payloads.preview import (
-    MAX_DRAWN_BYTES,
     MOST_NAMED,
     CertificateFacts,
     ComparableFacts,
@@ -60,7 +59,6 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.tree import complete, record_table
 from approver_gui.text import Sentence, grouped, say
 
-MAX_BYTES = MAX_DRAWN_BYTES
 MAX_BLOCKS = 2_000
 _FORMAT = "X.509"
 _DAMAGED = say("its DER structure is damaged or incomplete")

@@ -26,14 +26,6 @@ _Scope = Mapping[str, str]
 """The namespace of each prefix; the default namespace has the prefix ""."""
 
 
-def xml_tree(text: str) -> PayloadPreview | None:
-    """Preview an XML document. Return None if the text is not XML that can be read."""
-    try:
-        return read_xml(text)
-    except UnreadablePayloadError:
-        return None
-
-
 def read_xml(text: str) -> PayloadPreview | None:
     """Preview an XML document. Return None if the text does not begin like one.
 

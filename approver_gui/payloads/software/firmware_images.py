@@ -33,8 +33,6 @@ from approver_gui.text import Sentence, grouped, say
 
 IMAGE, TREE = b"\x27\x05\x19\x56", b"\xd0\x0d\xfe\xed"
 MAX_TREE_ENTRIES, MAX_PATH_CHARACTERS = 100_000, 1024
-Node = Mapping[str, bytes]
-"""A device tree node's properties."""
 _CODE_NOT_SHOWN = say(
     "The firmware's code and data are not shown. Confirm the file's SHA-256 with its author."
 )

@@ -63,9 +63,6 @@ class NameField(QLineEdit):
         self.textChanged.connect(lambda _text: dialog.refresh())
         dialog.captioned(caption, vbox(None, self, self.advice, spacing=4), self)
 
-    def is_good(self) -> bool:
-        return self._is_valid
-
     def lacks(self) -> str:
         """Return the validation error, or "" if the name is valid or empty."""
         return self.advice.text() if self.typed and not self._is_valid else ""

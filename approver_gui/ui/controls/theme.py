@@ -351,13 +351,6 @@ def install_translations(
     _TRANSLATED.update({usual: tr(own.template) for usual, own in words.items()})
 
 
-def help_page(name: str, language: str) -> str:
-    folder = resources() / "help"
-    german = folder / f"{name}.de.md"
-    page = german if language_of(language) == "de" and german.is_file() else None
-    return (page or folder / f"{name}.md").read_text("utf-8")
-
-
 # --- Status icons from ``resources/icons``, each with its colour ---
 
 

@@ -265,11 +265,6 @@ class FolderWatch(QObject):
         if self.watch is None or self.watch.folder != folder:
             self._begin(folder)
 
-    def begin_anew(self) -> None:
-        """Restart the watcher, so that existing files are reported again for a new task."""
-        if self.watch is not None:
-            self._begin(self.watch.folder)
-
     def _begin(self, folder: Path | None) -> None:
         self.watch = None if folder is None else FolderContent(folder, wanted=self._wanted)
         for own in self._own:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QComboBox, QLayout, QLineEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
 from approver_gui.signing.checks import Finding
@@ -22,9 +22,7 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (
     CENTRE,
     DigestLabel,
-    FormRows,
     Label,
-    W,
     button,
     copy_text,
 )
@@ -32,34 +30,8 @@ from approver_gui.ui.controls.widgets import (
 if TYPE_CHECKING:
     from approver_gui.flows.setup.by_hand import Instruction
 
-# --- Captioned fields --------------------------------------------------------------------
 
-FIELD_PX, LEAST_FIELD_PX = 460, 80
-
-
-class Fields(QWidget):
-    """A grid of captioned fields.
-
-    ``entered`` is called when Enter is pressed in a text field.
-    """
-
-    def __init__(
-        self, changed: Callable[[], None], entered: Callable[[], None] | None = None
-    ) -> None:
-        super().__init__()
-        self._changed, self.form = changed, FormRows(self, 0, changed, entered)
-
-    def add(self, caption: str, field: W, line: QLayout | None = None) -> W:
-        self.form.add(caption, field, line)
-        if line is None:
-            field.setMaximumWidth(scaled(FIELD_PX))
-        if isinstance(field, QComboBox):
-            # Many lists are filled after they are shown, and a truncated name could be mistaken
-            # for another.
-            field.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToContents)
-            field.setMinimumWidth(scaled(LEAST_FIELD_PX))  # lets it shrink if space is short
-            field.currentIndexChanged.connect(lambda _at: self._changed())
-        return field
+FIELD_PX = 460
 
 
 class NewHsmPasswordField(NewPasswordField):

@@ -20,9 +20,9 @@ from approver_gui.flows.approving.code_exchange import (
     pack_with_payloads,
 )
 from approver_gui.flows.approving.request_list import NextStep, list_files, listed
-from approver_gui.flows.approving.retired_list import merged
 from approver_gui.flows.approving.token_queue import FileOutcome, with_folders
 from approver_gui.journal import Act
+from approver_gui.retired import merged
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.sheet import SheetSignature

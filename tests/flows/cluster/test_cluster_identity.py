@@ -29,12 +29,12 @@ from approver_gui.flows.cluster.cluster_identity import (
     require_same,
 )
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition, first_roster
-from approver_gui.flows.evidence.history import ceremonies_in_journal
 from approver_gui.flows.evidence.report import ReportContext, report_of
 from approver_gui.hsm.answers import HsmInfo, User
 from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey, GenerateToken, Sign
 from approver_gui.journal import Act, examine
 from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.retired import ceremonies_in_journal
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, answering

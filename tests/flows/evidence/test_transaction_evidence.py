@@ -5,9 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.evidence.history import JournalledOutcome, ceremonies_in_journal
+from approver_gui.flows.evidence.history import JournalledOutcome
 from approver_gui.flows.evidence.hsm_log_matching import traces
 from approver_gui.flows.evidence.report import ReportContext, report_of_journalled_ceremony
+from approver_gui.retired import ceremonies_in_journal
 from approver_gui.verify import verify_receipt
 from tests.flows.evidence.test_report import journal_limits, rows
 from tests.headless.test_execute_transaction import TransactionTerminal

@@ -11,7 +11,7 @@ import pytest
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.flows.executor.folder import ExecutorConfig
-from approver_gui.flows.executor.signing import key_fault
+from approver_gui.flows.executor.readiness import key_fault
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Signature

@@ -10,7 +10,6 @@ from approver_gui.errors import FileAccessError
 from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
 from approver_gui.flows.setup.config import (
     FIRST_ADMIN,
-    ROLES_TABLE,
     ClusterConfig,
     UserConfig,
     dump,
@@ -18,6 +17,7 @@ from approver_gui.flows.setup.config import (
     suggestion,
 )
 from approver_gui.hsm.types import Role
+from approver_gui.retired import ROLES_TABLE
 
 USERS = tuple(UserConfig(f"user{n}", Role.CRYPTO_USER) for n in range(1, 5))
 ADMINS = tuple(UserConfig(name, Role.ADMIN) for name in ("admin", "officer1", "officer2"))

@@ -5,7 +5,7 @@ import pytest
 from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QPushButton
 
-from approver_gui.codes.pictures import read_picture
+from approver_gui.retired import read_picture
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import to_pgp_words
 from approver_gui.ui.approver.approve_dialogs import RejectDialog

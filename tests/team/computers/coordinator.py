@@ -12,7 +12,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from approver_gui import settings
-from approver_gui.cluster.certificates import Root, certificates_of, fingerprint
+from approver_gui.cluster.certificates import Root, fingerprint
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony import operations
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
@@ -51,6 +51,7 @@ from approver_gui.journal import summarise
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
+from approver_gui.retired import certificates_of
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage

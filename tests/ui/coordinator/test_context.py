@@ -75,7 +75,6 @@ def recorder(coordinator_ui) -> WatchRecorder:
 
 def test_folder_watch_reports_each_file_once_unless_it_is_excluded(recorder, coordinator_ui):
     watch = recorder.watch
-    watch.begin_anew()
     assert watch.watch is None
     watch.leave_out(coordinator_ui.lay(b"{}", "before.json"), b"{}")
     watch.choose(coordinator_ui.stick)
@@ -87,9 +86,6 @@ def test_folder_watch_reports_each_file_once_unless_it_is_excluded(recorder, coo
     watch.choose(coordinator_ui.stick)  # already watched
     recorder.look(2)
     assert recorder.fresh == ["a.json"]
-    watch.begin_anew()  # reset for another purpose
-    recorder.look(3)
-    assert recorder.fresh == ["a.json", "a.json"]
 
 
 def test_pending_scan_is_discarded_if_folder_is_no_longer_watched(recorder, coordinator_ui):

@@ -13,11 +13,12 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.receipts import receipt_of
-from approver_gui.flows.evidence.history import ceremonies_in_journal, entries_about
+from approver_gui.flows.evidence.history import entries_about
 from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.requests import Sign
 from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.retired import ceremonies_in_journal
 from approver_gui.tokens import rejection
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from tests.flows.cluster_harness import a_roster

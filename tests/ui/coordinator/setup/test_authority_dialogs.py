@@ -101,7 +101,7 @@ def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage
     dialog = stage.dialog(MakeDialog)
     stage.settle()
     dialog.name.setText("issuing")
-    assert not dialog.name.is_good()  # CA names must be unique
+    assert dialog.name.lacks()  # CA names must be unique
     dialog.name.clear()
     dialog.close()
     below.complete.click()
@@ -242,7 +242,7 @@ def test_restore_dialog_reports_a_known_ca_and_a_missing_certificate(stage, fill
     open_backup(stage, filled, path)
     dialog = stage.dialog(RestoreAuthorityDialog)
     assert "already listed as root" in told(dialog)
-    assert (dialog.lacks(), dialog.name.is_good()) == ("Choose a file: Certificate.", False)
+    assert dialog.lacks() == "Choose a file: Certificate."
     dialog.close()
 
 
