@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The choice that a coordinator must make if a cluster's roster is not on this computer."""
 
+from collections.abc import Callable
+
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
@@ -16,7 +18,9 @@ from approver_gui.ui.coordinator.people.people_page import PeoplePage
 class NoRosterDialog(TaskDialog):
     """A dialog that stays open until there is a roster, it is waived, or the user logs out."""
 
-    def __init__(self, context: CoordinatorContext, page: PeoplePage, parent: QWidget) -> None:
+    def __init__(
+        self, context: CoordinatorContext, page: Callable[[], PeoplePage], parent: QWidget
+    ) -> None:
         question = tr("This computer has no roster for this cluster")
         super().__init__(
             question, tr("Continue without policy and rejections"), parent, role="stop"
@@ -58,10 +62,10 @@ class NoRosterDialog(TaskDialog):
     def _import(self) -> None:
         def show(review: RosterReview) -> None:
             self.trouble.show_trouble(None)
-            self._page.show_review(review)
+            self._page().show_review(review)
 
         if path := ask_file(self, tr("Roster to import")):
-            review = self._page.people.review_file
+            review = self._page().people.review_file
             self._context.do(lambda flow: review(flow.state, path), show, self.fail)
 
     def _on_state(self, state: CoordinateState) -> None:
