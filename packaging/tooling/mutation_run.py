@@ -31,43 +31,8 @@ from typing import Any
 import coverage
 import hypothesis
 import pytest
+from tooling.mutation_targets import TARGETS
 from tooling.processes import ROOT
-
-_APPROVING, _CEREMONY = "flows/approving/test_", "flows/ceremony/test_"
-_RECEIPTS = ("flows/evidence/test_receipt*", f"{_APPROVING}*receipt*", "test_verify")
-_TRANSACTIONS = ("coins/test_*", f"{_APPROVING}transaction_checks")
-_EXECUTOR = ("flows/executor/test_s*", "flows/executor/test_rejections")
-TARGETS: Mapping[str, tuple[str, ...]] = {
-    "signing/*": ("signing/test_*",),
-    "tokens/approval_count": ("tokens/test_*", f"{_CEREMONY}sheets", *_RECEIPTS),
-    "tokens/voters": ("tokens/test_*", *_RECEIPTS),
-    "tokens/sheet": ("tokens/test_*", f"{_APPROVING}sheet", *_RECEIPTS),
-    "tokens/operation_file": ("tokens/test_*", f"{_APPROVING}sheet", *_RECEIPTS),
-    "tokens/content": ("tokens/test_*", f"{_APPROVING}record", *_RECEIPTS),
-    "flows/receipts/receipt": _RECEIPTS,
-    "flows/receipts/receipt_file": _RECEIPTS,
-    "flows/approving/receipt_matching": (*_RECEIPTS, f"{_APPROVING}stored_payloads"),
-    "flows/approving/record": (f"{_APPROVING}record*", f"{_APPROVING}*receipt*"),
-    "flows/ceremony/record": (f"{_CEREMONY}record*",),
-    "flows/approving/transaction_checks": (f"{_APPROVING}transaction_*",),
-    "flows/executor/signing": _EXECUTOR,
-    "flows/executor/serving": _EXECUTOR,
-    "flows/executor/folder": (*_EXECUTOR, "flows/executor/test_installation"),
-    "flows/ceremony/via_executor": (f"{_CEREMONY}via_executor",),
-    "hsm/executor_protocol": ("hsm/test_executor_protocol", "flows/executor/test_serving"),
-    "coins/bitcoin": _TRANSACTIONS,
-    "coins/bitcoin_signing": _TRANSACTIONS,
-    "coins/ethereum": _TRANSACTIONS,
-    "coins/ethereum_calls": _TRANSACTIONS,
-    "coins/ethereum_transaction": _TRANSACTIONS,
-    "coins/hashes": _TRANSACTIONS,
-    "coins/safe_batches": _TRANSACTIONS,
-    "coins/secp256k1": _TRANSACTIONS,
-    "coins/transactions": _TRANSACTIONS,
-    "coins/typed_data": _TRANSACTIONS,
-    "pki/finishing": ("pki/test_finishing*",),
-}
-"""The modules in ``approver_gui`` to mutate and their nearest files in ``tests``, as globs."""
 
 _COPIED = ("approver_gui", "packaging", "resources", "tests")
 _PLUGINS = ("pytestqt.plugin", "_hypothesis_pytestplugin")

@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The modules that ``dev.py mutate`` changes, and the tests that must detect the changes."""
+
+from collections.abc import Mapping
+
+_APPROVING, _CEREMONY = "flows/approving/test_", "flows/ceremony/test_"
+_RECEIPTS = ("flows/evidence/test_receipt*", f"{_APPROVING}*receipt*", "test_verify")
+_TRANSACTIONS = ("coins/test_*", f"{_APPROVING}transaction_checks")
+_EXECUTOR = ("flows/executor/test_s*", "flows/executor/test_rejections")
+_PAYMENT_FILES = ("payloads/payments/test_*", "payloads/generic/test_*")
+_PAYMENT_RULES = ("payloads/history/test_*",)
+_BASELINES = ("payloads/history/test_baseline*", f"{_APPROVING}baseline*")
+_INBOX = (f"{_APPROVING}inbox*",)
+_BACKUP = ("flows/backup/test_*",)
+TARGETS: Mapping[str, tuple[str, ...]] = {
+    "signing/*": ("signing/test_*",),
+    "tokens/approval_count": ("tokens/test_*", f"{_CEREMONY}sheets", *_RECEIPTS),
+    "tokens/voters": ("tokens/test_*", *_RECEIPTS),
+    "tokens/sheet": ("tokens/test_*", f"{_APPROVING}sheet", *_RECEIPTS),
+    "tokens/operation_file": ("tokens/test_*", f"{_APPROVING}sheet", *_RECEIPTS),
+    "tokens/content": ("tokens/test_*", f"{_APPROVING}record", *_RECEIPTS),
+    "flows/receipts/receipt": _RECEIPTS,
+    "flows/receipts/receipt_file": _RECEIPTS,
+    "flows/approving/receipt_matching": (*_RECEIPTS, f"{_APPROVING}stored_payloads"),
+    "flows/approving/record": (f"{_APPROVING}record*", f"{_APPROVING}*receipt*"),
+    "flows/ceremony/record": (f"{_CEREMONY}record*",),
+    "flows/approving/transaction_checks": (f"{_APPROVING}transaction_*",),
+    "flows/executor/signing": _EXECUTOR,
+    "flows/executor/serving": _EXECUTOR,
+    "flows/executor/folder": (*_EXECUTOR, "flows/executor/test_installation"),
+    "flows/ceremony/via_executor": (f"{_CEREMONY}via_executor",),
+    "hsm/executor_protocol": ("hsm/test_executor_protocol", "flows/executor/test_serving"),
+    "coins/bitcoin": _TRANSACTIONS,
+    "coins/bitcoin_signing": _TRANSACTIONS,
+    "coins/ethereum": _TRANSACTIONS,
+    "coins/ethereum_calls": _TRANSACTIONS,
+    "coins/ethereum_transaction": _TRANSACTIONS,
+    "coins/hashes": _TRANSACTIONS,
+    "coins/safe_batches": _TRANSACTIONS,
+    "coins/secp256k1": _TRANSACTIONS,
+    "coins/transactions": _TRANSACTIONS,
+    "coins/typed_data": _TRANSACTIONS,
+    "coins/psbt": _TRANSACTIONS,
+    "coins/review": _TRANSACTIONS,
+    "pki/finishing": ("pki/test_finishing*",),
+    "keys/store": ("keys/test_store*",),
+    "keys/records_cipher": _BACKUP,
+    "payloads/payments/account_checks": _PAYMENT_FILES,
+    "payloads/payments/amounts": _PAYMENT_FILES,
+    "payloads/payments/bank_rules": _PAYMENT_FILES,
+    "payloads/payments/dates": _PAYMENT_FILES,
+    "payloads/payments/iso20022": _PAYMENT_FILES,
+    "payloads/payments/nacha*": _PAYMENT_FILES,
+    "payloads/payments/payment_checks": _PAYMENT_FILES,
+    "payloads/payments/payment_columns": (*_PAYMENT_FILES, *_BASELINES),
+    "payloads/payments/payment_lists": _PAYMENT_FILES,
+    "payloads/generic/csv_tables": (*_PAYMENT_FILES, *_BASELINES),
+    "payloads/generic/json_payments": _PAYMENT_FILES,
+    "payloads/history/baseline_tables": _BASELINES,
+    "payloads/history/payee_names": _PAYMENT_RULES,
+    "payloads/history/payment_*": _PAYMENT_RULES,
+    "flows/approving/baseline_changes": _BASELINES,
+    "flows/approving/inbox": _INBOX,
+    "flows/approving/own_rejections": (f"{_APPROVING}own_rejections*",),
+    "flows/approving/replies": _INBOX,
+    "flows/backup/archive": _BACKUP,
+    "flows/backup/contents": _BACKUP,
+    "flows/backup/restoring": _BACKUP,
+    "flows/ceremony/consequences": (f"{_CEREMONY}consequences*",),
+    "flows/ceremony/executor_rejections": (f"{_CEREMONY}*executor*",),
+        f"{_CEREMONY}*executor*",
+        "flows/executor/test_deliv*",
+    ),
+    "flows/ceremony/final_check": (f"{_CEREMONY}final_check*",),
+    "flows/cluster/cluster_comparison": ("flows/cluster/test_*",),
+    "flows/cluster/known_keys": ("flows/cluster/test_*", f"{_CEREMONY}consequences*"),
+    "flows/cluster/roster_keeper": ("flows/cluster/test_roster*", "flows/people/test_*"),
+    "flows/evidence/past_rosters": ("flows/evidence/test_audit_export*",),
+    "flows/exchange/listing": ("flows/exchange/test_*",),
+    "flows/exchange/places": ("flows/exchange/test_*", f"{_CEREMONY}final_check*"),
+    "flows/executor/installation": ("flows/executor/test_installation*",),
+    "flows/executor/rejections": ("flows/executor/test_*rejections*",),
+}
+"""The modules in ``approver_gui`` to mutate and their nearest files in ``tests``, as globs."""
