@@ -33,12 +33,11 @@ if TYPE_CHECKING:
     from approver_gui.hsm.transcript import Transcript
     from approver_gui.ui.shell.window import BaseWindow, Greeting
 
-GC_THRESHOLDS = (20_000, 0, 100)
-"""Garbage collection thresholds that make collections short, and full collections rare.
+GC_THRESHOLDS = (100_000, 20, 20)
+"""Garbage collection thresholds that make collections rare.
 
-A collection pauses the window, whichever thread starts it. The two young generations are
-collected in turn, so each pause covers at most about 40,000 objects. A full collection becomes
-possible after about four million new objects.
+A window creates many long-lived objects. It starts about 25% faster if they are not scanned
+repeatedly.
 """
 
 
