@@ -46,6 +46,11 @@ def pytest(python: str, rest: Sequence[str]) -> list[str]:
     return [python, "-m", "pytest", "-rfEs", *spread, *rest]
 
 
+def selection(rest: Sequence[str]) -> list[str]:
+    """Return pytest's arguments. The long tests are omitted only if ``rest`` is empty."""
+    return [word for word in rest if word != "--long"] if rest else ["-m", "not long"]
+
+
 def order_of_sets(rest: Sequence[str]) -> dict[str, str]:
     """Return the ``PYTHONHASHSEED`` setting for the seed in pytest's arguments.
 
@@ -60,8 +65,8 @@ def order_of_sets(rest: Sequence[str]) -> dict[str, str]:
 def check(python: str, rest: Sequence[str]) -> list[str]:
     """Run ruff, then pytest and mypy in parallel; return the names of failed checks.
 
-    ``rest`` is passed to pytest. If all checks pass, the output ends with pytest's summary
-    line.
+    ``rest`` is passed to pytest, except for ``--long``. If all checks pass, the output ends
+    with pytest's summary line.
     """
     failed = []
     for name, arguments in _QUICK.items():
@@ -87,7 +92,7 @@ def check(python: str, rest: Sequence[str]) -> list[str]:
             for options in ((), _FOR_WINDOWS)
         ]
         tests = stack.enter_context(
-            subprocess.Popen(pytest(python, rest), cwd=ROOT, env=variables)
+            subprocess.Popen(pytest(python, selection(rest)), cwd=ROOT, env=variables)
         )
         with patience((*types, tests)):
             if not any(process.wait() for process in types) and tests.poll() is None:

@@ -78,6 +78,7 @@ def recover(place):
     return inventory
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("action", "left"),
     [(import_one, {(0, 0), (0, 1), (1, 0)}), (complete_one, {(0, 1), (1, 0)})],

@@ -322,6 +322,7 @@ def test_valid_chain_is_accepted_by_checks_embedded_cluster_and_openssl(kind, co
     assert openssl_accepts(tmp_path, signed, root, *between, options="-x509_strict")
 
 
+@pytest.mark.long
 def test_root_with_pss_only_key_is_accepted(tmp_path):
     if shutil.which("openssl") is None:
         pytest.skip("no openssl here")

@@ -58,6 +58,7 @@ def _finder_patterns(count: int) -> bytes:
     return _grey_png(8 * count, 8 * count, rows)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "untrusted",
     [

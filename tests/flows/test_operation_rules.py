@@ -571,6 +571,7 @@ def decision_on(opened: TokenOpened, user: str) -> Decision:
     return Decision(user, user, "crypto-user", reason)
 
 
+@pytest.mark.long
 @pytest.mark.hypothesis
 @pytest.mark.linux_only("the coordinator requires Linux")
 def test_operation_rules_apply_in_random_sequences(cases):

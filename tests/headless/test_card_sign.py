@@ -44,6 +44,7 @@ def test_one_pin_signs_token_and_sheet(console, store, laid, tmp_path):
     assert votes(sheet, [me]).approvers == (me,)
 
 
+@pytest.mark.long
 def test_use_card_selects_key_by_smart_card_label(console, store, odd_card):
     add_soft_card("111111", "other card")
     cards = {card.label: card for card in store.on_cards.look_by(odd_card.module)}

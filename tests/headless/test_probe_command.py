@@ -390,6 +390,7 @@ def probe_with_driver(console, state, *faults, way=None, secret=PASSWORD):
     return ended, out.read_text() if out.exists() else ""
 
 
+@pytest.mark.long
 def test_driver_finds_faults_whatever_the_wording(console, state):
     # refusal-uses-token stays assumed only if the session survives the unknown refusal
     faults = {"other-wording", "other-quoting", "no-secp256k1-digest", "password-ends-session"}
@@ -399,6 +400,7 @@ def test_driver_finds_faults_whatever_the_wording(console, state):
     assert having("assumed", json.loads(text)) == PROBED - faults
 
 
+@pytest.mark.long
 def test_missing_password_prompt_is_reported_as_other(console, state):
     ended, text = probe_with_driver(console, state, "needs-terminal", "other-wording")
     assert (ended.code, having("other", json.loads(text))) == (CLUSTER, {"needs-terminal"})
@@ -409,6 +411,7 @@ def test_wrong_password_is_not_mistaken_for_a_missing_prompt(console, state):
     assert (ended.code, text) == (CLUSTER, "")
 
 
+@pytest.mark.long
 def test_next_run_cleans_up_after_sigkill(console, state):
     options = ("--connect", f"embedded:{state}", "--out", state.with_name("result.json"))
     argv = ("--home", console.home, "hsm", "check", "--probe", *options, "--serial", FIRST)

@@ -234,6 +234,7 @@ def test_unrecognised_error_after_a_change_exits_with_outcome_unknown(tmp_path):
         assert cluster.status().is_activated
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("more", [(), (FaultKind.ERRORS_AT_START,)], ids=["json", "text"])
 @pytest.mark.parametrize(
     ("kind", "cause"),

@@ -115,6 +115,7 @@ def run(template):
         yield run
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("points", KILL_POINTS.values(), ids=KILL_POINTS)
 def test_rerun_after_kill_completes_plan_without_repeating_actions(
     run, template, tmp_path, points

@@ -37,6 +37,7 @@ def changes(site):
     return [act for act in site.acts() if act.endswith("_begun") or act == "rules_changed"]
 
 
+@pytest.mark.long
 def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
     site = finished(tmp_path, ("admin", "admin2"), "[rules]\nrequires_sheet = true\n")
     add(site)
@@ -55,6 +56,7 @@ def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
     assert "Nothing to do" in site.run().out
 
 
+@pytest.mark.long
 def test_a_change_waits_for_a_signature_and_continues(tmp_path):
     site = finished(tmp_path)
     add(site)

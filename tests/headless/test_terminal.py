@@ -262,6 +262,7 @@ def watched(home: Path, *argv: object) -> tuple[Ended, bytes]:
     return Ended(process.returncode, out.decode(), err.decode()), visible
 
 
+@pytest.mark.long
 def test_passphrase_is_not_visible_to_other_processes_or_stored_in_files(tmp_path):
     out, create = tmp_path / "out.json", ("keys", "create", "mine", "--passphrase-only")
     visible = b""

@@ -138,6 +138,7 @@ def state(tmp_path):
     return state
 
 
+@pytest.mark.long
 def test_quorum_signing_works_with_approvers_using_only_openssl(state, tmp_path):
     folder = tmp_path / "a folder"
     folder.mkdir()

@@ -64,6 +64,7 @@ def review(coordinator: Operator) -> None:
     coordinator.press(coordinator.view.act)
 
 
+@pytest.mark.long
 def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, executor):
     stage = coordinator.stage
     assert stage.window.who.accessibleName() == "owner \u00b7 executor, no isolation"
@@ -91,6 +92,7 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
     assert str(REHEARSAL) in report
 
 
+@pytest.mark.long
 def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
     review(coordinator)
     first = coordinator.people[0]
@@ -114,6 +116,7 @@ def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
     assert not coordinator.view.act.isEnabled()
 
 
+@pytest.mark.long
 def test_root_certificate_and_crl_are_signed(coordinator):
     stage, page = coordinator.stage, coordinator.certificates()
     (folder := stage.folder / "ca").mkdir()

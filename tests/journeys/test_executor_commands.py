@@ -138,6 +138,7 @@ def checks(host):
     return [entry.text("check") for entry in host.journal.find(Act.EXECUTION_REFUSED)]
 
 
+@pytest.mark.long
 def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_receipt(
     coordinator,
 ):
@@ -166,6 +167,7 @@ def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_rec
     assert "embedded" in (coordinator.folder / "home/data/clusters.json").read_text()
 
 
+@pytest.mark.long
 def test_batch_signs_every_file(coordinator):
     files = coordinator.folder / "files"
     files.mkdir()
@@ -175,6 +177,7 @@ def test_batch_signs_every_file(coordinator):
     assert (ended.code, signatures(coordinator.host)) == (DONE, 3), ended.err
 
 
+@pytest.mark.long
 def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
     order, draft = coordinator.folder / "root.toml", coordinator.folder / "root.der"
     order.write_text(
@@ -188,6 +191,7 @@ def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
     root.verify_directly_issued_by(root)
 
 
+@pytest.mark.long
 def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
     with initialised(tmp_path, KeyKind.K256) as host:
         coordinator = Coordinator(host)
@@ -200,6 +204,7 @@ def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
         assert coordinator.out.stat().st_size > 0
 
 
+@pytest.mark.long
 def test_rejection_binds_another_coordinator_until_its_author_approves(coordinator):
     host = coordinator.host
     rejected = coordinator.sign(by=(), rejected_by=["user3"])
@@ -219,6 +224,7 @@ def test_rejection_reaches_the_executor_despite_override_reason(coordinator):
     assert "--override-reason is ignored" in ended.err
 
 
+@pytest.mark.long
 def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(coordinator):
     drive = coordinator.drive = coordinator.folder / "drive"
     drive.mkdir()
@@ -233,6 +239,7 @@ def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(c
     assert (ended.code, damaged.exists()) == (DONE, False)
 
 
+@pytest.mark.long
 def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinator):
     assert coordinator.sign().code == DONE
     (done,) = coordinator.host.journal.find(Act.EXECUTION_DONE)
@@ -242,6 +249,7 @@ def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinato
     assert f"journal show --filter {ceremony}" in ended.err
 
 
+@pytest.mark.long
 def test_rejection_ends_when_its_author_has_left_both_rosters(coordinator):
     host = coordinator.host
     assert coordinator.sign(by=(), rejected_by=["user3"]).code == CLUSTER
@@ -260,6 +268,7 @@ def test_broken_journal_on_the_host_is_not_blamed_on_the_coordinator(coordinator
     assert "Journal tab" not in ended.err
 
 
+@pytest.mark.long
 def test_unsupported_operations_are_refused_before_a_token_is_requested(coordinator):
     host, large = coordinator.host, coordinator.folder / "large"
     large.write_bytes(bytes(17 * 2**20))
@@ -282,6 +291,7 @@ def test_role_is_still_required_for_a_direct_connection(coordinator):
     assert (ended.code, "required: --role" in ended.err) == (USAGE, True)
 
 
+@pytest.mark.long
 def test_owners_password_is_in_no_other_file(coordinator):
     assert coordinator.sign().code == DONE
     host = coordinator.host
@@ -292,6 +302,7 @@ def test_owners_password_is_in_no_other_file(coordinator):
     ]
 
 
+@pytest.mark.long
 def test_key_is_shared_on_the_host_and_is_refused_until_the_new_user_is_locked(coordinator):
     host, direct = coordinator.host, Coordinator(coordinator.host, "direct")
     host.add_user("user4")

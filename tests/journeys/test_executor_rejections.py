@@ -61,6 +61,7 @@ def unreachable(host):
     moved.rename(host.state_file)
 
 
+@pytest.mark.long
 def test_rejection_in_review_is_delivered_once_and_without_a_token(coordinator):
     request, first = reject_in_review(coordinator)
     assert "The executor has recorded user3's rejection." in first.err
@@ -71,6 +72,7 @@ def test_rejection_in_review_is_delivered_once_and_without_a_token(coordinator):
     assert not coordinator.host.journal.find(Act.TOKEN_ASKED)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("options", [(), ("--hash", "sha384")])
 def test_other_coordinator_sees_the_rejection_before_approvals_and_cannot_sign(
     coordinator, other, options
@@ -82,6 +84,7 @@ def test_other_coordinator_sees_the_rejection_before_approvals_and_cannot_sign(
     assert (ended.code, signatures(other.host)) == (CLUSTER, 0)
 
 
+@pytest.mark.long
 def test_other_coordinators_new_request_shows_the_rejection(coordinator, other):
     reject_in_review(coordinator)
     created, request = create(other)
@@ -90,6 +93,7 @@ def test_other_coordinators_new_request_shows_the_rejection(coordinator, other):
     assert REASON in shown.out + shown.err
 
 
+@pytest.mark.long
 def test_rejection_that_has_ended_at_the_executor_has_ended_for_everyone(coordinator, other):
     reject_in_review(coordinator)
     assert other.sign(by=("user1", "user3")).code == DONE
@@ -97,6 +101,7 @@ def test_rejection_that_has_ended_at_the_executor_has_ended_for_everyone(coordin
     assert (ended.code, REASON in ended.err) == (DONE, False), ended.err
 
 
+@pytest.mark.long
 def test_unrelated_payment_is_not_affected(coordinator, other):
     reject_in_review(coordinator)
     other.payload.write_bytes(b'{"pay": "11.00", "to": "supplier"}')
@@ -104,6 +109,7 @@ def test_unrelated_payment_is_not_affected(coordinator, other):
     assert (ended.code, "WARNING" in ended.err) == (DONE, False), ended.err
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("by_status", [False, True])
 def test_rejection_is_reported_while_the_executor_is_unreachable_and_sent_later(
     coordinator, by_status
@@ -122,6 +128,7 @@ def test_rejection_is_reported_while_the_executor_is_unreachable_and_sent_later(
     assert recorded(coordinator.host) == ["user3"]
 
 
+@pytest.mark.long
 def test_rejection_that_the_executors_roster_cannot_verify_is_reported(coordinator):
     host, pinned = coordinator.host, coordinator.folder / "pinned.json"
     pinned.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
@@ -132,6 +139,7 @@ def test_rejection_that_the_executors_roster_cannot_verify_is_reported(coordinat
     assert recorded(host) == []
 
 
+@pytest.mark.long
 def test_old_rejection_in_the_watched_folder_can_be_ended_by_another_coordinator(
     coordinator, other
 ):
@@ -146,6 +154,7 @@ def test_old_rejection_in_the_watched_folder_can_be_ended_by_another_coordinator
     assert (ended.code, signatures(other.host)) == (DONE, 1), ended.err
 
 
+@pytest.mark.long
 def test_ended_rejection_of_a_token_in_the_watched_folder_stops_nobody(coordinator, other):
     assert coordinator.sign(by=(), rejected_by=["user3"]).code == CLUSTER
     other.drive = coordinator.drive
@@ -159,6 +168,7 @@ def test_ended_rejection_of_a_token_in_the_watched_folder_stops_nobody(coordinat
     assert (ended.code, "REJECTED" in ended.err) == (DONE, False), ended.err
 
 
+@pytest.mark.long
 def test_rejection_still_applies_after_the_hosts_journal_was_renamed(coordinator, other):
     reject_in_review(coordinator)
     coordinator.host.journal.path.rename(coordinator.host.base / "old.jsonl")

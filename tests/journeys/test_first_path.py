@@ -4,6 +4,8 @@
 from datetime import UTC, datetime
 from pathlib import Path
 
+import pytest
+
 from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.setup.plan_store import PlanStore
@@ -26,6 +28,7 @@ def connect_to_new_cluster(journey: SetupJourney, file: Path) -> None:
     journey.user.click("Set up|Continue the set-up")
 
 
+@pytest.mark.long
 def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qtbot, tmp_path):
     """The embedded cluster's CLI runs in a subprocess, which uses the system clock."""
     journey = SetupJourney(qtbot, tmp_path, clock=lambda: datetime.now(UTC))
@@ -75,6 +78,7 @@ def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qt
         journey.close()
 
 
+@pytest.mark.long
 def test_newly_connected_cluster_gets_its_own_plan_if_another_setup_is_paused(journey):
     user, file = journey.user, journey.folder / "new.cluster"
     journey.coordinator.open_hsm = start_cli

@@ -90,6 +90,7 @@ def _renderings_with(system_font: str, name: str, folder: Path) -> dict[str, str
     return renderings
 
 
+@pytest.mark.long
 def test_text_looks_the_same_with_a_narrow_and_a_wide_system_font(tmp_path):
     narrow = _renderings_with("Inter", "Narrow", tmp_path / "narrow")
     wide = _renderings_with("DejaVu Sans Mono", "Wide", tmp_path / "wide")

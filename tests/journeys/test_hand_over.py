@@ -150,6 +150,7 @@ FILES = {
 }
 
 
+@pytest.mark.long
 def test_payment_needs_no_file_dialog_after_the_folder_is_chosen(payment):
     payment.log_in()
     payment.send_request("suppliers.xml", payments(SUPPLIERS))
@@ -161,6 +162,7 @@ def test_payment_needs_no_file_dialog_after_the_folder_is_chosen(payment):
     assert len(payment.effort.clicks) == 29, payment.effort.clicks
 
 
+@pytest.mark.long
 def test_payment_on_a_usb_drive_needs_a_file_dialog_only_for_its_payload(payment):
     payment.use_drive()
     payment.log_in()

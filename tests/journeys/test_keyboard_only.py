@@ -118,6 +118,7 @@ def _read(window: QWidget, last: QWidget, *decisions: QWidget) -> None:
         assert seen.height() > 20
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("size", "scale"),
     [((1024, 700), 1), ((1366, 728), 2), ((800, 560), 1)],
@@ -139,6 +140,7 @@ def test_keyboard_only_approval_works_at_default_window_size(stage: Stage, qapp)
         assert taken.height() + TITLE_BAR <= free.height()
 
 
+@pytest.mark.long
 def test_keyboard_only_approval_works_on_screen_scaled_to_150_percent(tmp_path: Path):
     screens = tmp_path / "screens.json"
     shape = {"logicalDpi": 96, "logicalBaseDpi": 96, "dpr": 1}

@@ -36,6 +36,7 @@ def restarted(old: Stage, folder: Path) -> Stage:
     return new
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_key_first", [False, True])
 def test_approver_s_rejection_survives_the_move(qtbot, stage, bare_elsewhere, is_key_first):
     user, key = user_of(with_backups(stage)), stage.stick / "user1.key-backup.json"

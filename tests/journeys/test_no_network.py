@@ -130,6 +130,7 @@ def test_strace_detects_internet_socket(tmp_path):
     assert {b"AF_INET", b"AF_INET6"} <= families(tmp_path / "trace")
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("strace_works")
 @pytest.mark.parametrize("journey", JOURNEYS, ids=lambda journey: journey.name)
 def test_application_opens_no_internet_socket_and_imports_no_network_module(tmp_path, journey):

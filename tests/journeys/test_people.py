@@ -83,6 +83,7 @@ def team(qtbot, tmp_path):
         yield journey
 
 
+@pytest.mark.long
 def test_team_replaces_a_person_and_signs_with_the_newcomer(team):
     team.start_replacement()
     team.run_until(FINISHED)
@@ -99,6 +100,7 @@ def test_team_replaces_a_person_and_signs_with_the_newcomer(team):
     assert (replacement, team.own.counts) == ((10, 4), (20, 5)), team.own
 
 
+@pytest.mark.long
 def test_paused_replacement_continues_after_a_restart(team):
     team.start_replacement()
     team.run_until(r"Approvals: 1 of 2")

@@ -23,6 +23,7 @@ def rehearsed(tmp_path_factory):
     shutil.rmtree(kept_in(ended))
 
 
+@pytest.mark.long
 def test_swapped_payload_is_refused_before_the_approved_one_is_signed(rehearsed):
     ended, _out, home = rehearsed
     assert (ended.code, ended.err) == (0, "")

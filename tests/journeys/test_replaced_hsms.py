@@ -20,6 +20,7 @@ def host(tmp_path):
         yield host
 
 
+@pytest.mark.long
 def test_roster_is_accepted_after_one_confirmation_on_each_computer(host):
     ended = host.init()
     assert (ended.code, "(P9)" in ended.err) == (REFUSED, True)

@@ -31,6 +31,7 @@ def replace_computer(old: Path, new: Path):
     return RecordsHome(new).restore(file)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("end", "code"), [("standing", REFUSED), ("approved", DONE)])
 def test_restored_coordinator_keeps_the_roster_policy_and_rejections(tmp_path, end, code):
     team = Site(moved("team", tmp_path / "team"))
@@ -54,6 +55,7 @@ def test_restored_coordinator_keeps_the_roster_policy_and_rejections(tmp_path, e
     assert bool(ended.json["rejections"]) == (code == REFUSED)
 
 
+@pytest.mark.long
 def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(journey, tmp_path):
     old = moved("setup", tmp_path / "lost") / "coordinator/home"
     new = journey.coordinator.folder / "home"
@@ -80,6 +82,7 @@ def test_folder_recorded_with_backslashes_is_recognised(tmp_path):
     assert index_of(journal).folder_of("b055a37e").name == name
 
 
+@pytest.mark.long
 def test_restored_executor_locks_everyone_again_and_keeps_its_rejections(tmp_path):
     with initialised(tmp_path) as host:
         assert Coordinator(host).sign(by=(), rejected_by=["user3"]).code == CLUSTER

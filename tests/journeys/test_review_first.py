@@ -249,6 +249,7 @@ class ByCode:
         assert not any(person.stage.stick.iterdir())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("transfer", [ByDrive(), ByCode()], ids=["drive", "qr codes"])
 def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
     coordinator, invite, transfer
@@ -292,6 +293,7 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
     assert coordinator.page.requests.groups == {}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("transfer", [ByDrive(), ByCode()], ids=["drive", "qr codes"])
 def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confirm_it(
     coordinator, invite, transfer
@@ -341,6 +343,7 @@ def assert_rejected(coordinator: Coordinator) -> None:
     assert not coordinator.view.problems.isVisible(), told(coordinator.view.problems)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("transfer", [ByDrive(), ByCode()], ids=["drive", "qr codes"])
 def test_signed_rejection_of_a_request_reaches_the_coordinator(coordinator, invite, transfer):
     person = invite("user2")
@@ -356,6 +359,7 @@ def test_signed_rejection_of_a_request_reaches_the_coordinator(coordinator, invi
     assert_rejected(coordinator)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("way", ["qr code", "other folder"])
 def test_rejection_that_cannot_be_saved_still_reaches_the_coordinator(coordinator, invite, way):
     person = invite("user2")
@@ -376,6 +380,7 @@ def test_rejection_that_cannot_be_saved_still_reaches_the_coordinator(coordinato
     assert_rejected(coordinator)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("way", ["scan button", "dropped image"])
 def test_scanning_a_qr_code_keeps_the_current_review_open_with_its_rows_still_ticked(
     coordinator, invite, way

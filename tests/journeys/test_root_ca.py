@@ -236,6 +236,7 @@ def test_german_guide_has_the_same_steps_as_the_english_guide():
     assert list(steps(GERMAN_GUIDE)) == list(steps(GUIDE))
 
 
+@pytest.mark.long
 @needs_openssl
 def test_openssl_accepts_the_chain_until_the_intermediate_is_revoked(tmp_path):
     reader = GuideReader(tmp_path, root=KeyKind.P384)
@@ -269,6 +270,7 @@ def test_openssl_accepts_the_chain_until_the_intermediate_is_revoked(tmp_path):
     assert Path("root-copy.pem").read_bytes() == Path("record/root.pem").read_bytes()
 
 
+@pytest.mark.long
 @needs_openssl
 def test_openssl_verifies_a_cms_signature_from_an_rsa_key(tmp_path):
     reader = GuideReader(tmp_path, root=KeyKind.RSA_2048)

@@ -27,6 +27,7 @@ __all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
 HALF_FINISHED = Path(__file__).parents[1] / "data/released-setup-0.2.0"
 
 
+@pytest.mark.long
 def test_default_plan_reaches_a_test_signature_with_one_admin_and_three_users(journey):
     journey.open()
     journey.plan()
@@ -41,6 +42,7 @@ def test_default_plan_reaches_a_test_signature_with_one_admin_and_three_users(jo
     assert journey.policy() == Policy(requires_sheet=True, rejection_blocks=True)
 
 
+@pytest.mark.long
 def test_backup_from_the_setup_restores_the_ca_on_another_computer(journey, other_computer):
     journey.open()
     journey.plan()
@@ -62,6 +64,7 @@ def test_backup_from_the_setup_restores_the_ca_on_another_computer(journey, othe
     assert [ca.fingerprint for ca in restored] == [ca.fingerprint for ca in original] != []
 
 
+@pytest.mark.long
 def test_two_admins_get_a_quorum_of_two(journey):
     journey.open()
     journey.plan(admins=["sam"])
@@ -74,6 +77,7 @@ def test_two_admins_get_a_quorum_of_two(journey):
     assert (values["user"], values["quorum"]) == (2, 2)
 
 
+@pytest.mark.long
 def test_new_aws_cluster_is_created_with_one_request_for_each_change(journey, simulated_aws):
     journey.open()
     journey.plan_new_aws_cluster(simulated_aws)
@@ -99,6 +103,7 @@ def other_computer(qtbot, journey) -> Iterator[CoordinatorComputer]:
     computer.close()
 
 
+@pytest.mark.long
 def test_csr_is_signed_on_another_computer(journey, other_computer):
     manager = authority_manager(other_computer.context.office)
     passphrase = Secret(journey.password(CA))
@@ -124,6 +129,7 @@ def test_csr_is_signed_on_another_computer(journey, other_computer):
     journey.check_result()
 
 
+@pytest.mark.long
 def test_existing_cluster_keeps_its_users_and_gets_a_key(journey):
     (folder := journey.folder / "elsewhere").mkdir()
     existing = SetupHarness(folder)
@@ -145,6 +151,7 @@ def test_existing_cluster_keeps_its_users_and_gets_a_key(journey):
     journey.check_result()
 
 
+@pytest.mark.long
 def test_setup_that_version_0_2_0_left_half_finished_continues(journey):
     """That version created four crypto users and registered the key of user1."""
     folder = journey.coordinator.folder
@@ -166,6 +173,7 @@ def test_setup_that_version_0_2_0_left_half_finished_continues(journey):
     journey.check_result(label="release-key", registered=journey.users[1:])
 
 
+@pytest.mark.long
 def test_setup_works_by_keyboard_only(qtbot, tmp_path):
     journey = SetupJourney(qtbot, tmp_path, by_keyboard=True)
     try:

@@ -5,6 +5,7 @@ import gc
 import re
 from pathlib import Path
 
+import pytest
 from PySide6.QtWidgets import QApplication, QLineEdit
 
 from approver_gui.hsm.embedded.cluster import Cluster
@@ -30,6 +31,7 @@ CHANGES = {
 LOGGED = {"CN_CREATE_CO": 1, "CN_CREATE_USER": 3, "CN_GENERATE_KEY_PAIR": 1}
 
 
+@pytest.mark.long
 def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(journey, simulated_aws):
     journey.open()
     journey.plan_new_aws_cluster(simulated_aws)
@@ -83,6 +85,7 @@ def files_with(pattern: str, folder: Path) -> list[Path]:
     return [path for path in files if re.search(pattern.encode(), path.read_bytes())]
 
 
+@pytest.mark.long
 def test_pause_leaves_no_password_in_memory_or_in_any_file(journey):
     pattern = journey.password_pattern
     journey.open()

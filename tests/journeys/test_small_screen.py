@@ -19,6 +19,7 @@ from tests.ui.stage import Stage
 WIDTH, HEIGHT = 1024, 700
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("width", "height", "language", "percent"),
     [

@@ -24,6 +24,7 @@ def approver_ui(stage: Stage) -> Stage:
     return stage
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_unlocked", [False, True], ids=["locked", "unlocked"])
 def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
     approver_ui: Stage, is_unlocked

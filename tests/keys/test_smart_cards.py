@@ -97,6 +97,7 @@ def test_smart_card_key_cannot_be_backed_up_and_deleting_it_leaves_it_on_the_car
     assert store.cards() == ()
 
 
+@pytest.mark.long
 @needs_odd_card
 def test_each_pin_of_multi_pin_card_is_tried_only_in_its_own_slot(odd_card, tmp_path):
     # It appears as two cards with one serial number. A PIN in the wrong slot costs an attempt.

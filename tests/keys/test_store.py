@@ -585,6 +585,7 @@ def delete(folder, _acknowledge):
     store_in(folder).delete("user1")
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("what is killed is forked")
 @pytest.mark.parametrize("victim", [import_another, change_passphrase, unlock, delete])
 def test_kill_at_any_step_leaves_every_remaining_key_usable(tmp_path, victim):

@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from approver_gui.settings import AppFolders
 
 ROOT = Path(__file__).parents[2]
@@ -34,6 +36,7 @@ def test_every_approver_page_is_opened(tmp_path):
     ]
 
 
+@pytest.mark.long
 def test_page_check_opens_the_technical_details_of_a_given_token(tmp_path):
     token = ROOT / "resources/samples/user-service.unsigned.json"
     result = check_pages(tmp_path, "approver", "--token", token)
@@ -41,6 +44,7 @@ def test_page_check_opens_the_technical_details_of_a_given_token(tmp_path):
     assert "Review / technical details" in result.stdout.splitlines()
 
 
+@pytest.mark.long
 def test_coordinator_check_includes_nested_tabs_and_setup_pages(tmp_path):
     result = check_pages(tmp_path, "coordinator")
     assert result.returncode == 0, result.stderr
@@ -49,6 +53,7 @@ def test_coordinator_check_includes_nested_tabs_and_setup_pages(tmp_path):
     assert tabs | setup <= set(result.stdout.splitlines())
 
 
+@pytest.mark.long
 def test_unexpected_error_banner_fails_the_check(tmp_path):
     missing = tmp_path / "missing.cluster"
     result = check_pages(
@@ -58,6 +63,7 @@ def test_unexpected_error_banner_fails_the_check(tmp_path):
     assert "Error banner: " in result.stderr
 
 
+@pytest.mark.long
 def test_error_dialog_fails_the_check(tmp_path):
     settings_file = AppFolders.under(tmp_path).settings_file
     settings_file.parent.mkdir()

@@ -238,6 +238,7 @@ def test_preview_never_fails_on_random_or_damaged_payload(whole, at, inserted, t
         assert isinstance(build_preview(data), PayloadPreview)
 
 
+@pytest.mark.long
 def test_duplicate_keys_in_large_json_are_listed_in_order():
     fields = ",".join(f'"k{at}":1' for at in (*range(50_000), *range(10)))
     (doubt,) = build_preview(f"{{{fields}}}".encode()).doubts

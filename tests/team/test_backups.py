@@ -123,6 +123,7 @@ class ExecutorBackupMachine(BackupMachine, ExecutorMachine):
         return [*super().others(), HOST]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("machine", "subjects", "roles"),
     [
@@ -139,6 +140,7 @@ def test_restored_computers_keep_the_invariants(machine, subjects, roles, cases,
         assert counts[f"restored current {role}"], counts
 
 
+@pytest.mark.long
 def test_older_backup_is_refused_on_its_computer_and_forgets_on_a_new_one(tmp_path):
     names = "user4", "north", HOST
     team = ExecutorBackupTeam(tmp_path, rejection_blocks=True, shares_mount=False)

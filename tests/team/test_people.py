@@ -255,6 +255,7 @@ class PeopleMachine(RuleBasedStateMachine):
         self.team.restart(computer) if computer else self.team.replace_hsm()
 
 
+@pytest.mark.long
 def test_no_key_is_lost_when_people_change(cases, dice):
     counts = run_machine(PeopleMachine, cases(RUNS, USUAL_RUNS), STEPS, dice)
 
@@ -309,6 +310,7 @@ def test_stop_from_an_outdated_listing_ends_when_the_owner_logs_in(team):
     assert team.counts["refreshed after a stop"] == 1
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "move",
     [Move("user5", "user4", ("release-key", "treasury")), Move("admin4", "admin")],
@@ -324,6 +326,7 @@ def test_replacement_is_finished_despite_restarts(team, move):
     assert team.counts[PeopleInvariant.POLICY_OMITS_LEAVER.name] == 1
 
 
+@pytest.mark.long
 def test_only_admin_can_be_replaced_but_not_removed(tmp_path):
     with closing(PeopleTeam(tmp_path, admin_quorum=1, is_lenient=False)) as team:
         for move in Move("", "admin2"), Move("", "admin3"), Move("", "admin"):

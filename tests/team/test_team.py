@@ -418,6 +418,7 @@ class ExecutorMachine(TeamMachine):
         self.sign_again(None, other, 0, then, group)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("subject", [RENT, BATCH, PAYOUT, SET_UP], ids=lambda it: it.kind.value)
 def test_team_keeps_the_invariants(subject, cases, dice):
     counts = run_machine(partial(TeamMachine, subject), cases(RUNS, USUAL_RUNS), STEPS, dice)
@@ -427,6 +428,7 @@ def test_team_keeps_the_invariants(subject, cases, dice):
     assert counts[Invariant.STOP_REMAINS.name], counts
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("subject", [RENT, PAYOUT], ids=lambda it: it.kind.value)
 def test_team_with_an_executor_keeps_the_invariants(subject, cases, dice):
     counts = run_machine(
@@ -437,6 +439,7 @@ def test_team_with_an_executor_keeps_the_invariants(subject, cases, dice):
     assert counts["signed after a rejection"], counts
 
 
+@pytest.mark.long
 def test_executor_signs_only_under_the_pinned_policy(tmp_path):
     with closing(ExecutorTeam(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
         for rules in POLICIES[:3]:
@@ -452,6 +455,7 @@ def test_executor_signs_only_under_the_pinned_policy(tmp_path):
     assert job.signed
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("front_end", "fate"), [(FrontEnd.WINDOW, Fate.BY_HAND), (FrontEnd.COMMAND, Fate.DELETED)]
 )
@@ -481,6 +485,7 @@ def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
         assert "Objection" in team.ask_status(job, red)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("team_type", [Team, ExecutorTeam])
 def test_request_rejection_and_policy_outlast_one_new_hsm_and_all(tmp_path, team_type):
     with closing(team_type(tmp_path, rejection_blocks=True, shares_mount=False)) as team:
@@ -504,6 +509,7 @@ def test_request_rejection_and_policy_outlast_one_new_hsm_and_all(tmp_path, team
         assert job.signed
 
 
+@pytest.mark.long
 def test_window_names_every_damaged_rejection_once_it_has_stopped_waiting(tmp_path):
     with closing(Team(tmp_path, rejection_blocks=True, shares_mount=False)) as team:
         job = team.new_job("north", RENT, has_request=True)

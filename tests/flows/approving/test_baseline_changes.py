@@ -129,6 +129,7 @@ def test_chosen_columns_apply_to_later_files_and_reviews_in_any_order(approver):
     assert read(approver, table("Al Poe", iban(1)))[0].reading.samples[0][0] == "Acme"
 
 
+@pytest.mark.long
 def test_large_list_is_kept_whole_or_refused(approver):
     rows = "".join(f"P{number};{10**7 + number}\n" for number in range(MAX_PAYEES))
     profiles = approver.flow.profiles

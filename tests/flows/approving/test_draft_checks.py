@@ -149,6 +149,7 @@ def test_refresh_compares_an_opened_crl_with_a_crl_approved_after_it_was_opened(
     assert [*concerns(approver.flow.refresh(opened))] == ["K4 doubt", "K5 doubt"]
 
 
+@pytest.mark.long
 def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     serials = range(2**150, 2**150 + 10_000)
     approve(approver, crl(1, serials))
@@ -161,6 +162,7 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     assert str(summary.detail).startswith("CRL number 2 \u00b7 next update 2026-01-31")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("limit", ["elements", "bytes"])
 def test_crl_that_is_too_large_to_be_compared_is_a_warning(approver, limit):
     approve(approver, crl(1, [10]))

@@ -106,6 +106,7 @@ def in_memory():
         yield Path(folder)
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("the victim is forked")
 def test_restore_killed_at_every_step_can_be_repeated_and_loses_nothing(in_memory):
     old, new = RecordsHome(in_memory / "old"), RecordsHome(in_memory / "new")

@@ -175,6 +175,7 @@ def stored(custodian):
 # --- Every operation ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("kind", "mechanism", "options"),
     [
@@ -202,6 +203,7 @@ def test_reviewed_payload_is_confirmed_and_signed(coordinator, kind, mechanism, 
     assert (sent.mechanism, sent.salt_bytes) == (mechanism, payload.salt_bytes)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("kind", "arguments"),
     [
@@ -222,6 +224,7 @@ def test_reviewed_key_change_is_recognised_and_executed(coordinator, kind, argum
     assert coordinator.flow.state.ceremonies[-1].operation == operation
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["delete", "quorum", "register", "deregister", "enforcement"])
 def test_reviewed_admin_operation_is_recognised_and_executed(coordinator, name):
     coordinator.log_in("admin")

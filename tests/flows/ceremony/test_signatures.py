@@ -68,6 +68,7 @@ def test_modified_stored_signature_is_not_offered(signer):
         assert signer.flow.made.waiting()[0].forms() is None, new
 
 
+@pytest.mark.long
 def test_killed_signing_leaves_stored_signature_or_unknown_outcome(tmp_path):
     victim = importlib.import_module("tests.flows.ceremony.signing_victim")
     folder = tmp_path / "home"

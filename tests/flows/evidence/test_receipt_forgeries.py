@@ -200,6 +200,7 @@ def variants(value, generator):
             yield value[:at] + generator.choice("0123456789abcdef") + value[at + 1 :]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("signs", [True, False])
 def test_changed_receipt_field_fails_the_check_unless_it_is_shown_as_unverified(signs):
     receipt = a_receipt() if signs else a_user_receipt()

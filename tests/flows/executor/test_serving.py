@@ -317,6 +317,7 @@ def test_reset_password_ends_the_session_with_a_warning(executor):
     assert entry.text("why").startswith("The executor cannot log in")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "kind", [FaultKind.DROP_BEFORE, FaultKind.DROP_AFTER, FaultKind.ERROR_AFTER]
 )

@@ -99,6 +99,7 @@ def test_change_that_misstates_the_policy_in_effect_is_refused(tmp_path, kind, w
         way(env, cut(extended(roster, before, terms(STRICT), signers)))
 
 
+@pytest.mark.long
 @given(st.sampled_from(CASES), st.data())
 def test_nobody_with_too_few_keys_gets_a_weaker_policy_accepted(case, data):
     kind, way = case

@@ -14,6 +14,7 @@ from tests.flows.rehearsal.test_rehearsal_cluster import signer
 from tests.keys.stand_ins import QUICK
 
 
+@pytest.mark.long
 def test_executor_steps_fail_without_an_admin_quorum_and_locked_users(tmp_path):
     with closing(RehearsalCluster(tmp_path, cost=QUICK)) as cluster:
         for step in (cluster.own, cluster.activate, cluster.create_users):

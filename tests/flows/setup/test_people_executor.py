@@ -66,6 +66,7 @@ class SheetTeam(Team):
         super().approve(stop, *people)
 
 
+@pytest.mark.long
 def test_the_commands_work_as_shown_and_the_newcomer_can_then_approve(tmp_path):
     team, home = SheetTeam(tmp_path, ("admin", "admin2")), tmp_path / "host"
     team.set_policy(Policy(requires_sheet=True))

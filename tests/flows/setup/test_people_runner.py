@@ -157,6 +157,7 @@ def replacing(team: Team, *more: str, **options) -> PeopleChange:
     )
 
 
+@pytest.mark.long
 def test_a_replacement_needs_three_passwords_and_leaves_the_set_up_finished(tmp_path):
     team = Team(tmp_path)
     team.set_policy(Policy(required_persons=frozenset({"User3"}), one_vote_a_person=True))
@@ -172,6 +173,7 @@ def test_a_replacement_needs_three_passwords_and_leaves_the_set_up_finished(tmp_
     assert isinstance(team.setup.new_runner().run().stop, stops.FinishedStop)
 
 
+@pytest.mark.long
 def test_a_replacement_under_all_rules_repeats_nothing_after_being_killed(tmp_path):
     team = Team(tmp_path, ("admin", "admin2"))
     second = team.second_key()
@@ -194,6 +196,7 @@ def test_a_replacement_under_all_rules_repeats_nothing_after_being_killed(tmp_pa
     assert {it.username for it in terms.people} == team.users()
 
 
+@pytest.mark.long
 def test_the_first_admin_is_replaced_by_another_admin(tmp_path):
     team = Team(tmp_path, ("admin", "admin2"))
     change = PeopleChange((Newcomer(user("admin3"), person="Three"),), (user("admin"),))
@@ -206,6 +209,7 @@ def test_the_first_admin_is_replaced_by_another_admin(tmp_path):
     assert isinstance(team.setup.new_runner().run().stop, stops.FinishedStop)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("names", [("user2", "user3"), ("user3", "admin2")])
 def test_a_loss_in_a_later_step_stops_before_the_first_change(tmp_path, names):
     team = Team(tmp_path, ("admin", "admin2"))
@@ -232,6 +236,7 @@ def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
     assert set(team.shares("user2")) == {"second"}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("required", [(), ("User2",)])
 def test_a_lost_key_is_replaced_and_the_policy_is_renewed_if_it_can_be(tmp_path, required):
     team = Team(tmp_path)
@@ -249,6 +254,7 @@ def test_a_lost_key_is_replaced_and_the_policy_is_renewed_if_it_can_be(tmp_path,
     assert team.seen[-1].kind is ChangeStep.DRILL
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", [ChangeStep.POLICY, ChangeStep.UNSHARE])
 def test_a_rejection_holds_a_step_also_after_a_restart(tmp_path, kind):
     team = Team(tmp_path)

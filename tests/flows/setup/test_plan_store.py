@@ -280,6 +280,7 @@ def test_released_setup_continues_to_the_end_without_repeating_a_change(released
     assert (acts["user_creation_begun"], acts["hsm_creation_begun"]) == (3, 2)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("purpose", PURPOSES)
 def test_defaults_lead_to_a_verified_test_signature(tmp_path, purpose):
     plan = a_draft(tmp_path).with_purpose(purpose).plan()

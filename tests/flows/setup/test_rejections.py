@@ -83,6 +83,7 @@ def test_incomplete_rejection_keeps_the_token_waiting_until_it_is_removed(run):
     assert isinstance(run.runner.poll().stop, FinishedStop)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("blocks", "reason", "runs"),
     [(True, "", False), (True, "Checked", True), (False, "", True)],

@@ -125,6 +125,7 @@ def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last
     assert isinstance(run.new_runner().look().stop, stops.FinishedStop)
 
 
+@pytest.mark.long
 def test_aws_run_confirms_permanent_changes_and_has_both_hsms_before_the_first_user(aws_run):
     seen = walk(aws_run)
     names = [name_of(progress.stop) for progress in seen]
@@ -148,6 +149,7 @@ def test_aws_run_confirms_permanent_changes_and_has_both_hsms_before_the_first_u
     assert sorted(bool(receipt.signature) for receipt in receipts) == [False, True]
 
 
+@pytest.mark.long
 def test_new_runner_at_each_stop_repeats_no_change_and_removes_stale_tokens(aws_run):
     interrupted = set()
     while not isinstance(stop := aws_run.runner.run().stop, stops.FinishedStop):
@@ -228,6 +230,7 @@ def test_wait_for_aws_ends_through_polling_and_times_out(aws_run):
     assert isinstance(polled[-1], stops.UnknownRootStop)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("hsms", [1, 2])
 def test_degraded_hsm_stops_the_run_until_it_is_active(aws_run, hsms):
     stop = aws_run.runner.run().stop
@@ -449,6 +452,7 @@ def test_token_is_saved_when_its_drive_is_connected(run):
     assert run.runner.poll().stop.token.saved.path.parent == run.drive
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", [stops.VisitStop, stops.RegistrationStop, stops.ApprovalsStop])
 def test_runner_does_not_repeat_what_another_runner_has_done(run, kind):
     stop = run.until(kind).stop
@@ -469,6 +473,7 @@ def test_runner_does_not_repeat_what_another_runner_has_done(run, kind):
 # --- Secrets, errors and the key ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("how", ["pause", "forget", "idle", "plan"])
 def test_no_secret_remains_in_memory(run, how):
     run.until(stops.RegistrationStop)
@@ -494,6 +499,7 @@ def test_pause_cancels_the_token_and_removes_its_file(run):
     assert run.runner.poll().is_paused
 
 
+@pytest.mark.long
 def test_unknown_outcome_stops_the_run_and_is_checked_but_not_repeated(run):
     run.site.troubles[CreateUser] = after(unknown())
     run.site.troubles[GenerateKeyPair] = after(unknown())
@@ -510,6 +516,7 @@ def test_unknown_outcome_stops_the_run_and_is_checked_but_not_repeated(run):
     assert run.changes() == ONCE
 
 
+@pytest.mark.long
 def test_existing_key_that_differs_from_the_plan_is_refused_until_the_label_changes(run):
     run.until(stops.FinishedStop)
     key = replace(run.plan.wishes.key, use=3)

@@ -11,6 +11,8 @@ import shutil
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from approver_gui.flows.ceremony.ceremony import Collecting
 from approver_gui.hsm.requests import Sign
 from approver_gui.keys.signatures import verifies
@@ -31,6 +33,7 @@ from tests.ui.stage import Stage
 # --- Successful ceremonies ---
 
 
+@pytest.mark.long
 def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver):
     stage, view = table.stage, table.page.view
     ceremony = table.ask_to_sign()
@@ -212,6 +215,7 @@ def assert_signed(table: Table) -> None:
     assert asked.payload == DOCUMENT
 
 
+@pytest.mark.long
 def test_next_approver_gets_a_stop_verdict_if_the_payload_is_swapped_on_the_drive(
     strict, approver
 ):
@@ -233,6 +237,7 @@ def test_next_approver_gets_a_stop_verdict_if_the_payload_is_swapped_on_the_driv
     assert_signed(strict)
 
 
+@pytest.mark.long
 def test_missing_signed_sheet_is_requested_by_file_name(strict, approver):
     strict.ask_to_sign()
     token = strict.hand_out()

@@ -48,6 +48,7 @@ def read(stage, button, image) -> ReadCodeDialog:
     return dialog
 
 
+@pytest.mark.long
 def test_rejection_is_returned_as_qr_code(table, approver, take):
     table.ask_to_sign()
     person = approver("user2")
@@ -71,6 +72,7 @@ def test_rejection_is_returned_as_qr_code(table, approver, take):
     assert table.headline == "Rejected by user2: Wrong account"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("with_other_file", [False, True])
 def test_image_opened_as_token_file_is_scanned(
     table, approver, take, tmp_path, with_other_file
@@ -101,6 +103,7 @@ def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes
     assert person.page.state.path == token
 
 
+@pytest.mark.long
 def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
     stage = table.stage
     table.ask_to_sign()
@@ -127,6 +130,7 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
     assert table.ending.name == "executed"
 
 
+@pytest.mark.long
 def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver, tmp_path):
     window = TransactionWindow(seated)
 
@@ -208,6 +212,7 @@ def test_qr_code_is_hidden_when_token_expires(table):
     assert "Request a new one" in told(shown)
 
 
+@pytest.mark.long
 def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(table, approver, tmp_path):
     stage = table.stage
     stage.controller.new_operation()
@@ -249,6 +254,7 @@ def test_oversized_payload_is_omitted_from_qr_codes_with_warning(table, tmp_path
     assert not dialog.left_out.isVisible()
 
 
+@pytest.mark.long
 def test_qr_codes_scan_from_screenshots_of_small_dark_windows(table, approver, tmp_path):
     stage = table.stage
     set_appearance(stage.application(), "dark")

@@ -108,6 +108,7 @@ def signed_by(approver, policy_ui):
     return sign
 
 
+@pytest.mark.long
 def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
     policy_ui.require_sheets()
     assert policy_ui.kept.policy == Policy(requires_sheet=True)
@@ -120,6 +121,7 @@ def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
     }
 
 
+@pytest.mark.long
 def test_policy_dialog_enables_rejection_blocks(policy_ui):
     policy_ui.page.policy_panel.change.click()
     dialog = policy_ui.dialog(PolicyDialog)
@@ -130,6 +132,7 @@ def test_policy_dialog_enables_rejection_blocks(policy_ui):
     assert "A rejection blocks execution" in told(policy_ui.page.policy_panel)
 
 
+@pytest.mark.long
 def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     policy_ui.require_sheets()
     first, second = signed_by(policy_ui.request_relaxation(), "user2", "user3")
@@ -148,6 +151,7 @@ def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     assert "No additional policy" in told(policy_ui.page.policy_panel)
 
 
+@pytest.mark.long
 def test_rolled_back_policy_is_refused_and_nothing_is_executed(policy_ui):
     old = policy_ui.roster_file.read_bytes()
     policy_ui.require_sheets()

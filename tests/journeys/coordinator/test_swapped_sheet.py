@@ -40,6 +40,7 @@ def generate_key(coordinator: SetupStage, **rules: bool) -> None:
     assert isinstance(coordinator.stop, FinishedStop)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("sheets_return", "check_id"), [(True, "M25"), (False, "M24")])
 def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_return, check_id):
     generate_key(coordinator, requires_sheet=True, rejection_blocks=True)
@@ -95,12 +96,14 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     assert not [event for event in coordinator.acts() if event.startswith("execution")]
 
 
+@pytest.mark.long
 def test_setup_enables_rejection_blocks_without_requiring_sheets(coordinator):
     generate_key(coordinator, rejection_blocks=True)
     assert coordinator.facts.roster.policy == Policy(rejection_blocks=True)
     assert "A rejection blocks execution" in str(coordinator.page.controller.flow.report())
 
 
+@pytest.mark.long
 def test_setup_creates_no_policy_if_the_plan_has_neither_rule(coordinator):
     generate_key(coordinator)
     roster = coordinator.facts.roster

@@ -156,6 +156,7 @@ DER = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("original", DER.values(), ids=DER)
 def test_changing_any_der_element_changes_the_preview_or_is_reported(original):
     assert build_preview(original).coverage is Coverage.COMPLETE

@@ -5,6 +5,7 @@ import csv
 import io
 from decimal import Decimal
 
+import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
@@ -247,6 +248,7 @@ def written(rows, separator):
     return output.getvalue()
 
 
+@pytest.mark.long
 @settings(max_examples=150, derandomize=True, deadline=None)
 @given(PAYMENTS, SEPARATORS, st.data())
 def test_any_changed_cell_or_row_changes_the_preview(payments, separator, data):

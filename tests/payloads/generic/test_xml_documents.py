@@ -4,6 +4,7 @@
 from collections import Counter
 from copy import deepcopy
 from decimal import Decimal
+from importlib import import_module
 
 import pytest
 from hypothesis import given, settings
@@ -113,6 +114,7 @@ ADDITIONS = (
 )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", DOCUMENTS)
 @settings(max_examples=200)
 @given(st.data())
@@ -303,13 +305,14 @@ def test_warnings_beyond_the_limit_are_summarised_as_a_count():
 
 
 def test_payments_function_still_accepts_rows_as_in_released_versions():
-    place = payment_checks.PLACE
+    released = import_module("approver_gui.payloads.payments")
+    place = released.PLACE
     rows = [
-        (f"{payment_checks.BLOCK}/DbtrAcct/Id/IBAN", OWN_IBAN),
+        (f"{released.BLOCK}/DbtrAcct/Id/IBAN", OWN_IBAN),
         (f"{place}/Amt/InstdAmt@Ccy", "EUR"),
         (f"{place}/Amt/InstdAmt", "12.50"),
         (f"{place}/Cdtr/Nm", "Firm"),
     ]
-    preview = payment_checks.payments(rows, [len(rows)])
+    preview = released.payments(rows, [len(rows)])
     assert str(preview.summary) == "one payment, 12.50 EUR"
     assert preview.traits.payments[0].own_account == OWN_IBAN

@@ -309,6 +309,7 @@ def test_warnings_of_one_kind_are_capped():
     assert (len(warnings), str(warnings[-1])) == (6, "More warnings like these: 15.")
 
 
+@pytest.mark.long
 def test_payees_are_still_compared_if_the_history_exceeds_its_payee_limit():
     payees = [Payee(f"P{n}", f"DE{n}") for n in range(MAX_PAYEES + 1)]
     large = preview_of(ComparableFacts("csv", payees=tuple(payees)))

@@ -60,6 +60,7 @@ NOT_FOR_WELCOME = (
 )
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("the coordinator requires Linux")
 @pytest.mark.parametrize("is_first_start", [True, False])
 def test_first_page_opens_without_importing_the_modules_of_later_pages(

@@ -140,6 +140,7 @@ def test_check_in_a_table_is_scrolled_into_view(window):
 # --- Layout and paper ---
 
 
+@pytest.mark.long
 @LANGUAGES
 def test_every_section_fits_a_narrow_column(language):
     too_wide = []

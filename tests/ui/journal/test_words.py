@@ -145,6 +145,7 @@ def names_of_facts(tree: ast.Module) -> Iterator[str]:
                 pass
 
 
+@pytest.mark.long
 def test_every_fact_that_a_flow_writes_to_the_journal_has_a_label():
     trees = (ast.parse(path.read_text("utf-8")) for path in FLOWS.rglob("*.py"))
     names = {name for tree in trees for name in names_of_facts(tree)}

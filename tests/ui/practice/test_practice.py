@@ -195,6 +195,7 @@ def test_accepting_the_replaced_request_is_a_mistake(alone):
     alone.take_step(LessonAction.WORDS_MATCH)
 
 
+@pytest.mark.long
 @needs_coordinator
 def test_windows_side_by_side_show_different_words_only_for_the_replaced_request(
     qtbot, tmp_path
@@ -228,6 +229,7 @@ def test_windows_take_turns_if_they_cannot_be_placed(qapp, width, platform, coun
     assert len(halves(QRect(0, 0, width, 600), platform)) == count
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("mode", ["alone", pytest.param("both", marks=needs_coordinator)])
 def test_request_and_reply_are_carried_on_the_practice_drive(request, mode):
     player = request.getfixturevalue(mode)
@@ -272,6 +274,7 @@ def test_ending_practice_suggests_the_next_steps(alone):
         alone.click(dialog.primary)
 
 
+@pytest.mark.long
 @needs_coordinator
 def test_practice_with_both_roles_ends_with_a_receipt_and_refuses_other_clusters(
     both, tmp_path
@@ -294,6 +297,7 @@ def test_practice_with_both_roles_ends_with_a_receipt_and_refuses_other_clusters
         both.practice.session.open_hsm(Embedded(tmp_path / "other.cluster"))
 
 
+@pytest.mark.long
 @needs_coordinator
 def test_certificate_sample_is_signed_after_a_payment_sample(both):
     both.approve_first_sample()
@@ -336,6 +340,7 @@ def test_practice_adds_no_key_by_any_route(alone, tmp_path):
     assert [key.name for key in manager.inventory().cards] == ["alex"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("mode", ["alone", pytest.param("both", marks=needs_coordinator)])
 def test_practice_refuses_real_files_even_in_its_own_folder(request, mode):
     player = request.getfixturevalue(mode)
@@ -368,12 +373,14 @@ def accept_transaction(player: Player) -> None:
     player.click(player.page.confirmation.approve)
 
 
+@pytest.mark.long
 def test_sample_transaction_can_be_confirmed_in_approver_only_practice(alone):
     accept_transaction(alone)
     alone.reach(PracticeStage.FINISHED)
     assert "confirm every character of a new address" in alone.banner.text.text()
 
 
+@pytest.mark.long
 @needs_coordinator
 def test_transaction_is_signed_by_the_wallet_key_and_its_receipt_matches(both):
     accept_transaction(both)
@@ -418,6 +425,7 @@ sys.exit(launcher.open_practice(places, dependencies.real_ports(), shown))
 """
 
 
+@pytest.mark.long
 @needs_coordinator
 @pytest.mark.parametrize("windows", ["1", "2"])
 def test_practice_is_offline_and_leaves_no_files(tmp_path, windows):

@@ -97,6 +97,7 @@ def test_driver_finds_only_open_dialogs(driver, impatient_driver, window):
     assert driver.dialog(window, QDialog) is dialog
 
 
+@pytest.mark.long
 def test_screenshots_are_taken_in_each_colour_scheme(qapp, driver, window):
     driver.picture("empty", window)
     assert [path.name for path in driver.pictures] == ["empty-dark.png", "empty-light.png"]

@@ -21,6 +21,7 @@ def test_loadable_platform_plugin_reports_no_error():
         assert platform_error({"QT_QPA_PLATFORM": asked}) == ""
 
 
+@pytest.mark.long
 def test_windows_can_open_on_left_and_right_half_of_screen(qapp):
     loaded = LoadResult(Settings(appearance="light", language="en"), None)
     for half in ("left", "right"):

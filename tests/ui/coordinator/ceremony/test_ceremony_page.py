@@ -120,6 +120,7 @@ def test_countdown_updates_and_names_source_of_deadline(at):
     assert view.clock.time_label.text() == "2:10:00"
 
 
+@pytest.mark.long
 def test_last_approval_notifies_coordinator_and_enables_signing(at):
     ceremony, view = at.begin(), at.page.view
     path = at.stage.lay(at.stage.signed_by(ceremony, "user2"), "a.json")

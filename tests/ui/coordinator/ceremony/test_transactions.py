@@ -133,6 +133,7 @@ def test_form_reports_unreadable_files_until_the_input_is_corrected(window):
     assert not window.operation.ask.isEnabled()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "data", [bitcoin_payment(), base64.b64encode(bitcoin_payment()), safe_transaction()]
 )
@@ -213,6 +214,7 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     assert (stage.state.ceremonies, window.page.board.batches) == ((), ())
 
 
+@pytest.mark.long
 def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(window):
     stage, parts = window.stage, window.begin()
     (drive := stage.folder / "drive").mkdir()
@@ -355,6 +357,7 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
     assert named(2) == [ceremony.id for ceremony in cancelled]
 
 
+@pytest.mark.long
 def test_receipts_that_do_not_fit_in_qr_codes_are_refused_with_advice(window):
     window.begin(bitcoin_payment(window.point, 64))
     window.approve("user2", "user3")
@@ -447,6 +450,7 @@ def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
     assert window.form.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("network", "unsigned"),
     [

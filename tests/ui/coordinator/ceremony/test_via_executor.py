@@ -110,6 +110,7 @@ def test_form_accepts_one_destination_or_a_folder(coordinator_ui, typed, expecte
         assert restored.connection() == expected
 
 
+@pytest.mark.long
 def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
     pages = window.controller
     kind = pages.operation.kind
@@ -146,6 +147,7 @@ def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
     assert "executor" not in told(pages.setup) + told(pages.people)
 
 
+@pytest.mark.long
 def test_token_stays_usable_after_e5(window):
     window.request_tokens("a.txt")
     page = window.controller.ceremony
@@ -161,6 +163,7 @@ def test_token_stays_usable_after_e5(window):
     assert (page.outcome.headline.text(), window.signed) == ("Signed and verified", ["a.txt"])
 
 
+@pytest.mark.long
 def test_rejected_file_of_a_batch_is_signed_only_after_the_same_person_approves(window):
     _first, second = window.request_tokens("a.txt", "b.txt")
     view = window.controller.ceremony.batch_view
@@ -179,6 +182,7 @@ def test_rejected_file_of_a_batch_is_signed_only_after_the_same_person_approves(
     assert window.signed == ["a.txt", "b.txt"]
 
 
+@pytest.mark.long
 def test_rejected_transaction_is_signed_only_after_the_same_person_approves(window):
     pages, exported = window.controller, []
     form = pages.operation.transaction
@@ -209,11 +213,13 @@ def test_addresses_warn_about_an_embedded_cluster_behind_the_executor(window):
     assert "embedded cluster" in told(window.dialog(AddressDialog))
 
 
+@pytest.mark.long
 def test_rejection_in_review_says_whose_approval_the_token_needs(window):
     reject_request(window)
     assert "It needs approval from user3" in told(window.controller.ceremony.request_view)
 
 
+@pytest.mark.long
 def test_logging_in_again_after_a_drill_or_a_lost_session_needs_no_password(window):
     pages = window.controller
 
@@ -256,12 +262,14 @@ def reject_request(window, name="user3"):
     window.add(rejection_of(request, name))
 
 
+@pytest.mark.long
 def test_rejection_in_review_is_delivered_at_once(window):
     reject_request(window)
     assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
     assert not window.controller.executor_notice.isVisible()
 
 
+@pytest.mark.long
 def test_undelivered_rejection_is_shown_until_the_executor_has_it(window):
     host, pinned = window.host, window.host.base / "pinned.json"
     pinned.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
@@ -276,6 +284,7 @@ def test_undelivered_rejection_is_shown_until_the_executor_has_it(window):
     assert not notice.isVisible()
 
 
+@pytest.mark.long
 def test_rejection_that_arrives_as_the_session_ends_is_reported_as_undelivered(window):
     (ceremony,) = window.request_tokens("a.txt")
     window.sessions[-1].abort()
@@ -319,6 +328,7 @@ def as_earlier_version(answer):
     return replace(answer, is_current=False) if isinstance(answer, ExecutorUser) else answer
 
 
+@pytest.mark.long
 def test_earlier_executor_is_named_and_still_signs(altered_window):
     window = altered_window(as_earlier_version)
     assert "runs an earlier version" in told(window.controller.executor_notice)
@@ -328,6 +338,7 @@ def test_earlier_executor_is_named_and_still_signs(altered_window):
     assert window.signed == ["a.txt"]
 
 
+@pytest.mark.long
 def test_rejection_that_an_earlier_executor_confirms_counts_as_delivered(altered_window):
     window = altered_window(as_earlier_version)
     (ceremony,) = window.request_tokens("a.txt")
@@ -337,6 +348,7 @@ def test_rejection_that_an_earlier_executor_confirms_counts_as_delivered(altered
     assert standing.is_delivered
 
 
+@pytest.mark.long
 def test_unrecorded_signature_is_shown_with_its_warning_and_journalled(altered_window):
     def unrecorded(answer):
         if not isinstance(answer, Signature):

@@ -192,6 +192,7 @@ def issue_leaf(operator: Operator) -> None:
     )
 
 
+@pytest.mark.long
 def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator, tmp_path):
     stage, folder = operator.stage, tmp_path / "ca"
     folder.mkdir()
@@ -267,6 +268,7 @@ def test_crl_whose_number_is_used_meanwhile_is_saved_with_an_error(operator, tmp
     assert (folder / "crl-1.crl.receipt.json").exists()
 
 
+@pytest.mark.long
 def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
     stage, folder = operator.stage, tmp_path / "ca"
     folder.mkdir()
@@ -314,6 +316,7 @@ def open_csr(operator: Operator, name: str, names: str) -> IssueCertificateDialo
     return dialog
 
 
+@pytest.mark.long
 def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator, tmp_path):
     folder = tmp_path / "ca"
     folder.mkdir()
@@ -429,6 +432,7 @@ def revoke_two_certificates(operator: Operator, folder: Path) -> None:
     assert not page.card.receipt.isVisible()
 
 
+@pytest.mark.long
 def test_names_of_one_csr_are_dropped_when_another_is_chosen(operator, tmp_path):
     (tmp_path / "ca").mkdir()
     create_root(operator, tmp_path / "ca")

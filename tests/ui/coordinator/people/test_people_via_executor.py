@@ -72,6 +72,7 @@ def test_change_is_refused_if_the_cluster_was_only_reached_through_an_executor(s
     assert not stage.dialogs(PeopleChangeDialog)
 
 
+@pytest.mark.long
 def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_commands(stage):
     direct = parse(stage.host.connect)
     stage.open_window(direct)

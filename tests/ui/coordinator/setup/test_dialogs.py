@@ -116,6 +116,7 @@ def save_csr(cluster: SetupHarness, folder, *, with_certificates: bool = True):
     return path
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("with_certificates", [True, False])
 def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
     cluster, ca_computer, with_certificates

@@ -132,6 +132,7 @@ def test_leaving_tab_clears_typed_password(visiting):
     assert typed_secrets(visiting) == []
 
 
+@pytest.mark.long
 def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
     visiting.type_password()
     visiting.page.progress.primary.click()
@@ -146,6 +147,7 @@ def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
     restarted.close()
 
 
+@pytest.mark.long
 def test_view_plan_and_new_plan_keep_stored_plan(visiting):
     page, stored = visiting.page, PlanStore(visiting.places).load()
     visiting.click(page.progress.view_plan)
@@ -183,6 +185,7 @@ def test_steps_dialog_shows_evidence_and_saves_report(visiting):
     assert (report.message.property("panel"), path.read_text()) == ("stop", "kept")
 
 
+@pytest.mark.long
 def test_deleting_cluster_pauses_setup_and_does_not_recreate_it(stage):
     stage.backstage.placed()
     stage.resume()
@@ -219,6 +222,7 @@ def test_finish_connects_window_to_cluster(stage):
     assert controller.window.tabs.currentIndex() == CEREMONY
 
 
+@pytest.mark.long
 def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     context, controller = visiting.context, visiting.page.window().controller
     context.connection = visiting.backstage.target.connection

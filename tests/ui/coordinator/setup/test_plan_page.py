@@ -559,6 +559,7 @@ def test_keyboard_chooses_where_and_repeating_it_keeps_the_choice(ui):
     assert not ui.find(QAbstractButton, "Rehearsal").isChecked()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("size", "scale", "language"),
     [((1024, 545), 1.5, "de"), ((800, 505), 1, "de"), ((1920, 1025), 1, "en")],
