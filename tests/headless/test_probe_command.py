@@ -351,9 +351,12 @@ def test_result_replaces_names_with_numbered_placeholders(site):
     )
     lose(site, requests.Sign, " ".join(names))
     site.probe("ssh:ssh://custodian@bastion:2222 cluster=Mine7")
-    assert site.result["errors"][0]["detail"] == (
+    detail = site.result["errors"][0]["detail"]
+    # Random base64 in a token can look like a path and take the first number.
+    first = int(detail.partition("<path-")[2].partition(">")[0])
+    assert detail == (
         "<address-1> <address-2> <address-3> <id-1> <id-2> <id-3> <host-1> <host-2> <host-3>"
-        " <host-4> <path-1> '<path-2>' <host-5> <serial-1> <address-1>"
+        f" <host-4> <path-{first}> '<path-{first + 1}>' <host-5> <serial-1> <address-1>"
     )
 
 
