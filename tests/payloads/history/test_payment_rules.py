@@ -306,6 +306,21 @@ def test_listed_account_is_a_close_match_unless_paid_only_in_other_kinds(earlier
     assert [actual for actual, words in found if text in words] == [rank]
 
 
+@pytest.mark.parametrize(
+    ("earlier", "others", "options", "rank"),
+    [
+        pytest.param([], [], PROFILE, URGENT, id="with a profile"),
+        pytest.param([], [pay(800)], None, URGENT, id="owner is paid too"),
+        pytest.param([[pay(800, Payee(ACME.name, "AT2"))]], [], None, URGENT, id="old account"),
+        pytest.param([], [], None, NOTE, id="possibly renamed"),
+    ],
+)
+def test_new_name_on_another_payees_account_is_urgent(earlier, others, options, rank):
+    run = [pay(900, Payee("Nordic", ACME.account)), *others]
+    found = findings(*INVOICES, *earlier, run, options=options)
+    assert [actual for actual, text in found if "account of another payee" in text] == [rank]
+
+
 def test_amount_is_compared_under_a_new_name_without_a_profile():
     found = findings(*INVOICES, [pay(20_000, Payee("Nordic", ACME.account))], options=None)
     assert [rank for rank, _text in found] == [WARNING, NOTE]
