@@ -3,7 +3,11 @@ from datetime import date
 
 import pytest
 
-from approver_gui.payloads.payments.dates import certain_dates, unclear_dates_note
+from approver_gui.payloads.payments.dates import (
+    certain_dates,
+    column_readings,
+    unclear_dates_note,
+)
 from approver_gui.payloads.readers import build_preview
 
 
@@ -47,3 +51,71 @@ def test_preview_notes_date_that_is_not_used(due, note):
 
 def test_words_and_placeholders_are_not_reported_as_dates():
     assert unclear_dates_note(["", "sofort", "30", "00.00.0000"]) is None
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        "January February March April May June July August September October November December",
+        "Januar Februar M\u00e4rz April Mai Juni Juli August Sep Oktober November Dezember",
+        "JAN FEB MRZ APR MAI JUN JUL AUG SEPT OKT NOV DEZ",
+    ],
+    ids=["English", "German", "abbreviated"],
+)
+def test_month_names_are_read(names):
+    cells = [f"3 {name} 2025" for name in names.split()]
+    assert [*certain_dates(cells).values()] == [date(2025, month, 3) for month in range(1, 13)]
+
+
+@pytest.mark.parametrize(
+    ("text", "days"),
+    [
+        ("03.04.2025", ["2025-04-03"]),
+        ("2025-03-04", ["2025-03-04"]),
+        ("19990304", ["1999-03-04"]),
+        ('="03.04.2025"', ["2025-04-03"]),
+        ("'03.04.2025", ["2025-04-03"]),
+        (" 3\u00a0Apr \t 2025 ", ["2025-04-03"]),
+        ("2025-03-04Z", ["2025-03-04"]),
+        ("03/04/2025", ["2025-04-03", "2025-03-04"]),
+        ("03-04-2025", ["2025-04-03", "2025-03-04"]),
+        ("03-04-05 10:00", ["2005-04-03", "2005-03-04", "2003-04-05"]),
+        ("05/05/2025", ["2025-05-05"]),
+    ],
+    ids=ascii,
+)
+def test_each_distinct_reading_of_a_date_is_returned(text, days):
+    assert column_readings([text]) == [{text: date.fromisoformat(day)} for day in days]
+
+
+@pytest.mark.parametrize("text", ["", "X03.04.2025", "31.02.2025", "13/13/2025"])
+def test_column_without_dates_has_one_empty_reading(text):
+    assert column_readings([text]) == [{}]
+
+
+def test_dates_with_a_fixed_order_do_not_affect_the_others():
+    assert column_readings(["2025-01-02", "03/04/2025", "25/04/2025"]) == [
+        {
+            "2025-01-02": date(2025, 1, 2),
+            "03/04/2025": date(2025, 4, 3),
+            "25/04/2025": date(2025, 4, 25),
+        }
+    ]
+
+
+def test_contradictory_column_keeps_the_dates_that_have_one_meaning():
+    assert certain_dates(["25/04/2025", "03/04/2025", "04/26/2025"]) == {
+        "25/04/2025": date(2025, 4, 25),
+        "04/26/2025": date(2025, 4, 26),
+    }
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [("03/04/2025", "can be read in two ways"), ("1.2.3.4", "cannot be read")],
+)
+def test_note_names_the_first_unclear_date(text, problem):
+    assert str(unclear_dates_note(iter(["2025-01-02", "123", "1.0.0.0", text, "45955"]))) == (
+        f"The date {text} {problem}, so it is not used to order payment runs."
+        " Export dates as YYYY-MM-DD."
+    )
