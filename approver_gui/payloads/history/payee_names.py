@@ -123,10 +123,10 @@ def _corrections(word: str) -> Iterator[str]:
     letters = "".join(it for it in _ALPHABETS if not set(it).isdisjoint(word))
     for at in range(len(word) + 1):
         start, end = word[:at], word[at:]
-        yield from (start + letter + end for letter in f"{letters} ")
-        yield from (start + letter + end[1:] for letter in letters)
-        if not end[
-            :2
-        ].isdigit():  # "Unit A12" is not a typing error for "Unit A21" or "Unit A2"
+        # "Unit A12" is not a typing error for "Unit A21" or "Unit A2".
+        if not end[:2].isdigit():
             yield start + end[1:2] + end[:1] + end[2:]
             yield start + end[1:]
+        # These are last, because "toxols" would also match "tools" as "toeols".
+        yield from (start + letter + end for letter in f"{letters} ")
+        yield from (start + letter + end[1:] for letter in letters)
