@@ -29,7 +29,6 @@ from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
 from approver_gui.hsm.answers import FULL, INCONSISTENT, User
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import (
-    SPARE,
     Roster,
     RosterUser,
     low_reserve_warning,
@@ -347,8 +346,8 @@ def _count(
 ) -> Consequence:
     what, verdict = _what(name, key), Verdict.GOOD
     words = _ENOUGH.put(what=what, able=len(able), needed=needed)
-    if needed > 1 and len(able) < needed + SPARE:
-        verdict, words = Verdict.DOUBT, low_reserve_warning(what, len(able), needed) or words
+    if warning := low_reserve_warning(what, len(able), needed):
+        verdict, words = Verdict.DOUBT, warning
     elif needed == len(able) == 1:
         verdict, words = Verdict.DOUBT, _ONE_ADMIN
     names, at = tuple(sorted(able)), key.listed_at if key else None
