@@ -23,6 +23,10 @@ _ROOT_LIMITS: Mapping[str, type[x509.ExtensionType]] = {
     "path_length": x509.BasicConstraints,
     "permitted_dns": x509.NameConstraints,
     "policies": x509.CertificatePolicies,
+    # An order for a root has no keys for these.
+    "Extended Key Usage": x509.ExtendedKeyUsage,
+    "Policy Constraints": x509.PolicyConstraints,
+    "Inhibit anyPolicy": x509.InhibitAnyPolicy,
 }
 
 

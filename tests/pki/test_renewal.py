@@ -101,3 +101,12 @@ def test_renewal_warns_of_a_lost_limit_and_of_references_to_the_old_serial_numbe
     authority = x509.AuthorityKeyIdentifier(IDENTIFIER, [x509.DirectoryName(name)], 77)
     foreign(ca, "leaf.pem", name, x509.Name.from_rfc4514_string("CN=Leaf"), authority)
     assert "with the renewed root: leaf.pem." in warnings(ca, RENEWAL | {"path_length": 1})
+
+
+def test_renewal_warns_of_lost_restrictions_that_an_order_cannot_repeat(ca):
+    name = old_root(ca).subject
+    purposes = x509.ExtendedKeyUsage([x509.ExtendedKeyUsageOID.SERVER_AUTH])
+    limits = purposes, x509.PolicyConstraints(0, None), x509.InhibitAnyPolicy(0)
+    foreign(ca, "old.crt", name, name, x509.BasicConstraints(True, None), *limits)
+    lost = "in: Extended Key Usage, Policy Constraints, Inhibit anyPolicy."
+    assert warnings(ca, RENEWAL).endswith(lost)
