@@ -170,8 +170,6 @@ class CaFolder:
             return Verdict.DOUBT, say(
                 "Publish the first CRL. Revocation checks fail without one."
             )
-        if self.warnings:
-            return Verdict.STOP, self.warnings[0]
         due = self.crl.next_update
         if due is None:
             return Verdict.DOUBT, say(

@@ -74,6 +74,7 @@ class CertificatesPage(Page):
         log_in = button(tr("Log in..."), self.login_asked.emit)
         self.login = MessagePanel("note", acts=(log_in,))
         self.root_warning = MessagePanel("doubt")
+        self.lost_revocations = MessagePanel("stop")
         actions = (self.change, self.refresh, self.view_root, self.issue)
         title = FlowLayout(Label(tr("Certificates"), role="headline"), *actions, apart=4)
         self._build_start()
@@ -111,7 +112,7 @@ class CertificatesPage(Page):
         self.card.receipt.clicked.connect(self._on_receipt)
         self.card.export_asked.connect(self._on_export)
         self.card.setFixedWidth(scaled(SIDE_WIDTH))
-        left = vbox(None, self.crl, self.issued, spacing=12, grows=1)
+        left = vbox(None, self.lost_revocations, self.crl, self.issued, spacing=12, grows=2)
         self._record = widget_of(hbox(left, self.card, spacing=GAP, grows=0))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -367,7 +368,8 @@ class CertificatesPage(Page):
         is_due = verdict is not Verdict.GOOD
         caption, text = tr("No CRL yet"), translate(status)
         if ca.crl:
-            caption = tr("CRL {number}") if is_due else tr("CRL {number} is current")
+            is_current = not (is_due or ca.warnings)
+            caption = tr("CRL {number} is current") if is_current else tr("CRL {number}")
             caption = caption.format(number=ca.crl.number)
             few = {
                 0: tr("{file} lists no revoked certificates."),
@@ -377,6 +379,8 @@ class CertificatesPage(Page):
             entries = entries.format(file=ca.crl.path.name, count=ca.crl.entries)
             text = f"{entries} {text.removesuffix('.')}."
         self.crl.tell(text, verdict.value, caption)
+        lost = "\n".join(map(translate, ca.warnings))
+        self.lost_revocations.tell(lost, "stop", tr("Revocations are missing"))
         if not is_due:
             self.crl.set_kind("read")
         set_property(self.publish, "role", "primary" if is_due else "")

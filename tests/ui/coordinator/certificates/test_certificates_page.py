@@ -28,6 +28,7 @@ from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.flows.cluster_harness import USERS
 from tests.journeys.coordinator.conftest import approver
 from tests.journeys.test_review_first import DAY_S, Approver, ByDrive, Coordinator
+from tests.pki.authority import CRL, LEAF, SoftwareCa
 from tests.pki.foreign_drafts import STRANGER
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
@@ -269,6 +270,36 @@ def test_crl_whose_number_is_used_meanwhile_is_saved_with_an_error(operator, tmp
 
 
 @pytest.mark.long
+def test_lost_revocations_are_shown_next_to_the_crl_status_until_repeated(qtbot, tmp_path):
+    stage = CoordinatorStage(qtbot, tmp_path)
+    operator, ca = Operator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())
+    revoke = [{"certificate": name} for name in ("a.pem", "b.pem")]
+    serials = [ca.issue(entry["certificate"], LEAF).serial_number for entry in revoke]
+    rivals = [ca.issue("rival", CRL | {"first": True, "revoke": [entry]}) for entry in revoke]
+    ca.issue("1.crl", CRL | {"first": True})
+    ca.issue("2.crl", CRL)
+    page = operator.certificates()
+    page.open_folder(ca.folder)
+    operator.settle()
+    assert page.lost_revocations.isHidden()
+
+    for name, crl in zip(("a.crl", "b.crl"), rivals, strict=True):
+        ca.save(name, crl)
+    operator.press(page.refresh)
+    assert "is current" not in told(page.crl)
+    stage.pass_time(31 * DAY_S)
+    operator.press(page.refresh)
+    assert "Expired on" in told(page.crl)
+    assert all(f"again: {serial:x}." in told(page.lost_revocations) for serial in serials)
+
+    ca.now = stage.clock()
+    ca.issue("3.crl", CRL | {"revoke": revoke})
+    operator.press(page.refresh)
+    assert page.lost_revocations.isHidden()
+    assert "CRL 3 is current" in told(page.crl)
+    stage.close()
+
+
 def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
     stage, folder = operator.stage, tmp_path / "ca"
     folder.mkdir()
