@@ -4,6 +4,7 @@
 from argparse import Namespace
 from collections.abc import Sequence
 from datetime import datetime
+from pathlib import Path
 
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.approving.baseline_changes import (
@@ -30,6 +31,7 @@ from approver_gui.text import safe_text, say, utc
 FORMAT = "approver-gui/profile/1"
 LEARN_FORMAT = "approver-gui/baseline/1"
 _MOST_LISTED = 20
+_HOW_TO_REMOVE = "To remove a profile, delete the files that 'profile list' shows for it."
 
 
 def run(
@@ -42,7 +44,7 @@ def run(
         key = profiles.resolve(arguments.key, arguments.cluster)
         creates = arguments.act == "set" or (arguments.act == "learn" and not arguments.clear)
         if creates and (warning := profiles.second_profile_warning(key)):
-            terminal.warn(warning)
+            terminal.warn(f"{warning} {_HOW_TO_REMOVE}")
         if arguments.act == "set":
             _show(terminal, profiles, profiles.set(key, _change(arguments)))
             return ExitCode.DONE
@@ -286,3 +288,6 @@ def _show(terminal: Terminal, profiles: KeyProfiles, profile: KeyProfile) -> Non
     ]
     rows += (("Baseline", text) for text in learned or ["none"])
     show_rows(terminal, ((label, safe_text(text)) for label, text in rows))
+    if path := profiles.find(key).path:
+        for file in filter(Path.exists, (path, path.with_suffix(".jsonl"))):
+            terminal.show(f"  {'File':<16}{safe_text(str(file))}")  # A path is not wrapped.

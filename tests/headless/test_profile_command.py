@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the ``profile`` command."""
 
+import re
+from pathlib import Path
+
 import pytest
 
 from tests.payloads.real_life import SUPPLIERS, payments
@@ -74,3 +77,17 @@ def test_second_profile_for_a_key_reference_is_created_with_a_warning(console, t
         assert "Payments" in ended.err
     assert console.run(*change, "Test").err == ""
     assert console.run("profile", "set", "0x220f", "--cluster", "Other").err == ""
+
+
+def test_mistyped_profile_is_removed_by_deleting_its_listed_files(console, tmp_path):
+    (path := tmp_path / "march.xml").write_bytes(payments(SUPPLIERS))
+    learn = ("profile", "learn", "0x220e", "--yes", path, "--cluster")
+    console.run(*learn, "Payments")
+    assert "delete the files that 'profile list' shows" in console.run(*learn, "Paymnets").err
+    assert console.run("profile", "show", "0x220e").code == 2
+    listed = console.run("profile", "list").out.split("Key 0x220e")
+    (mistyped,) = (text for text in listed if "Paymnets" in text)
+    for file in re.findall("^  File +(.+)$", mistyped, re.MULTILINE):
+        Path(file).unlink()
+    assert console.run("profile", "list").code == 0
+    assert (shown(console)["cluster"], len(shown(console)["baseline"])) == ("Payments", 1)
