@@ -212,6 +212,18 @@ def test_each_draft_in_a_folder_is_saved_with_the_file_extension_for_its_type(tm
     assert terminal.desk.asked_for(GenerateToken) == 3
 
 
+def test_batch_warns_only_of_the_crls_that_share_a_number(tmp_path):
+    terminal = BatchTerminal(tmp_path)
+    own = terminal.public()
+    for letter, entries, number in (("d", 1, 4), ("e", 2, 4), ("f", 2, 5)):
+        (terminal.files / f"{letter}.der").write_bytes(crl_draft(own, entries, number=number))
+    options = ("--form", "pem", "--certificate", saved(terminal, "ca.pem", certificate_of(own)))
+    ended = terminal.sign_all(*options, meanwhile=[terminal.approve(*"def")])
+    assert sorted(it.name for it in terminal.out.glob("*.crl")) == ["d.crl", "e.crl", "f.crl"]
+    assert "e.crl and d.crl are different CRLs with the same number, 4." in ended.err
+    assert ended.err.count("the same number") == 2  # d.crl and e.crl each name the other
+
+
 def test_draft_is_checked_against_the_public_key_option_instead_of_the_key_in_the_hsm(terminal):
     public = saved(terminal, "key.pem", terminal.public("free-key"))
     with pytest.raises(RefusedError):

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QMessageBox
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
 from approver_gui.flows.ceremony.ceremony import Collecting, Executed, TokenUnusable
 from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Hash
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
@@ -18,6 +19,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
 )
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved_sheet
+from tests.pki.foreign_drafts import certificate_of, crl_draft
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import column, told
 
@@ -197,6 +199,25 @@ def test_signatures_can_be_saved_together_or_individually(batch_ui, coordinator_
     names = sorted(path.name for path in coordinator_ui.stick.glob("*.sig"))
     assert names == ["b.json.sig", "c.json.sig"]
     assert batch_ui.page.unsaved() == 0
+
+
+def test_saved_crls_that_share_a_number_are_reported(batch_ui, coordinator_ui):
+    key, public = coordinator_ui.a_signing().key, []
+    coordinator_ui.do(lambda flow: public.append(flow.export_public_key(key)))
+    items = []
+    for entries, name in enumerate(("a.der", "b.der")):
+        draft, root = crl_draft(public[0], entries, number=4), certificate_of(public[0])
+        operation = SignPayload(key, ecdsa(draft, name), OutputForm.PEM, certificate=root)
+        items.append(BatchFile(coordinator_ui.lay(draft, name), operation))
+    batch_ui.page.execution.batches.add(Batch("", tuple(items)))
+    batch_ui.settle()
+    batch_ui.approve(*coordinator_ui.state.ceremonies)
+    batch_ui.press(batch_ui.bar.act)
+    batch_ui.bar.save.click()
+    batch_ui.press(coordinator_ui.dialog(SaveBatchDialog).primary)
+    assert batch_ui.page.unsaved() == 0
+    problem = "a.crl and b.crl are different CRLs with the same number, 4."
+    assert problem in told(batch_ui.page.trouble)
 
 
 def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinator_ui):
