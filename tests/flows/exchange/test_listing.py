@@ -32,6 +32,7 @@ def test_links_are_followed_only_on_request_and_pipes_are_omitted(tmp_path):
     os.mkfifo(tmp_path / "pipe.json")
     listing = list_folder(tmp_path)
     assert (names(listing.paths()), listing.operation_folders()) == (["a.json"], [])
+    assert names(listing.links) == ["b.json", "broken.json", "key-usage-pay-0123abcd"]
     assert names(listing.paths(with_links=True)) == ["a.json", "b.json"]
 
 
@@ -52,5 +53,43 @@ def test_listing_reports_that_it_reached_its_limit(tmp_path, most, is_crowded):
 
 
 def test_missing_folder_is_reported_without_an_exception(tmp_path):
-    assert list_folder(tmp_path / "missing").error.errno == errno.ENOENT
-    assert list_folder(tmp_path / "null\0").error is not None
+    missing, invalid = list_folder(tmp_path / "missing"), list_folder(tmp_path / "null\0")
+    assert (missing.folder, missing.error.errno) == (tmp_path / "missing", errno.ENOENT)
+    assert (invalid.folder, "null" in str(invalid.error)) == (tmp_path / "null\0", True)
+    assert (missing.is_empty, missing.is_crowded, missing.paths()) == (True, False, [])
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"),
+    [
+        *((f"a.{it}", "ignored") for it in ("tmp", "temp", "partial", "swp", "json~")),
+        *((".a", "ignored"), ("X", "files"), ("template", "files"), ("a.tmp/", "folders")),
+    ],
+)
+def test_entry_is_listed_under_one_kind(tmp_path, name, kind):
+    path = tmp_path / name
+    path.mkdir() if name.endswith("/") else path.touch()
+    listing = list_folder(tmp_path)
+    for other in ("files", "folders", "links", "ignored"):
+        assert names(getattr(listing, other)) == [path.name] * (other == kind)
+    assert (listing.is_empty, listing.error) == (False, None)
+
+
+def test_crowded_listing_has_the_entries_that_were_examined(tmp_path):
+    for name in "ab":
+        (tmp_path / name).mkdir()
+        (tmp_path / f".{name}").touch()
+    listing = list_folder(tmp_path, 3)
+    assert (listing.folder, listing.files, listing.links) == (tmp_path, [], [])
+    assert sorted((len(listing.folders), len(listing.ignored))) == [1, 2]
+
+
+def test_operation_folder_that_was_removed_after_listing_raises_no_error(tmp_path):
+    kept, removed = tmp_path / "user-a-0000000a", tmp_path / "user-b-0000000b"
+    for folder in (kept, removed):
+        folder.mkdir()
+    os.utime(kept, (10, 20))
+    listing = list_folder(tmp_path)
+    removed.rmdir()
+    # Windows reads the times while it lists the folder.
+    assert listing.operation_folders()[-1] == (kept, 20 * 10**9)
