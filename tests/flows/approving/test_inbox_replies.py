@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for storing and delivering replies, and for the entries that close an inbox row."""
 
-import os
+from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 
@@ -99,7 +99,7 @@ def test_rejection_is_returned_with_the_error_if_it_cannot_be_saved(tmp_path):
     assert save_rejection(b"first", path) == SignedRejection(b"first", path, None, None)
     failed = save_rejection(b"second", path)
     assert (failed.data, failed.path, type(failed.error)) == (b"second", path, FileAccessError)
-    assert path.read_bytes() == b"first"
+    assert (failed.problem, path.read_bytes()) == (None, b"first")
 
 
 # --- Storing ---
@@ -203,7 +203,7 @@ def test_reply_is_delivered_to_the_first_suitable_folder_that_has_its_token(
     decision = keep(journal, lay(tmp_path / origin, token), out=out and tmp_path / out / "a")
     listed = [(tmp_path / "removed.json", DIGEST), (lay(tmp_path / "second"), DIGEST)]
     assert store.deliver(decision, listed) == tmp_path / expected / "a.sheet.json"
-    assert sorted(os.listdir(tmp_path / expected)) == [*sorted(FILES), "token.json"]
+    assert {it.name for it in (tmp_path / expected).iterdir()} == {*FILES, "token.json"}
 
 
 # --- Closing rows and checking receipts ---
@@ -215,13 +215,19 @@ def test_closing_a_row_ends_its_reminder_and_the_wait_for_its_receipts(journal):
     row = InboxRow((), "", "", "", InboxState.REPLY, InboxNote.UNSENT)
     close_row(row, journal)
     assert journal.find(Act.REMINDER_CLOSED, Act.APPROVAL_CLOSED) == ()
-    fields = {"reminder": InboxReminder.UNSENT, "causes": causes, "pending": (SECOND,)}
-    close_row(InboxRow((), "", "", "", row.state, row.note, **fields), journal)
+    row = replace(row, reminder=InboxReminder.UNSENT, causes=causes, pending=(SECOND,))
+    close_row(row, journal)
     assert recorded(journal, Act.REMINDER_CLOSED) == [
         {"digests": (DIGEST, SECOND), "reminder": "unsent"}
     ]
     assert recorded(journal, Act.APPROVAL_CLOSED) == [{"digests": (SECOND,), "operation": ""}]
     assert stored(journal) == {other.seal}
+
+
+def test_closing_a_row_deletes_its_only_reply(journal):
+    row = InboxRow((), "", "", "", InboxState.REPLY, InboxNote.UNSENT)
+    close_row(replace(row, reminder=InboxReminder.UNSENT, causes=(keep(journal),)), journal)
+    assert stored(journal) == set()
 
 
 def test_approvals_are_closed_once_under_the_name_of_the_latest(journal):

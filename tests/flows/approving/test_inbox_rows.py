@@ -104,7 +104,9 @@ def row(state, note, minute=None, file=None, **fields):
     """Return an operation's first row, with the labels of its file or else of the journal."""
     name, sender = (file.name, "carol") if file else ("old.csv", "dave")
     first = InboxRow((CONTENT, ID), ID, name, sender, InboxState[state], InboxNote[note])
-    return replace(first, at=at(minute), file=file, **fields)
+    empty = dict.fromkeys(("receipt", "deadline", "acceptance", "reminder"))
+    empty |= {"pending": (), "causes": (), "reply": "", "drive": "", "total": ""}
+    return replace(first, at=at(minute), file=file, **{**empty, **fields})
 
 
 def further(first):
@@ -181,6 +183,16 @@ def test_latest_of_several_acceptances_is_shown():
     assert inbox(*earlier, accepted(-55), accepted(-50)).rows == (
         replace(WAITING, key=(OTHER, ID)),
     )
+
+
+def test_every_state_and_note_can_be_displayed():
+    values = {"when": "today", "drive": "BLUE", "count": 2}
+    assert all(str(item.value.put(**values)) for item in (*InboxState, *InboxNote))
+
+
+def test_finished_operation_stays_finished_when_its_content_is_accepted_again():
+    first = accepted(-50), signed(-40), matched(-30)
+    assert notes(*first, accepted(-20, R2, operation_id=ID2)) == ["NO_TOKEN", "MATCHED"]
 
 
 def test_empty_inbox_is_the_default():
@@ -293,6 +305,7 @@ def test_token_is_not_offered_after_its_replacement_was_signed():
         ([signed(-70), signed(-50, T2)], False),
         ([rejected(-50, issued_at=utc(at(-60)))], False),
         ([noted(-50, issued_at=utc(at(-61)))], True),
+        ([rejected(-50, issued_at="9999-12-31T23:59:59-23:00")], True),
         ([rejected(-50, issued_at="0001-01-01T00:00:00+23:00")], True),
         ([rejected(-50, rejected_at="then")], False),
         ([rejected(-50, R2, rejected_at="then", review_request=R2)], True),
@@ -308,7 +321,9 @@ def test_opened_file_that_is_neither_a_token_nor_a_request_is_listed_until_it_is
         ListedRequest(Path(outcome.name), f"name of {outcome.name}", outcome)
         for outcome in (FileOutcome.WAITING, FileOutcome.UNREADABLE, FileOutcome.RECEIPT)
     )
-    assert inbox(queued=[new, bad, read]).rows == tuple(
+    rows = inbox(queued=[new, bad, read]).rows
+    assert [(it.at, it.total) for it in rows] == [(None, "")] * 2
+    assert rows == tuple(
         InboxRow((str(file.path),), "", file.name, "", InboxState.REVIEW, note, file=file)
         for file, note in ((bad, InboxNote.UNREADABLE), (new, InboxNote.NEW))
     )
@@ -427,7 +442,7 @@ def test_each_reminder_opens_the_receipt_that_caused_it():
 def test_receipt_of_an_unknown_operation_is_reported_after_the_scans_problems():
     earlier, unknown = say("Earlier"), receipt(T2, content=OTHER)
     result = inbox(token(), unknown, problems=(earlier,))
-    assert list(map(str, result.problems))[0] == "Earlier"
+    assert result.problems[0] is earlier
     assert (result.problems[1].values, result.unchecked) == ((("file", str(unknown.path)),), ())
     assert "is not listed because its token was not found" in str(result.problems[1])
 
@@ -500,6 +515,11 @@ UNLABELLED = partial(signed, operation_id=None)
         ([signed(-9), token(folder=DRIVE)], {"b1": ID}),
         ([signed(-9), signed(-8, T2, operation_id=ID2)], {"b1": ID, "b2": ID2}),
         ([signed(-9), noted(-8, T2, operation_id=ID2)], {"b1": ID, "b2": ID}),
+        (
+            [signed(-9), signed(-8, T2, operation_id=ID2), noted(-7, T3)],
+            {"b1": ID, "b2": ID2, "b3": ID},
+        ),
+        ([request(), replace(token(), path=None)], {"a1": ID, "b1": ID}),
         ([signed(-9), UNLABELLED(-8, T2)], {"b1": ID, "b2": ID}),
         ([accepted(-9), signed(-8, operation_id=ID2)], {"a1": ID, "b1": ID}),
         (
@@ -592,6 +612,11 @@ def test_labels_are_from_the_latest_decision_rather_than_a_receipt():
 def test_token_whose_sheet_is_missing_is_labelled_from_the_journal(content, operation, labels):
     (result,) = inbox(signed(-9, operation=operation), token(content=content)).rows
     assert (result.name, result.sender) == labels
+
+
+@pytest.mark.parametrize("fact", ["service", "content", "kind"])
+def test_decision_about_an_operation_is_listed_without_its_file(fact):
+    assert notes(rejected(-9, **{**BARE, fact: "user"})) == ["REJECTED"]
 
 
 def test_signed_login_is_listed_only_with_its_file():

@@ -57,6 +57,7 @@ def test_missing_folder_is_reported_without_an_exception(tmp_path):
     assert (missing.folder, missing.error.errno) == (tmp_path / "missing", errno.ENOENT)
     assert (invalid.folder, "null" in str(invalid.error)) == (tmp_path / "null\0", True)
     assert (missing.is_empty, missing.is_crowded, missing.paths()) == (True, False, [])
+    assert missing.folders == missing.ignored == []
 
 
 @pytest.mark.parametrize(

@@ -39,6 +39,7 @@ def copied(*folders, key="", **fields):
 def test_destination_is_described_by_its_latest_path(last, is_operation_folder):
     earlier = Path("old") if is_operation_folder else Path("old", PAY)
     destination = copied(earlier, earlier, last)
+    assert destination.tokens == destination.receipts == frozenset()
     assert destination.root == Path("drive")
     assert destination.is_operation_folder is is_operation_folder
     assert destination.needs_receipt("c1") is is_operation_folder
