@@ -107,7 +107,7 @@ def test_amount_is_shown_with_two_places_by_default():
         ("$.50", "0.50", None, "$"),
         ("EUR .50", "0.50", None, "EUR"),
         ("Fr.50", "50", "50", "CHF"),
-        ("-Fr.50", "-50", "-50", "CHF"),
+        ("- Fr.50", "-50", "-50", "CHF"),
         ("Fr. .50", "0.50", None, "CHF"),
         ("5 MXN", "5", "5", "MXN"),
         ("\u22125 MXN", "-5", "-5", "MXN"),

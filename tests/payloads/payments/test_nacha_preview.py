@@ -272,7 +272,9 @@ def test_invalid_dates_are_shown_as_stated_and_noted_together():
 
 
 def test_unreadable_entries_are_totalled_and_listed_as_other_fields():
-    preview = read(batch(ANN), batch(credit("FAR", 900), credit("AWAY", 99), kind="IAT"))
+    preview = read(
+        batch(ANN), batch(credit("FAR", 900), credit("AWAY", 99), kind="IAT"), batch(BOB)
+    )
     assert str(preview.summary) == "a document in which some payments cannot be read"
     assert check_text(preview.checks) == [
         (

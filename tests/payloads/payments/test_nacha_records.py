@@ -202,7 +202,9 @@ def test_addenda_belong_to_the_last_entry_and_only_type_05_has_named_fields():
 
 def test_only_spaces_are_padding():
     lines = entry("\tANN\t", 5)
-    file = parsed(*records_of(batch(lines))[:4], f"{END.rstrip()}\t", "\x1a \r\n")
+    file = parsed(
+        *records_of(batch(lines))[:4], f"{END.rstrip()}\t".ljust(99), FILLER, "\x1a \r\n"
+    )
     assert file.batches[0].entries[0].record.get("Name") == "\tANN\t"
     assert file.control.get("Reserved") == "\t"
     assert "Identification Number" not in file.batches[0].entries[0].record.fields
