@@ -304,9 +304,16 @@ def test_other_lines_are_all_except_the_headings_and_the_data():
             ["Foo;Name;IBAN", "North;;", "South;;", f"10,50;Anna;{A}"],
             [Decimal("10.5")],
         ),
-        "two cells are a sample": (
-            ["Foo;Name;IBAN", f"10,50;;{A}", f";Bela;{B}"],
-            [Decimal("10.5"), None],
+        "rows with two cells are samples": (
+            [
+                "Foo;Name;IBAN",
+                f";Anna;{A}",
+                f"10,50;;{B}",
+                f";Cem;{OWN}",
+                "North;Dora;x",
+                "9,50;;x",
+            ],
+            [None, Decimal("10.5"), None, Decimal("9.5")],
         ),
     },
 )
@@ -473,6 +480,11 @@ def test_total_of_different_currencies_has_one_note():
 )
 def test_ambiguous_layout_is_reported_once(lines, expected):
     assert texts(preview_of(*lines).doubts) == expected
+
+
+def test_row_with_more_cells_does_not_hide_a_formula():
+    doubts = texts(preview_of(*LIST, f"{ANNA};=SUM(A1)").doubts)
+    assert [doubt[:14] for doubt in doubts] == ["Row 4 has more", "Row 4 contains"]
 
 
 @pytest.mark.parametrize(
