@@ -206,7 +206,7 @@ def _as_statement(
     Returns None for other tables, such as a payment run with a few credit notes.
     """
     columns, titles = table.columns, [heading.words for heading in table.columns.headings]
-    cells = [[cell for cell in column if cell] for column in zip(*table.rows, strict=True)]
+    cells = [[it for it in column if it.strip("-")] for column in zip(*table.rows, strict=True)]
     numeric = [i for i, it in enumerate(cells) if all(map(amounts.parse, it))]
     numeric = [i for i in numeric if columns.headings[i].role in _MAY_BE_MONEY]
     money = [i for i in numeric if columns.headings[i].rank is not AmountRank.SECONDARY]

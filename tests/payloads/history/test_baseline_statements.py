@@ -110,6 +110,11 @@ def test_preview_with_chosen_columns_has_every_row_and_is_checked():
     assert read_baseline(data).preview.size == len(data)
 
 
+def test_baseline_uses_the_chosen_columns():
+    reading = read(*table("Amount;Fee", "9.00;1.00"), choice=ColumnChoice(amount=(3,)))
+    assert learned(reading) == {"P1": 1}
+
+
 def test_samples_are_the_first_five_entries():
     reading = read(*table("Amount;Currency;Date", *["1200.5;EUR;13.3.2026"] * 6))
     assert reading.samples == tuple(
@@ -299,6 +304,7 @@ def test_labelled_table_with_a_negative_amount_is_a_statement(title):
         "one column for both": ("Debit/Credit", "9.00 5.00", RUN),
         "two empty columns": ("Amount;Debit;Credit", "9;; 5;;", RUN),
         "empty credit column": ("Debit;Credit", "9.00; 5.00;", {"P1": 9, "P2": 5}),
+        "dashes in unused cells": ("Debit;Credit", "9.00;- -;5.00 8.00;--", {"P1": 9, "P3": 8}),
         "empty debit column": ("Debit;Credit;Memo", ";9.00;x", {}),
         "secondary columns": ("Amount;Debit fee;Credit fee", "9;1; 5;;2", RUN),
         "several debit columns": (
