@@ -21,6 +21,12 @@ TRANSFER = {"iban": A, "amount": 5}
 MATCHES = "totals PASSED: Any totals stated in the file match the computed sum."
 
 
+@pytest.fixture(autouse=True)
+def _empty_key_cache():
+    """Classify the keys in each test, so that coverage does not depend on the tests' order."""
+    json_payments._key_flags.cache_clear()
+
+
 def extract(value):
     return find_payments(parse(json.dumps(value)))
 
@@ -184,6 +190,11 @@ def test_payments_at_the_same_position_share_a_table(value, tables):
 def test_null_and_empty_containers_are_empty_cells(memo, reference):
     payments = extract([{**ANNA, "memo": memo}, BELA]).payments
     assert [payment.reference for payment in payments] == [reference, ""]
+
+
+def test_arrays_are_read_like_rows_without_headings():
+    (payment,) = extract([["Anna", "rent", A, 1200]]).payments
+    assert payment == Payment(1, Payee("Anna", A), Decimal(1200), reference="rent")
 
 
 def test_json_number_always_has_a_decimal_point():

@@ -157,6 +157,7 @@ NACHA_ENTRY = f"622021000021{'12345678':17}0000012000{'ANNA':55}"
         "amount before": lines("12.50 to {}"),
         "amount at the start": lines("5 {}"),
         "amount at the end": lines("{};5"),
+        "amount after a comma": lines("{},5,"),
         "commas": lines("Anna,{},12.50,rent"),
         "amount far before": lines("5" + " " * 199 + "{}"),
         "amount far after": lines("{}" + " " * 199 + "5"),
