@@ -187,6 +187,11 @@ KEY_COUNTS = {
         record("max"),
         [fewer(DOUBT, "ann", 2, risky(1, 2), "max")],
     ),
+    "MFA user still exists after a new password": (
+        [new_password("max"), leave("bob")],
+        record("bob max"),
+        [TWO_LEFT, fewer(DOUBT, "ann", 2, risky(1, 2), "max", step=1)],
+    ),
     "password of another user": ([new_password("bob")], record(), []),
     "password of an unknown user": ([new_password("zoe")], record(), []),
     "existing user is created": ([create("cy"), leave("dan")], record(), []),
@@ -555,6 +560,7 @@ NOT_OWN = Policy(needed=3, excludes_requester=True)
         (Policy(needed=3), record("bob eve"), [short("ann bob", 3)]),  # not in the roster
         (Policy(needed=2), record("max", owners="eve"), [short("", 2)]),
         (Policy(needed=2), record("bob eve", use=3), [short("ann bob", 3)]),
+        (Policy(needed=3), record("bob eve max"), [short("ann bob", 3)]),
         (NOT_OWN, record(), [short(THREE, 4), at_risk(ALL, 4)]),
         (NOT_OWN, record("bob cy ida"), [at_risk(ALL, 4)]),  # Ida can be the requester.
         (NOT_OWN, record("bob cy ida", 0, 2), [short(THREE, 4), at_risk(ALL, 4)]),
@@ -606,6 +612,15 @@ def test_policy_applies_to_admin_services_that_have_a_quorum(state, rows):
     roster = team(member("ann", "admin", key="eve"), member("bo", "", key="max"))
     edit = PolicyEdit(Policy(excludes_requester=True))
     assert policy_rows([edit], state=state, roster=roster) == rows
+
+
+def test_policy_does_not_apply_to_a_service_without_a_quorum():
+    assert policy_rows([PolicyEdit(Policy(3))], state=cluster(user=1), roster=team()) == []
+
+
+def test_user_in_another_role_does_not_stand_in_for_a_deleted_one():
+    rows = policy_rows([leave("cy")], state=cluster("cy"), roster=team(needed=3))
+    assert rows == [at_risk("ann bob dan", 3)]
 
 
 def test_key_that_meets_the_policy_does_not_hide_the_later_ones():

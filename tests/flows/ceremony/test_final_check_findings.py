@@ -344,6 +344,12 @@ def test_damaged_file_is_reported_unless_it_is_about_another_operation(
     assert session.check(**{place: [usb]}).unreadable == tuple(paths[: 1 + is_reported])
 
 
+def test_damaged_file_is_reported_next_to_a_sheet_for_the_same_payload(session, usb):
+    path = put(usb / "key-usage-same-00000000" / "a.rejected.json")
+    put(path.with_name("t.sheet.json"), operation_file.dump(COLLEAGUES))
+    assert session.check(watched=[usb]).unreadable == (path,)
+
+
 def test_oversized_file_is_damaged_and_a_leftover_of_a_complete_one_is_not(session, usb):
     put(usb / "a.rejected.json", rejection_by())
     put(usb / ".a.rejected.json.tmp")

@@ -168,7 +168,9 @@ def test_operation_changes_only_its_own_key(facts, changed):
 
 
 def test_deleted_crypto_user_is_removed_from_every_key():
-    known = KnownKeys((record(1), record(2, shared="bob")), listings("bob", "cy"))
+    known = KnownKeys(
+        (record(1), record(2, shared="bob"), record(3, "bob")), listings("bob", "cy")
+    )
     facts = {"operation": "delete-user", "role": "crypto-user", "username": "Bob"}
     keys = record(1, shared="cy"), record(2, shared="")
     assert known.after(facts) == KnownKeys(keys, listings("cy"))
