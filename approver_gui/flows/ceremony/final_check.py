@@ -288,8 +288,7 @@ class FinalReader:
                 files[path.name] = parse_rejection(read_file(path, MAX_FILE_BYTES))
             except (FileAccessError, TokenFileError):
                 damaged += [path] if os.path.lexists(path) else []
-        # A temporary file can be left behind after the complete one has arrived.
-        return [*files.values()], [p for p in damaged if not any(n in p.name for n in files)]
+        return [*files.values()], [it for it in damaged if not _is_leftover(it.name, files)]
 
     def _is_renamed_rejection(self, entry: os.DirEntry[str]) -> bool:
         status = entry.stat(follow_symlinks=False)
@@ -301,6 +300,12 @@ class FinalReader:
                 return True
             self._other_files.add(key)
         return False
+
+
+def _is_leftover(name: str, complete: Iterable[str]) -> bool:
+    """Return whether a name is a temporary name of a rejection that has since arrived."""
+    names = filter(is_named_like_rejection, complete)
+    return any(re.match(rf"([.~](.*\W)?)?{re.escape(it)}", name) for it in names)
 
 
 def _statements(

@@ -350,6 +350,26 @@ def test_damaged_file_is_reported_next_to_a_sheet_for_the_same_payload(session, 
     assert session.check(watched=[usb]).unreadable == (path,)
 
 
+@pytest.mark.parametrize(
+    ("complete", "name", "is_leftover"),
+    [
+        ("r.an.rejected.json", "r.an.rejected.json.nextcloud", True),
+        ("r.an.rejected.json", "~syncthing~r.an.rejected.json.tmp", True),
+        ("r (1).an.rejected.json", ".syncthing.r (1).an.rejected.json.tmp", True),
+        ("an.rejected.json", "jan.rejected.json", False),
+        ("an.rejected.json", ".jan.rejected.json.tmp", False),
+        ("an.rejected.json", "r.an.rejected.json", False),
+        ("rejected.json", ".r.jan.rejected.json.tmp", False),
+    ],
+)
+def test_complete_rejection_hides_only_its_own_temporary_file(
+    session, usb, complete, name, is_leftover
+):
+    put(usb / complete, rejection_by())
+    path = put(usb / name)
+    assert session.check(watched=[usb]).unreadable == (() if is_leftover else (path,))
+
+
 def test_oversized_file_is_damaged_and_a_leftover_of_a_complete_one_is_not(session, usb):
     put(usb / "a.rejected.json", rejection_by())
     put(usb / ".a.rejected.json.tmp")
