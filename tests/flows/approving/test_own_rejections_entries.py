@@ -168,6 +168,14 @@ def test_entry_has_no_payload_name_if_the_operation_has_no_payload(tmp_path, jou
     assert [facts["payload_name"] for facts in recognised(journal)] == [""]
 
 
+def test_rejection_is_recorded_again_when_its_scope_becomes_known(tmp_path, journal):
+    found = [(tmp_path / "rejected.json", rejection_of())]
+    recognise_rejections(found, journal, own_keys)
+    lay(tmp_path)
+    recognise_rejections(found, journal, own_keys)
+    assert [it.get("content") for it in recognised(journal)] == [None, content_digest(SHEET)]
+
+
 def test_scope_is_not_taken_from_the_opened_file_if_only_its_id_matches(tmp_path, journal):
     (folder := tmp_path / NAME).mkdir()
     other, opened = key_token(hsms=1), lay(folder, key_token(hsms=2))
@@ -192,7 +200,9 @@ def test_recognised_rejection_ends_the_trust_in_an_approved_payload(approver, ki
 
 
 def test_read_only_journal_numbers_its_entries_after_the_files_and_writes_nothing(journal):
-    assert ReadOnlyJournal(journal.path, Clock()).record(Act.TOKEN_REJECTED).number == 1
+    empty = ReadOnlyJournal(journal.path, Clock())
+    assert [empty.record(Act.TOKEN_REJECTED).number for _time in range(2)] == [1, 2]
+    assert len(records_of(empty).history()) == 2
     journal.record(Act.TOKEN_OPENED, kind="service", digests=(DIGEST,))
     *_earlier, last = (journal.record(Act.TOKEN_REJECTED) for _time in range(3))
     before, view = journal.path.read_bytes(), ReadOnlyJournal(journal.path, Clock())

@@ -83,6 +83,7 @@ def test_execution_has_its_recorded_roster_or_else_the_one_of_that_time(home):
     assert {name: home.find(name) for name in expected} == {
         name: home.past(needed) for name, needed in expected.items()
     }
+    home.record(Act.TOKEN_ISSUED, ceremony="never begun")
     assert home.find("never begun") is None
     assert home.find("before").file == home.earlier / f"{digest(LOOSE)}.json"
     assert home.find("after").file == home.places.roster_file
@@ -114,6 +115,8 @@ def test_each_cluster_has_its_own_roster_under_any_of_its_ids(home, tmp_path):
     home.change(LOOSE, FITTING)
     for name in (cluster.ident, "cluster-a", "forgotten"):
         home.execute(name, cluster=name)
+    home.execute("before any cluster")
+    assert home.find("before any cluster") == home.past(FITTING)
     expected = replace(home.past(STRICT), current_file=file)
     assert home.find(cluster.ident) == home.find("cluster-a") == expected
     assert home.find("forgotten") == PastRoster(home.places.rosters_folder / "unknown cluster")
