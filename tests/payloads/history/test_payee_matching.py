@@ -203,6 +203,12 @@ def test_account_of_an_older_version_outranks_only_learned_runs(runs, is_changed
     assert reported(result) == [changed(ACME, "02")] * is_changed
 
 
+def test_old_account_is_not_named_if_version_0_3_stored_the_run():
+    salt, history = history_of(FIRST)
+    history = replace(history, runs=(replace(history.runs[0], endings=None),))
+    assert reported(compare(SECOND, (salt, history))) == [changed(ACME_2)]
+
+
 def test_payee_of_an_older_version_is_found_by_any_exact_spelling():
     respelt = Payee("Tools Acme", "LT09")
     result = compare([pay(300), pay(300, ACME_2), pay(300, respelt)], older_history(ACME))
@@ -347,8 +353,9 @@ def test_without_a_profile_new_name_is_urgent_if_every_owner_has_moved(moved, le
     assert bool(result.last_amounts) == (level == NOTE)
 
 
-def test_account_that_its_owner_returned_to_is_current():
-    found = check([pay(900, NORDIC)], FIRST, SECOND, FIRST, options=None)
+@pytest.mark.parametrize("runs", [[FIRST], [FIRST, SECOND, FIRST]])
+def test_account_is_current_if_its_owner_was_last_paid_on_it(runs):
+    found = check([pay(900, NORDIC)], *runs, options=None)
     assert found == [other_owner(NOTE, "Nordic")]
 
 

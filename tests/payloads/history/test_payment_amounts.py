@@ -160,6 +160,8 @@ def test_total_is_unusually_high_from_its_threshold(earlier, least, usual):
     history = history_of(*alone(*earlier))
     assert reported(compare([pay(least)], history)) == [high(least, usual)]
     assert reported(compare([pay(least - 1)], history)) == []
+    # Above four times the usual amount, the file is of another kind and never steady.
+    assert reported(compare([pay(min(least - 1, 2 * usual))], history)) == []
     assert reported(compare([pay(least)], history, options=FIRST_FILE)) == []
 
 

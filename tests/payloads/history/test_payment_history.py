@@ -129,12 +129,19 @@ def test_repeated_or_empty_file_is_not_recorded():
         ("DbtrAgt/Nm", "Erste", "d", "ERSTE"),
         ("Sort code", "20-00-00", "d", "200000"),
         ("Correspondent BIC", "CHASUS33", "o", "CHASUS33"),
+        ("IntrmyAgt1/FinInstnId/BICFI", "CHASUS33", "o", "CHASUS33"),
+        ("Zwischenbank", "Erste", "o", "ERSTE"),
         ("Delivery address", "Dock 5", "o", "DOCK5"),
     ],
 )
 def test_routing_field_is_a_bank_code_a_bank_detail_or_another_field(path, value, letter, text):
     (stored,) = record(pay(None, routing=((path, value),))).accounts.values()
     assert stored == f"csv|0|{letter}{hashed(text)}|"
+
+
+def test_account_has_a_total_for_each_series():
+    history = record(pay(1), pay(2, currency="USD"), pay(3, is_debit=True))
+    assert list(history.accounts.values()) == ["csv|0||T:EUR:1 T:USD:2 D:EUR:3 "]
 
 
 def test_at_most_nine_unlabelled_references_are_counted():
