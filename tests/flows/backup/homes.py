@@ -7,6 +7,7 @@ import warnings
 import zipfile
 from pathlib import Path
 
+import pytest
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
@@ -52,6 +53,13 @@ class RecordsHome:
         return restore_backup(self.places, self.now, open_backup(file, CODE))
 
 
+def error_of(kind: type[Exception], action, *arguments) -> str:
+    """Return the whole text of the error that an action raises."""
+    with pytest.raises(kind) as caught:
+        action(*arguments)
+    return str(caught.value)
+
+
 def files_in(folder: Path) -> dict[str, bytes]:
     """Map the name of every file but the locks to its content."""
     return {
@@ -82,9 +90,9 @@ def read_independently(file: Path) -> zipfile.ZipFile:
     return zipfile.ZipFile(io.BytesIO(cipher.decrypt(bytes(12), data[_HEADER_BYTES:], header)))
 
 
-def write_independently(file: Path, members, edit=lambda _archive: None) -> Path:
+def write_independently(file: Path, members, edit=lambda _archive: None, *, holds=True) -> Path:
     """Write a backup with any members. ``edit`` can change the ZIP's directory."""
-    manifest = {"made_at": "2026-01-02T03:04:05Z", "last_seal": "00" * 32, "holds": True}
+    manifest = {"made_at": "2026-01-02T03:04:05Z", "last_seal": "00" * 32, "holds": holds}
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w") as archive, warnings.catch_warnings(action="ignore"):
         for name, data in (("manifest.json", json.dumps(manifest)), *members):
