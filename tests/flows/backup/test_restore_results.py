@@ -198,8 +198,8 @@ def test_first_decision_that_the_backup_lacks_is_named_and_no_file_is_created(ol
         "Restoring would undo decisions: This computer has decisions that are not in the"
         " backup. The first is journal entry 3 of 2026-03-14T12:00:00Z. Nothing was changed."
         " Use a backup that has them, if there is one. Otherwise, either continue without"
-        f" restoring, or give them up: close Approver GUI, rename the folder {new.places.state},"
-        " restore, and repeat any rejections."
+        " restoring, or give them up: close Approver GUI, rename the folder"
+        f" {new.places.state}, restore, and repeat any rejections."
     )
     assert {path.name for path in new.folder.rglob("*")} == {"state", "journal.jsonl"}
 
@@ -213,8 +213,8 @@ def test_decision_is_found_across_two_chunks_and_without_a_line_end(old, end):
 
 def in_the_way(path):
     return (
-        f"Cannot restore the records: The link or folder {path} is in the way. Move it elsewhere"
-        " and restore again. Nothing was changed."
+        f"Cannot restore the records: The link or folder {path} is in the way. Move it"
+        " elsewhere and restore again. Nothing was changed."
     )
 
 
