@@ -6,6 +6,13 @@ import pytest
 from tests.flows.backup.homes import RecordsHome
 
 
+@pytest.fixture(autouse=True)
+def _empty_working_directory(tmp_path, monkeypatch):
+    """Protect the checkout: a faulty restore that lists the wrong folder deletes its files."""
+    (folder := tmp_path / "working").mkdir()
+    monkeypatch.chdir(folder)
+
+
 @pytest.fixture
 def old(tmp_path) -> RecordsHome:
     home = RecordsHome(tmp_path / "old")
