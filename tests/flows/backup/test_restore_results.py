@@ -211,6 +211,12 @@ def test_decision_is_found_across_two_chunks_and_without_a_line_end(old, end):
     assert old.journal.path.read_bytes() == journal
 
 
+def test_decision_is_found_at_the_start_of_a_long_journal(old):
+    journal = old.journal.path.read_bytes().ljust(CHUNK_BYTES + 20)
+    restore(old, {JOURNAL: journal}, holds=False)
+    assert old.journal.path.read_bytes() == journal
+
+
 def in_the_way(path):
     return (
         f"Cannot restore the records: The link or folder {path} is in the way. Move it"
@@ -281,7 +287,7 @@ def unnumbered(cluster):
 
 def test_notes_have_the_policy_number_of_each_usable_roster(new):
     rosters = {
-        "data/rosters/d.json": roster_of(),
+        "data/rosters/d.json": roster_of().ljust(CHUNK_BYTES + 1),
         "data/rosters/c.json": roster_of("First", "Second", "Payments"),
         "data/rosters/b.json": b'{"ann": "ann.pem"}',
         "data/rosters/a.json": b"damaged",

@@ -23,6 +23,7 @@ from approver_gui.flows.executor.locking import (
 from approver_gui.flows.executor.readiness import coordinator_fault, lock_lost
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import HsmInfo, Key, KeyPage, LiveToken, User
+from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser, dump, terms_of
@@ -34,6 +35,7 @@ from approver_gui.tokens.voters import Policy
 from tests.builders import NOW
 from tests.flows.people.test_forged_policy import FREE, extended
 from tests.hsm.approvers import key_of
+from tests.hsm.embedded.owned import quick_foundry
 
 pytestmark = pytest.mark.linux_only("the executor requires Linux")
 
@@ -419,6 +421,13 @@ def test_number_of_hsms_is_stored_and_is_checked_only_for_locking_or_on_request(
     assert_findings(stub.update(hsms=2), [missing_hsms(1, 2)])
 
 
+def test_embedded_cluster_supplies_its_number_of_hsms(stub, tmp_path):
+    Cluster.create(tmp_path / "a.cluster", 3, foundry=quick_foundry)
+    config = replace(NEW, connect=f"embedded:{tmp_path / 'a.cluster'}")
+    assert_findings(stub.init(config=config, hsms=None, is_dry_run=True), [missing_hsms(2, 3)])
+    assert_findings(stub.init(config=config, hsms=2, is_dry_run=True))
+
+
 def missed(earlier, actual):
     return (
         f"HSMs that responded when users were locked: {earlier}. The cluster has {actual}."
@@ -496,10 +505,10 @@ def test_approver_cannot_be_declared_not_to_be_one(stub):
 def test_quorum_must_be_possible_without_each_coordinator(stub):
     config = replace(LOCKED, coordinators=frozenset({"ann", "bob"}))
     stub.install(config, a_roster(EXCLUDING))
-    stub.keys = [KEY, replace(KEY, reference="0x2", label="three", use_quorum=3)]
+    stub.keys = [replace(KEY, reference="0x2", label="three", use_quorum=3), KEY]
     cause = " The policy does not allow the coordinator {} to approve.".format
     problems = [NO_QUORUM("pay", 1, 2, 1) + cause(name) for name in ("ann", "bob")]
-    assert_findings(stub.update(), [], [*problems, NO_QUORUM("three", 2, 3, 2)])
+    assert_findings(stub.update(), [], [NO_QUORUM("three", 2, 3, 2), *problems])
 
 
 # --- Keys ---
@@ -623,6 +632,7 @@ def test_user_with_a_changed_key_is_stored_as_not_locked(stub, has_fingerprints)
     assert_findings(stub.update(roster, applies=True), [], [refused(why), lock_lost(ANN)])
     assert stub.folder.config() == replace(config, locked=ALL - ANN)
     assert stub.folder.journal.find(Act.ROSTER_IMPORTED, file=str(stub.path))
+    assert not stub.folder.journal.find(Act.POLICY_RESET)
     assert (stub.folder.keeper.stored(), stub.locked) == (roster, [])
 
 
@@ -694,6 +704,23 @@ def test_most_likely_password_is_tried_first(stub, name, given, may_have_changed
     assert (stub.tried, stub.progress()) == (tried, LockingProgress(changing=name))
 
 
+def test_refusal_of_the_only_pending_password_is_remembered(stub):
+    stub.install(pending=b"new", changing="ann", may_have_changed=True)
+    assert_findings(stub.update(lock=ANN, hsms=2))
+    assert not stub.progress().may_have_changed
+
+
+@pytest.mark.parametrize(
+    ("locked", "tried"), [(ALL, ["owner secret", "reset"]), (ALL - {"owner"}, ["reset"])]
+)
+def test_init_tries_the_stored_password_first_only_if_the_owner_is_locked(stub, locked, tried):
+    stub.install(replace(LOCKED, locked=locked), pending=b"new", changing="eve")
+    stub.folder.write("password", b"owner secret")
+    stub.passwords["owner"], stub.given["owner"], stub.keys = "reset", ["reset"], []
+    run = stub.init(is_dry_run=True)
+    assert (stub.tried, run.to_lock) == (tried, {"owner", "eve"})
+
+
 def test_change_stays_possible_if_an_earlier_pending_password_works(stub):
     stub.install(pending=b"new\nann secret", changing="ann", may_have_changed=True)
     stub.users["ann"] = a_user("ann", coverage="inconsistent")
@@ -762,6 +789,15 @@ def test_init_pins_the_roster_and_locks_the_owner_first(stub):
     assert (stub.locked, stub.folder.config()) == (list(NAMES), LOCKED)
     assert stub.folder.password() == Secret(stub.passwords["owner"])
     assert (stub.folder.keeper.stored(), stub.progress()) == (a_roster(), LockingProgress())
+
+
+def test_init_stores_no_configuration_if_a_key_is_not_confirmed(stub):
+    stub.path.write_bytes(dump(a_roster()))
+    with Installation(stub.folder) as run:
+        run.check_cluster(InstallationRequest(NEW, True, stub.path), stub, stub.typed, NOW)
+        with pytest.raises(RefusedError, match="not been confirmed"):
+            run.apply(CONFIRMED[1:], lambda: stub, stub.locked.append)
+    assert stub.folder.config() is None
 
 
 @BOTH
