@@ -9,7 +9,12 @@ from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
-from approver_gui.ui.controls.theme import apply_theme, install_translations, set_appearance
+from approver_gui.ui.controls.theme import (
+    apply_theme,
+    install_translations,
+    set_appearance,
+    top_windows,
+)
 from tests.ui.stage import Stage
 
 W = TypeVar("W", bound=QWidget)
@@ -22,7 +27,12 @@ def _apply_theme(qapp):
 
 @pytest.fixture(autouse=True)
 def _delete_leftover_widgets(qapp):
-    """Delete widgets closed by earlier tests, so that style changes skip them."""
+    """Delete the windows that a test has closed, so that later style changes skip them."""
+    earlier = top_windows()
+    yield
+    for window in top_windows():
+        if window.parent() is None and not window.isVisible() and window not in earlier:
+            window.deleteLater()
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
 
 
