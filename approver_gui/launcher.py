@@ -34,9 +34,9 @@ if TYPE_CHECKING:
     from approver_gui.ui.shell.window import BaseWindow, Greeting
 
 GC_THRESHOLDS = (100_000, 20, 20)
-"""Garbage collection thresholds that make collections rare.
+"""Garbage collection thresholds that make collections rare until Qt has started.
 
-A window creates many long-lived objects. It starts about 25% faster if they are not scanned
+The imports create many long-lived objects. A window starts faster if they are not scanned
 repeatedly.
 """
 

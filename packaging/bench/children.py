@@ -4,7 +4,6 @@
 Each one prints its measurements and exits immediately.
 """
 
-import gc
 import os
 import sys
 import time
@@ -74,11 +73,6 @@ class Heartbeat:
     def __init__(self) -> None:
         from PySide6.QtCore import QTimer
 
-        from approver_gui.launcher import GC_THRESHOLDS
-
-        # Use the application's thresholds, because garbage collection causes the longest
-        # stalls.
-        gc.set_threshold(*GC_THRESHOLDS)
         self.begin()
         self._timer = QTimer()
         self._timer.setInterval(1)

@@ -35,6 +35,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS, user_language
 from approver_gui.text import SYSTEM_WORDS, Sentence, has_variants, local_time, variant_for
 from approver_gui.translations import german, resources
+from approver_gui.ui.controls._collector import start_collector
 from approver_gui.ui.controls.page_stack import scaled
 
 SIZES = {"hero": 2.15, "headline": 1.7, "finding": 1.4, "question": 1.2, "small": 0.9}
@@ -112,6 +113,7 @@ def new_app(entry: str, *options: str) -> QApplication:
     """
     app = QApplication([entry, "-style", _FUSION, *options])
     app.setProperty(_IS_FUSION, True)
+    start_collector(app)
     return app
 
 
