@@ -124,6 +124,11 @@ class HistoryEntry:
         runs = tuple(replace(run, rank=rank) for run in history.payments.runs or ())
         return replace(history, payments=replace(history.payments, runs=runs or None))
 
+    @cached_property
+    def ranked_as_approval(self) -> KeyHistory:
+        """The result of ``ranked()``, which each comparison needs for the latest entries."""
+        return self.ranked()
+
     @property
     def crl(self) -> ApprovedCrl | None:
         return self._body.crl
@@ -202,7 +207,7 @@ class KeyEntries:
                 entries[:count],
                 [key_history.combine((*start, *more), salt)],
             )
-        rest = (entry.ranked() for entry in entries[len(known) :])
+        rest = (entry.ranked_as_approval for entry in entries[len(known) :])
         return key_history.combine((*start, *rest), salt)
 
 
