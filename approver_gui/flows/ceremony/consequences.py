@@ -506,6 +506,8 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
         words = _CHANGE_AT_RISK.put(needed=needed, users=join_names(names) or "-")
         if gone and (missing or len(names) < needed):
             words = _CHANGE_NEEDS.put(users=join_names(missing or gone))
+        elif missing:
+            words = _CHANGE_BLOCKED.put(people=join_names(missing))
         if missing or len(names) <= needed:
             yield subject, Consequence(subject, Verdict.DOUBT, words, "", names, needed)
 
@@ -567,6 +569,9 @@ _POLICY_SHORT = say(
 _CHANGE_NEEDS = say(
     "The policy could be changed only with the present or an earlier key of {users}. Change the"
     " policy first, while that key can still sign."
+)
+_CHANGE_BLOCKED = say(
+    "Changing the policy needs an approval from {people}, who could not give one."
 )
 _CHANGE_AT_RISK = say(
     "Changing the policy needs {needed} people, and there would be none to spare: {users}."

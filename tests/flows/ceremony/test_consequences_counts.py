@@ -531,6 +531,11 @@ def at_risk(names, needed, step=0):
     return step, POLICY_CHANGE, DOUBT, names, needed, words
 
 
+def blocked(people, names, needed):
+    words = f"Changing the policy needs an approval from {people}, who could not give one."
+    return 0, POLICY_CHANGE, DOUBT, names, needed, words
+
+
 def stuck(users, names, needed, step=0):
     words = (
         f"The policy could be changed only with the present or an earlier key of {users}."
@@ -571,7 +576,7 @@ NOT_OWN = Policy(needed=3, excludes_requester=True)
         (
             Policy(required_persons=frozenset({"Zoe"}), required_roles=frozenset({"admin"})),
             record(),
-            [needs("Zoe, admin"), at_risk(ALL, 2)],
+            [needs("Zoe, admin"), blocked("Zoe, admin", ALL, 2)],
         ),
     ],
 )
@@ -698,12 +703,12 @@ POLICY_CASES = {
     "terms name the owner of a key": (
         [terms_for(Policy(**NEEDS_CY), ann="Ann", bob="Bob", cy="Other")],
         {},
-        [needs("Cy"), at_risk(THREE, 2)],
+        [needs("Cy"), blocked("Cy", THREE, 2)],
     ),
     "roster names the owner if the terms do not": (
         [terms_for(Policy(**NEEDS_CY), ann="Ann", bob="Bob", cy="")],
         {},
-        [at_risk(THREE, 2)],
+        [blocked("Cy", THREE, 2)],
     ),
     "roster loses a key": (
         [RosterEdit(team(RosterUser("cy", "crypto-user", "Cy"), **NEEDS_CY))],
