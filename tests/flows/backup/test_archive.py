@@ -71,7 +71,9 @@ def test_packed_backup_is_compressed_and_is_opened_with_its_description(file):
     members = read_independently(file)
     assert json.loads(members.read("manifest.json")) == MANIFEST
     assert {member.compress_type for member in members.infolist()} == {zipfile.ZIP_DEFLATED}
-    assert members.getinfo(JOURNAL).extract_version == 45  # ZIP64, as its size is not known
+    # The size is not known in advance, so the local header has a ZIP64 field (APPNOTE 4.5.3).
+    members.fp.seek(members.getinfo(JOURNAL).header_offset + 30 + len(JOURNAL))
+    assert members.fp.read(4) == bytes.fromhex("0100 1000")
     opened = open_backup(file, CODE)
     assert opened.backup == RecordsBackup(file, MADE_AT, "0a" * 32, False, 2, ())
     assert (opened.names, opened.key, opened.backup.not_included) == (
