@@ -292,7 +292,9 @@ def test_keyring_is_opened_again_for_its_name(tmp_path, clock):
 @pytest.mark.usefixtures("with_keyring")
 def test_delete_warns_if_the_keyring_secret_remains(store, keyring):
     keyring.is_broken = True
-    assert str(store.delete("ann")).endswith("no longer unlocks anything. It is.")
+    warning = str(store.delete("ann"))  # Windows has its own wording.
+    assert "no longer unlocks any" in warning
+    assert warning.endswith(". It is.")
 
 
 def test_failed_write_is_reported_even_if_the_keyring_then_fails_too(tmp_path, folder, clock):
