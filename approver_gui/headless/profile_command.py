@@ -31,7 +31,7 @@ from approver_gui.text import safe_text, say, utc
 FORMAT = "approver-gui/profile/1"
 LEARN_FORMAT = "approver-gui/baseline/1"
 _MOST_LISTED = 20
-_HOW_TO_REMOVE = "To remove a profile, delete the files that 'profile list' shows for it."
+_HOW_TO_REMOVE = "To remove one of them, delete the files that 'profile list' shows for it."
 
 
 def run(
@@ -96,6 +96,8 @@ def _list(terminal: Terminal, profiles: KeyProfiles, *, as_json: bool) -> ExitCo
         terminal.show(f"Key profiles: {len(every)}")
         for profile in every:
             _show(terminal, profiles, profile)
+            if sum(it.key.reference == profile.key.reference for it in every) > 1:
+                _name_files(terminal, profiles, profile)
     for path in damaged:
         terminal.remark(f"approver-gui: {safe_text(str(path))} is damaged or cannot be read.")
     return ExitCode.FILE if damaged else ExitCode.DONE
@@ -268,6 +270,14 @@ def _json(profiles: KeyProfiles, profile: KeyProfile) -> dict[str, object]:
     }
 
 
+def _name_files(terminal: Terminal, profiles: KeyProfiles, profile: KeyProfile) -> None:
+    """Name a profile's files on the error stream, so that a mistyped one can be deleted."""
+    key = profile.key
+    if path := profiles.find(key).path:
+        for file in filter(Path.exists, (path, path.with_suffix(".jsonl"))):
+            terminal.remark(safe_text(f"File of {key.reference} in {key.cluster_name}: {file}"))
+
+
 def _show(terminal: Terminal, profiles: KeyProfiles, profile: KeyProfile) -> None:
     key, limit = profile.key, profile.new_payees
     terminal.show(safe_text(f"Key {key.reference} {key.label}".strip()))
@@ -288,6 +298,3 @@ def _show(terminal: Terminal, profiles: KeyProfiles, profile: KeyProfile) -> Non
     ]
     rows += (("Baseline", text) for text in learned or ["none"])
     show_rows(terminal, ((label, safe_text(text)) for label, text in rows))
-    if path := profiles.find(key).path:
-        for file in filter(Path.exists, (path, path.with_suffix(".jsonl"))):
-            terminal.show(f"  {'File':<16}{safe_text(str(file))}")  # A path is not wrapped.

@@ -85,9 +85,9 @@ def test_mistyped_profile_is_removed_by_deleting_its_listed_files(console, tmp_p
     console.run(*learn, "Payments")
     assert "delete the files that 'profile list' shows" in console.run(*learn, "Paymnets").err
     assert console.run("profile", "show", "0x220e").code == 2
-    listed = console.run("profile", "list").out.split("Key 0x220e")
-    (mistyped,) = (text for text in listed if "Paymnets" in text)
-    for file in re.findall("^  File +(.+)$", mistyped, re.MULTILINE):
+    listed = console.run("profile", "list")
+    assert ".json" not in listed.out  # The output keeps its released form.
+    for file in re.findall("^File of .+ in Paymnets: (.+)$", listed.err, re.MULTILINE):
         Path(file).unlink()
-    assert console.run("profile", "list").code == 0
+    assert console.run("profile", "list").err == ""
     assert (shown(console)["cluster"], len(shown(console)["baseline"])) == ("Payments", 1)
