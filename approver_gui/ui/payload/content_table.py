@@ -538,6 +538,7 @@ class ContentTable(QTableView):
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.customContextMenuRequested.connect(self._open_menu)
         self._needed = [0] * len(model.columns)
+        self._measured: dict[str, set[int]] = {}  # the rows that ``_needed`` covers, by font
         self.verticalScrollBar().valueChanged.connect(lambda _value: self._measure())
         self._find_longest()
         model.modelReset.connect(self._find_longest)
@@ -601,11 +602,12 @@ class ContentTable(QTableView):
         model, first = self.rows, max(self.rowAt(0), 0)
         model.set_font(self.font())
         positions = range(first, min(first + _ROWS_MEASURED, len(model.rows)))
+        measured = self._measured.setdefault(self.font().key(), set())
+        new = [position for position in positions if model.rows[position] not in measured]
+        measured.update(model.rows[position] for position in new)
         for at, column in enumerate(model.columns):
             widths = [self.fontMetrics().horizontalAdvance(shortened(column.title))]
-            texts = {
-                (model.shown(position, at), model.rows[position]) for position in positions
-            }
+            texts = {(model.shown(position, at), model.rows[position]) for position in new}
             for text, row in sorted(texts, key=lambda item: len(item[0]))[-4:]:
                 width = QFontMetrics(model.font_of(row, column)).horizontalAdvance(text)
                 widths.append(width + _ICON_WIDTH * (column.kind == "status"))

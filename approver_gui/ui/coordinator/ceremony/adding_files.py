@@ -95,7 +95,7 @@ class FileImporter(QObject):
             for ceremony_id, events in news.items():
                 self.told.emit(ceremony_id, events)
             # after the window has painted the new events
-            QTimer.singleShot(0, self, self._next)
+            QTimer.singleShot(PAINT_MS, self, self._next)
 
         self._context.do(
             lambda flow: import_files(flow, portion, now, reviews, replies), take, self._fail
