@@ -31,8 +31,8 @@ def read_translations(path: Path) -> dict[str, str]:
     method, and looking up messages in it would be slower than reading the .ts file.
     """
     pair = r"<source>([^<]*)</source>\s*<translation>([^<]*)</translation>"
-    pairs = re.findall(pair, path.read_text("utf-8"))
-    return {_unescaped(english): _unescaped(translated) for english, translated in pairs}
+    pairs = re.finditer(pair, path.read_text("utf-8"))  # findall would block other threads
+    return {_unescaped(match[1]): _unescaped(match[2]) for match in pairs}
 
 
 def _unescaped(text: str) -> str:

@@ -6,6 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TypeVar
 
+import pytest
 from PySide6.QtCore import (
     QCoreApplication,
     QEvent,
@@ -31,6 +32,7 @@ from pytestqt.qtbot import QtBot
 from approver_gui.settings import AppFolders, Settings, load
 from approver_gui.ui.controls.password_fields import NewPassphraseField
 from approver_gui.ui.controls.theme import top_windows
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.shell.window import BaseWindow
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -174,3 +176,11 @@ def press_tab(tabs: QTabBar, at: int) -> None:
 def acts_of(window: BaseWindow) -> list[QAction]:
     """Return all menu actions."""
     return [action for menu in window.menus for action in menu.actions() if action.text()]
+
+
+def after_jobs(worker: Worker, count: int, act: Callable[[], object]) -> None:
+    """Call ``act`` after ``count`` empty jobs, which alternate with the page's own jobs."""
+    if count:
+        worker.run(tuple, lambda _none: after_jobs(worker, count - 1, act), pytest.fail)
+    else:
+        act()

@@ -33,6 +33,7 @@ NEWS_S, PAUSE_S = 0.1, 0.03
 """The interval between a search's reports, and its pause length, in seconds."""
 TURN_S = 0.005
 """The time for which a search runs before it waits for a busy window, in seconds."""
+_PAINT_S = 0.005
 PRELOAD_DELAY_MS, PRELOAD_STEP_MS = 300, 25
 _WORKERS: "WeakSet[Worker]" = WeakSet()
 
@@ -128,6 +129,13 @@ class Worker(QObject):
                 self._send(done, value, is_last=True)
 
         self._pool.start(_Job(work))
+
+    def defer(self, step: Callable[[], None]) -> None:
+        """Call ``step`` in the window's thread after a short time for input and painting.
+
+        The worker counts as busy until then.
+        """
+        self.run(partial(time.sleep, _PAINT_S), lambda _none: step(), ignore)
 
     def search(self, search: BackgroundSearch[N], failed: Failed) -> None:
 

@@ -20,6 +20,7 @@ from approver_gui.ui.coordinator.controller import (
     CEREMONY,
     CLUSTER,
     EVIDENCE,
+    PEOPLE,
     CoordinatorController,
 )
 from approver_gui.ui.coordinator.window import CoordinatorWindow, EndSessionDialog
@@ -56,6 +57,15 @@ def test_only_main_window_is_ever_shown_as_top_level(coordinator_ui):
     finally:
         app.removeEventFilter(shown)
     assert shown.seen == [coordinator_ui.window]
+
+
+def test_preloading_keeps_the_notice_of_an_unfinished_change_until_people_are_shown(opened):
+    controller = opened.controller
+    controller.unfinished.tell("Unfinished change")
+    opened.bot.waitUntil(lambda: controller.preloader.is_finished)
+    assert controller.unfinished.isVisible()
+    opened.turn_to(PEOPLE)
+    assert not controller.unfinished.isVisible()
 
 
 def test_evidence_page_stays_hidden_until_its_tab_is_selected(opened):

@@ -139,6 +139,21 @@ def test_changed_bank_is_flagged_on_its_row_with_advice(review):
     assert "Do not rely on the coordinator" in str(warning.words)
 
 
+@pytest.mark.parametrize("by_sorting", [False, True])
+def test_column_widens_when_a_longer_amount_comes_into_view(review, by_sorting):
+    rows = [(name, account, "1.00", "EUR", "") for name, account, *_rest in staff(300)]
+    rows[-1] = (*rows[-1][:2], "123456789012.00", "EUR", "")
+    table = review(payments(rows))[0].table
+    at = [item.kind for item in table.rows.columns].index("amount")
+    needed = table.fontMetrics().horizontalAdvance("123,456,789,012.00")
+    assert table.columnWidth(at) < needed
+    if by_sorting:
+        table.horizontalHeader().setSortIndicator(at, Qt.SortOrder.DescendingOrder)
+    else:
+        table.scrollToBottom()
+    assert table.columnWidth(at) > needed
+
+
 def test_comparison_columns_are_hidden_if_there_are_no_earlier_payments(review):
     view, _warnings = review(payments(SUPPLIERS))
     assert not {"Change", "Usual"} & {item.title for item in view.table.rows.columns}

@@ -138,7 +138,7 @@ class PlanPage(Page):
     started = Signal(object)  # the confirmed SetupPlan
     left = Signal()  # the user returned to the running set-up without changing its plan
 
-    def __init__(self, context: CoordinatorContext) -> None:
+    def __init__(self, context: CoordinatorContext, form: PlanForm | None = None) -> None:
         super().__init__()
         self._context = context
         self._checker = Worker(self)  # AWS or a host can be slow, and must not delay other jobs
@@ -146,7 +146,7 @@ class PlanPage(Page):
         self.state = PlanState(new_draft(context.places, context.clock()))
         self._to_start: PlanDraft | None = None  # Start was clicked, and waits for the checks
         self._listed: object = None  # the region and profile whose clusters are suggested
-        self.form = PlanForm(self.state)
+        self.form = form or PlanForm(self.state)
         self.form.edited.connect(lambda draft: self._render(self.state.with_draft(draft)))
         self.form.settled.connect(lambda: self._check(self.state))
         self.form.authorities_asked.connect(self._open_authorities)

@@ -26,6 +26,7 @@ from tests.flows.cluster_harness import word
 from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
+from tests.ui.onlooker import after_jobs
 
 
 @pytest.fixture
@@ -44,6 +45,17 @@ def typed_secrets(stage: SetupStage) -> list[str]:
 
 def test_empty_home_shows_plan_page(stage):
     stage.open_window()
+    assert stage.page.plan.isVisible()
+
+
+@pytest.mark.parametrize("jobs", range(4))
+def test_plan_page_appears_if_the_tab_is_left_while_it_loads(stage, jobs):
+    controller = stage.open_window(tab=CEREMONY)
+    controller.turn_to(SETUP)
+    after_jobs(stage.context.worker, jobs, lambda: controller.turn_to(CEREMONY))
+    stage.settle()
+    assert not stage.page.plan.isVisible()
+    controller.turn_to(SETUP)
     assert stage.page.plan.isVisible()
 
 
