@@ -8,6 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -78,6 +79,7 @@ def run(folder, *options):
     return re.findall(r"^(?:drawn|thrown) .*", done.stdout, re.MULTILINE), done.stdout
 
 
+@pytest.mark.long
 def test_random_data_is_fixed_unless_a_seed_is_given(tmp_path):
     usual, output = run(tmp_path)
     assert len(usual) > 2

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that no message can read "1 files" or "3 of 2"."""
 
-import ast
 import re
 from collections.abc import Iterator
 from functools import cache
@@ -13,7 +12,7 @@ from approver_gui.flows.approving.warning_identity import KnownWarnings
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.text import Sentence, grouped, say
 from approver_gui.ui.controls.theme import install_translations, tr, translate
-from tests.test_sentences import sources
+from tests.test_sentences import calls, sources
 from tests.test_translations import places, sentence
 
 COUNTED = re.compile(
@@ -69,7 +68,7 @@ def messages() -> dict[str, bool]:
         if not re.search(r"\b(say|tr)\(", source):
             continue
         lines = source.splitlines()
-        for node in ast.walk(ast.parse(source)):
+        for node in calls(source):
             if text := sentence(node):
                 nearby = "\n".join(lines[max(node.lineno - 6, 0) : node.end_lineno + 5])
                 is_chosen[text] = is_chosen.get(text, True) and bool(

@@ -53,6 +53,7 @@ class Observer:
         return True
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", SAMPLES)
 def test_change_to_any_byte_is_refused_or_shown_unless_it_has_no_effect(name, dice, cases):
     data, network, _mutate = SAMPLES[name]

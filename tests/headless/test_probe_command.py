@@ -151,6 +151,7 @@ def test_every_probed_assumption_holds_without_faults(site):
     assert "admin" not in changed
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("wording", [(), ("other-wording",)])
 @pytest.mark.parametrize("switch", IN_PROCESS)
 def test_only_the_injected_faults_are_reported_as_other(site, switch, wording):
@@ -255,6 +256,7 @@ def test_options_of_probe_and_plain_check_cannot_be_mixed(console, options):
 # --- Clean-up ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("part", range(4))
 def test_next_run_cleans_up_after_a_kill_following_any_change(site, part):
     site.probe()
@@ -428,6 +430,7 @@ def test_next_run_cleans_up_after_sigkill(console, state):
     assert "only finishes the clean-up" in ended.err
 
 
+@pytest.mark.long
 def test_probe_through_ssh_reveals_nothing_and_keeps_the_home_folder(
     console, state, tmp_path, monkeypatch
 ):

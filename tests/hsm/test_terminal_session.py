@@ -352,6 +352,7 @@ def positions():
                 yield session, part, text[:at], text[at:]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [7, 100_000])
 @pytest.mark.parametrize("name", LOGS | REMARKS)
 def test_session_tolerates_log_lines_and_notices_inserted_into_the_output(name, size):

@@ -38,7 +38,6 @@ def kept_in(ended) -> Path:
     return Path(re.search(r"participants' folders: (\S+)", ended.out)[1])
 
 
-@pytest.mark.long
 def test_rehearsal_passes_every_step(rehearsed):
     ended, _out, home = rehearsed
     assert ended.code == 0, ended.err
@@ -115,6 +114,7 @@ def test_independent_dsse_library_verifies_sheet_signatures(rehearsed):
         sheet.verify(keys, threshold=1)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "after"), [("SIGTERM", "create four crypto users"), ("SIGHUP", "1  passed")]
 )

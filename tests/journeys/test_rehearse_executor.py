@@ -11,6 +11,8 @@ from approver_gui.settings import AppFolders
 from tests.headless.console import Console, child, everything_below
 from tests.journeys.test_rehearse import APPROVERS, kept_in
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture(scope="module")
 def rehearsed(tmp_path_factory):
@@ -23,7 +25,6 @@ def rehearsed(tmp_path_factory):
     shutil.rmtree(kept_in(ended))
 
 
-@pytest.mark.long
 def test_swapped_payload_is_refused_before_the_approved_one_is_signed(rehearsed):
     ended, _out, home = rehearsed
     assert (ended.code, ended.err) == (0, "")

@@ -144,6 +144,7 @@ def test_record_with_obsolete_hash_is_read_and_new_drafts_use_sha256(old_ca):
     assert finding.mark == "stop"
 
 
+@pytest.mark.long
 def test_damaged_crl_with_obsolete_hash_is_refused(old_ca):
     path = old_ca.folder / "a.crl"
     der = x509.load_pem_x509_crl(path.read_bytes()).public_bytes(Encoding.DER)

@@ -89,6 +89,7 @@ def sign_and_verify(host, session, operation, data) -> bytes:
     return signature
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", KeyKind)
 def test_every_mechanism_hash_and_form_gives_a_receipt_that_verifies(host, kind):
     session = session_with(host, kind)
@@ -311,6 +312,7 @@ def signed_again(sheet: str, name: str) -> str:
     return base64.b64encode(json.dumps(envelope).encode()).decode()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("field", ["ask", "token", "sheet", "payload", "rejections"])
 def test_altered_field_gives_refusal_or_signature_of_approved_payload(host, dice, cases, field):
     expected = SignPayload(host.key(), PAYLOAD).request(None)

@@ -155,6 +155,7 @@ def test_unicode_encodings_are_accepted_and_undecodable_data_is_refused(encoding
 LIKE_TOML = st.text(" \t\n=[].\"'#ab1{},", max_size=40)
 
 
+@pytest.mark.long
 @given(st.binary(max_size=300) | (st.text(max_size=300) | LIKE_TOML).map(str.encode))
 def test_arbitrary_bytes_are_parsed_or_refused(data: bytes):
     try:

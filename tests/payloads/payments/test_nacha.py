@@ -194,6 +194,7 @@ def test_invalid_effective_date_is_a_note(day):
     assert "may pay immediately" in str(preview.notes[0])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("end", ["\n", ""])
 @settings(max_examples=200)
 @given(st.data())

@@ -251,6 +251,7 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
         assert status in told(page.crl)
 
 
+@pytest.mark.long
 def test_crl_whose_number_is_used_meanwhile_is_saved_with_an_error(operator, tmp_path):
     stage, folder = operator.stage, tmp_path / "ca"
     folder.mkdir()
@@ -300,6 +301,7 @@ def test_lost_revocations_are_shown_next_to_the_crl_status_until_repeated(qtbot,
     stage.close()
 
 
+@pytest.mark.long
 def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
     stage, folder = operator.stage, tmp_path / "ca"
     folder.mkdir()
