@@ -14,8 +14,16 @@ from decimal import Decimal
 from functools import partial
 from itertools import islice, product
 
-from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPoint, Qt, Signal
-from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
+from PySide6.QtCore import QAbstractTableModel, QEvent, QModelIndex, QPoint, Qt, Signal
+from PySide6.QtGui import (
+    QColor,
+    QFont,
+    QFontMetrics,
+    QKeyEvent,
+    QMouseEvent,
+    QResizeEvent,
+    QShowEvent,
+)
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu, QTableView
 
 from approver_gui.payloads.history.payment_history import LastAmount, LastAmounts
@@ -538,7 +546,8 @@ class ContentTable(QTableView):
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.customContextMenuRequested.connect(self._open_menu)
         self._needed = [0] * len(model.columns)
-        self._measured: dict[str, set[int]] = {}  # the rows that ``_needed`` covers, by font
+        self._measured: set[int] = set()  # the rows that ``_needed`` covers
+        self._measured_font = ""
         self.verticalScrollBar().valueChanged.connect(lambda _value: self._measure())
         self._find_longest()
         model.modelReset.connect(self._find_longest)
@@ -597,14 +606,26 @@ class ContentTable(QTableView):
         super().resizeEvent(event)
         self._measure()
 
+    def changeEvent(self, event: QEvent) -> None:
+        super().changeEvent(event)
+        if event.type() == QEvent.Type.FontChange and self.isVisible():
+            self._measure()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        if self.font().key() != self._measured_font:
+            self._measure()
+
     def _measure(self) -> None:
         """Widen the columns for the rows that are visible now."""
         model, first = self.rows, max(self.rowAt(0), 0)
         model.set_font(self.font())
         positions = range(first, min(first + _ROWS_MEASURED, len(model.rows)))
-        measured = self._measured.setdefault(self.font().key(), set())
-        new = [position for position in positions if model.rows[position] not in measured]
-        measured.update(model.rows[position] for position in new)
+        if (font := self.font().key()) != self._measured_font:
+            self._measured_font, self._measured = font, set()
+            self._needed = [0] * len(model.columns)
+        new = [position for position in positions if model.rows[position] not in self._measured]
+        self._measured.update(model.rows[position] for position in new)
         for at, column in enumerate(model.columns):
             widths = [self.fontMetrics().horizontalAdvance(shortened(column.title))]
             texts = {(model.shown(position, at), model.rows[position]) for position in new}
@@ -738,7 +759,7 @@ class ContentTable(QTableView):
 
     def _stack(self, is_stacked: bool) -> None:
         """Give each payment one line, or two in a narrow table."""
-        if is_stacked != self.rows.is_stacked:
-            self.rows.is_stacked = is_stacked
-            height = self.fontMetrics().height() * (1 + is_stacked) + _ROW_PADDING
+        self.rows.is_stacked = is_stacked
+        height = self.fontMetrics().height() * (1 + is_stacked) + _ROW_PADDING
+        if height != self.verticalHeader().defaultSectionSize():
             self.verticalHeader().setDefaultSectionSize(height)

@@ -22,6 +22,7 @@ from approver_gui.payloads.readers import build_preview
 from approver_gui.signing.checks import Verdict, doubt
 from approver_gui.text import say
 from approver_gui.tokens.sheet import ARGUMENTS
+from approver_gui.ui.controls.theme import set_text_size
 from approver_gui.ui.controls.widgets import breakable
 from approver_gui.ui.payload.content_view import ContentView
 from tests.flows.approving.operation import Request, open_next
@@ -152,6 +153,29 @@ def test_column_widens_when_a_longer_amount_comes_into_view(review, by_sorting):
     else:
         table.scrollToBottom()
     assert table.columnWidth(at) > needed
+
+
+@pytest.mark.parametrize("is_visible", [True, False])
+def test_table_returns_to_its_layout_when_enlarged_text_is_reduced_again(
+    review, qapp, is_visible
+):
+    view, _warnings = review(payments([(*SUPPLIERS[0][:2], "987654321098.76", "EUR", "x")]))
+    table = view.table
+
+    def layout() -> list[int]:
+        qapp.processEvents()
+        return [table.rowHeight(0), *map(table.columnWidth, range(len(table.rows.columns)))]
+
+    before = layout()
+    try:
+        set_text_size(qapp, 200)
+        assert layout()[0] > before[0]
+        view.setVisible(is_visible)
+    finally:
+        set_text_size(qapp, 100)
+    view.show()
+    view.resize(800, 500)
+    assert layout() == before
 
 
 def test_comparison_columns_are_hidden_if_there_are_no_earlier_payments(review):
