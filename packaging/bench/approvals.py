@@ -52,7 +52,7 @@ def measure_approvals(
         pairs = [(_approve(flow, p), _by_openssl(p, key)) for p in islice(paths, tokens)]
         ours_s, openssl_s = map(sum, zip(*pairs, strict=True))
         what = "tokens with sheets" if has_sheet else "tokens"
-        goal = "" if has_sheet else ">= 1.5"
+        goal = ">= 1" if has_sheet else ">= 1.5"
         say(f"{what}/s / manual openssl and base64", f"{openssl_s / ours_s:.2f}", goal)
         say("  openssl and base64, without checks or journal", f"{tokens / openssl_s:.0f} /s")
         for path in islice(paths, max(earlier - tokens, 0)):

@@ -53,7 +53,7 @@ def crowd(file: Path) -> None:
         file: The state file of the embedded benchmark cluster. The additional users
             and keys are written to it.
     """
-    few_ms, _ = _longest(file.parent / "few")
+    few_ms = max(_stalls(file.parent / "few").values())
     store = Store(file)
     with store.turn() as turn:
         turn.state = _crowded(turn.state)
@@ -62,18 +62,21 @@ def crowd(file: Path) -> None:
     journal = AppFolders.under(home).journal_file
     journal.parent.mkdir(parents=True)
     long_journal(journal)
-    many_ms, where = _longest(home)
+    stalls = _stalls(home)
+    where, many_ms = max(stalls.items(), key=lambda item: item[1])
     say(
         f"longest stall, {USERS:,} users and {KEYS:,} keys / small cluster",
         f"{many_ms / few_ms:.2f}",
     )
     say(f"  slowest step: {where}", f"{many_ms:.0f} ms", "<= 100 ms")
+    for step, stall_ms in stalls.items():
+        say(f"  {step}", f"{stall_ms:.0f} ms")
 
 
-def _longest(home: Path) -> tuple[float, str]:
-    """Return the longest GUI thread stall in ms, and the step in which it occurred."""
+def _stalls(home: Path) -> dict[str, float]:
+    """Return the longest GUI thread stall of each step, in ms."""
     _, gaps = child("crowd", home)
-    return max(zip(gaps, STEPS, strict=True))
+    return dict(zip(STEPS, gaps, strict=True))
 
 
 def _crowded(state: ClusterData) -> ClusterData:
