@@ -1,0 +1,165 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Read signatures that are not inside a token file, and find their signers.
+
+AWS's procedure produces a binary signature, the same in base64, and a JSON entry for the token
+file's ``signatures`` list. Source: AWS CloudHSM User Guide, "User management with quorum
+authentication enabled for AWS CloudHSM using CloudHSM CLI".
+"""
+
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import PurePath
+
+from approver_gui.incoming.json_text import strict_json
+from approver_gui.incoming.text import base64_bytes, decode_text, plain_bytes
+from approver_gui.keys.roster import Roster
+from approver_gui.signing.checks import is_hsm_name, service_of
+from approver_gui.signing.token_file import (
+    MAX_TEXT_CHARACTERS,
+    SIGNATURE_BYTES,
+    Approval,
+    ServiceToken,
+)
+from approver_gui.tokens.voters import Approver, MistakeKind, role_for
+
+MAX_BYTES = 64 * 1024
+_USUAL_WORDS = (
+    "pub|public|pubkey|publickey|key|pem|rsa|sig|signed|signature|token|entry|bin|b64|base64"
+    "|txt|json|eml|copy|kopie"
+)
+_ADDITIONS = re.compile(
+    rf"^(?:(?:{_USUAL_WORDS})(?:[ _-]+|$))+|(?:[ _-]+(?:{_USUAL_WORDS})| ?\(\d+\))+$"
+)
+# certutil -encode, which Windows offers instead of base64, labels any data as a certificate.
+_ARMOUR = re.compile(r"-----(?:BEGIN|END) [A-Z ]+-----")
+_WITHOUT_ROLE = '{"username":null,"signature":null}'
+
+
+@dataclass(frozen=True, slots=True)
+class LooseSignature:
+    """A signature without its token. Only a JSON entry has a user name and a role."""
+
+    signature: bytes
+    username: str | None = None
+    role: str | None = None
+
+
+def name_in(file: str) -> str:
+    """Return the user name in a file name such as ``ann.pub``, or "" if there is none."""
+    parts = (_ADDITIONS.sub("", part) for part in PurePath(file).name.lower().split("."))
+    name = next((part for part in reversed(list(parts)) if part), "")
+    return name if is_hsm_name(name) else ""
+
+
+def read_signatures(untrusted: bytes) -> tuple[LooseSignature, ...]:
+    """Parse a binary or base64 signature, or JSON entries.
+
+    Returns an empty tuple for any other content.
+    """
+    if len(untrusted) > MAX_BYTES:
+        return ()
+    if len(untrusted) == SIGNATURE_BYTES and not _is_text(untrusted):
+        return (LooseSignature(untrusted),)
+    with suppress(ValueError):
+        return _entries(untrusted)
+    with suppress(ValueError):
+        text = _ARMOUR.sub("", decode_text(untrusted)).strip().rstrip(",").strip('"')
+        return (LooseSignature(_signature(text)),)
+    return ()
+
+
+def _is_text(untrusted: bytes) -> bool:
+    try:
+        plain_bytes(untrusted).decode()
+    except UnicodeDecodeError:
+        return False
+    return True
+
+
+def _signature(text: object) -> bytes:
+    signature = base64_bytes(text) if isinstance(text, str) else b""
+    if len(signature) != SIGNATURE_BYTES:
+        raise ValueError("not an RSA-2048 signature")
+    return signature
+
+
+def _entries(untrusted: bytes) -> tuple[LooseSignature, ...]:
+    """Parse any part of a ``signatures`` list that was copied from a token file."""
+    text = decode_text(untrusted).strip().rstrip(",")
+    for data in (untrusted, f"[{text}]".encode(), f"{{{text}}}".encode()):
+        with suppress(ValueError):
+            value = strict_json(data, {"signature"})
+            if isinstance(value, dict) and value.keys() == {"signatures"}:
+                value = value["signatures"]
+            return tuple(map(_entry, value if isinstance(value, list) else [value]))
+    raise ValueError("not a JSON entry")
+
+
+def _entry(fields: object) -> LooseSignature:
+    if not isinstance(fields, dict) or not fields.keys() <= {"username", "role", "signature"}:
+        raise ValueError("not a JSON entry")
+    username, role = fields.get("username"), fields.get("role")
+    for text in (username, role):
+        if text is not None and not (
+            isinstance(text, str) and len(text) <= MAX_TEXT_CHARACTERS
+        ):
+            raise ValueError("not a name")
+    return LooseSignature(_signature(fields.get("signature")), username or None, role)
+
+
+def signer_of(
+    signature: bytes, token: ServiceToken, roster: Roster, likely_name: str = ""
+) -> Approver | None:
+    """Return the user whose key made a signature, even one over the wrong data.
+
+    If several users have that key, one who can approve the token is preferred, and then
+    ``likely_name``. Returns None if no key in the roster made the signature.
+    """
+    service = service_of(token)
+    voters = [voter for voter in roster.voters(service, token.key_reference) if voter.verify]
+    signers = [it for it in voters if it.verify and it.verify(token.digest, signature)] or [
+        voter
+        for voter in voters
+        if (mistake := roster.diagnose(voter, token.digest, signature))
+        and mistake.kind is not MistakeKind.OTHER_KEY
+    ]
+    return min(
+        signers,
+        key=lambda voter: (
+            voter.role not in (None, role_for(service)),
+            voter.has_key is False,
+            voter.name != likely_name.lower(),
+        ),
+        default=None,
+    )
+
+
+def approval_of(
+    loose: LooseSignature, token: ServiceToken, roster: Roster, likely_name: str = ""
+) -> Approval | None:
+    """Return a signature as an approval of a token. The approval is not yet verified.
+
+    An entry keeps its user name. A bare signature belongs to the key that made it, or else to
+    ``likely_name``. Returns None if it has neither.
+    """
+    role, username = role_for(service_of(token)), loose.username
+    if username is None:
+        signer = signer_of(loose.signature, token, roster, likely_name)
+        username = signer.username if signer else likely_name
+        role = role or (signer.role if signer else None)
+    if not username:
+        return None
+    return plain_approval(username, loose.role or role, loose.signature)
+
+
+def plain_approval(username: str, role: str | None, signature: bytes) -> Approval:
+    """Return an approval with no other fields, and without the field ``role`` if it is None."""
+    approval = Approval(username, role, signature)
+    return approval if role else replace(approval, frame=_WITHOUT_ROLE)
+
+
+def signed_with(token: ServiceToken, approvals: Iterable[Approval]) -> ServiceToken:
+    """Return the token as if a colleague had returned it with only these approvals."""
+    return replace(token, approvals=tuple(approvals))
