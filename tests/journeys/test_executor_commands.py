@@ -17,7 +17,7 @@ from cryptography import x509
 from approver_gui.app import main
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.dependencies import Ports
-from approver_gui.flows.people.roster import read_roster
+from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.executor_protocol import FORMAT
 from approver_gui.journal import Act

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from approver_gui.flows.people.roster import read_roster
+from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.journal import Act
 from approver_gui.keys.roster import dump
 from tests.flows.ceremony.test_review_requests import rejection_of

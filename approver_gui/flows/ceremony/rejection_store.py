@@ -23,10 +23,11 @@ from approver_gui.flows.ceremony.record import (
     RecordedRejection,
     index_of,
 )
+from approver_gui.flows.exchange._returned import is_signed_by
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.journal import Act, Journal
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.roster import Roster
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.tokens import codec, operation_file, rejection, request_file
 from approver_gui.tokens.content import RejectionScope, rejection_scope
@@ -59,14 +60,6 @@ def rejection_id(file: RejectionFile) -> str:
     if isinstance(file, _RebuiltRejection):
         return file.id
     return hashlib.sha256(file.encoding).hexdigest()
-
-
-def is_signed_by(user: RosterUser, file: RejectionFile) -> bool:
-    return (
-        user.key is not None
-        and user.username.lower() == file.rejection.username.lower()
-        and user.key.verify_sheet(file.encoding, file.signature)
-    )
 
 
 class RejectionStore:

@@ -11,8 +11,8 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from approver_gui.errors import TokenFileError
-from approver_gui.flows.ceremony.rejection_store import is_signed_by
 from approver_gui.flows.ceremony.request_store import StoredRequest
+from approver_gui.flows.exchange._returned import is_signed_by
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.operation_file import encoding

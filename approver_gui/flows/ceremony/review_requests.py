@@ -69,6 +69,7 @@ from approver_gui.flows.ceremony.transactions import (
 from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.flows.ceremony.via_executor import require_offered
 from approver_gui.flows.cluster.cluster_identity import KnownCluster, cluster_of
+from approver_gui.flows.exchange._returned import difference
 from approver_gui.flows.exchange.operation_names import request_name
 from approver_gui.flows.exchange.places import destination_facts
 from approver_gui.flows.files import names_in, portable_file_name, write_file
@@ -412,7 +413,7 @@ class _RequestLink:
 
     def matching_sheet(self, draft: OperationRequest) -> OperationRequest:
         reviewed = self._reviews.require_open(self._stored).sheet
-        if field_name := sheets.difference(draft, reviewed):
+        if field_name := difference(draft, reviewed):
             raise _differs(field_name)
         # The cluster's name is only a local label, but approvers compare it.
         cluster = replace(draft.cluster, name=reviewed.cluster.name)

@@ -54,6 +54,7 @@ from approver_gui.keys.roster import (
     dump,
     parse,
     people_of,
+    plain_roster,
     present_terms,
 )
 from approver_gui.signing import rsa_key
@@ -469,6 +470,23 @@ class FileRosterKeeper:
             ),
             say("Move the file to another folder and import it from there."),
         )
+
+
+def read_roster(
+    path: Path, memory: PolicyMemory | None = None, cluster: SheetCluster | None = None
+) -> Roster:
+    """Read a roster file. Users from a plain list of keys have no role.
+
+    Raises RefusedError if ``memory`` has a later policy for the cluster, or if the roster
+    belongs to another cluster.
+    """
+    data = read_file(path, MAX_FILE_BYTES)
+    roster = parse(data)
+    if not isinstance(roster, Roster):
+        roster = plain_roster(keys_at(path.parent, roster, FileAccessError))
+    if memory:
+        memory.require_latest(roster, cluster or (None if roster.steps else memory.whose(data)))
+    return roster
 
 
 def keys_at(

@@ -24,6 +24,7 @@ from approver_gui.flows.cluster.cluster_state import (
     roster_with_cluster,
     users_with_key,
 )
+from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import (
     PASSWORD,
@@ -41,7 +42,6 @@ from approver_gui.flows.executor.locking import (
 from approver_gui.flows.executor.readiness import key_fault
 from approver_gui.flows.files import writing
 from approver_gui.flows.people.policy import history_warnings
-from approver_gui.flows.people.roster import read_roster
 from approver_gui.flows.setup.login import Login, log_in, log_out
 from approver_gui.hsm.answers import Key
 from approver_gui.hsm.embedded.cluster import Cluster

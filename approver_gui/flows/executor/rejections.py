@@ -11,11 +11,8 @@ from dataclasses import replace
 
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.record import RecordedRejection
-from approver_gui.flows.ceremony.rejection_store import (
-    RejectionStore,
-    is_signed_by,
-    rejection_id,
-)
+from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
+from approver_gui.flows.exchange._returned import is_signed_by
 from approver_gui.flows.executor.folder import ExecutorRefusalError
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.executor_protocol import ExecutorRequest

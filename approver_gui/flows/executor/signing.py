@@ -54,6 +54,7 @@ from approver_gui.flows.cluster.cluster_state import (
     roster_with_cluster,
 )
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
+from approver_gui.flows.exchange._returned import count_sheets
 from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import (
     ExecutorFolder,
@@ -237,7 +238,7 @@ class ExecutorSigner:
         )
         excluded = readiness.excluded_users(self._coordinator, self._folder.config(), pinned)
         voters = [v for v in roster.voters(_USAGE, key.reference) if v.name not in excluded]
-        file, sheet_count = sheets.count_sheets(file, [("sheet", file)], roster.signers(_USAGE))
+        file, sheet_count = count_sheets(file, [("sheet", file)], roster.signers(_USAGE))
         files = [("token", signed_token)]
         tally = approval_count.count(
             issued.token, files, voters, policy, roster.diagnose, sheet=sheet_count
@@ -287,7 +288,7 @@ class ExecutorSigner:
     ) -> None:
         """Record the approvals, and refuse if a rejection still applies after them (E4)."""
         scope = scope_of(operation, _without_local_names(file).sheet)
-        _, signed = sheets.count_sheets(file, [("sheet", file)], rejections.users)
+        _, signed = count_sheets(file, [("sheet", file)], rejections.users)
         self.record(
             Act.FILES_ADDED,
             content=scope.content,

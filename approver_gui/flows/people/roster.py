@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.consequences import (
     NO_CLUSTER_STATE,
@@ -21,24 +21,20 @@ from approver_gui.flows.ceremony.consequences import (
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import LEAST_M, join_names
 from approver_gui.flows.cluster.known_keys import KnownKeys
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper, PolicyMemory, keys_at
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.files import read_file
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import (
-    MAX_FILE_BYTES,
     Changes,
     Roster,
     RosterUser,
     changes,
-    parse,
-    plain_roster,
 )
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.policy_token import PolicyToken
-from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
 
 MAX_PERSON_CHARACTERS = 100
@@ -255,20 +251,3 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
                 "{users} have the same key, so one of them could approve for all of them."
             )
             yield message.put(users=tuple(member.username for member in members))
-
-
-def read_roster(
-    path: Path, memory: PolicyMemory | None = None, cluster: SheetCluster | None = None
-) -> Roster:
-    """Read a roster file. Users from a plain list of keys have no role.
-
-    Raises RefusedError if ``memory`` has a later policy for the cluster, or if the roster
-    belongs to another cluster.
-    """
-    data = read_file(path, MAX_FILE_BYTES)
-    roster = parse(data)
-    if not isinstance(roster, Roster):
-        roster = plain_roster(keys_at(path.parent, roster, FileAccessError))
-    if memory:
-        memory.require_latest(roster, cluster or (None if roster.steps else memory.whose(data)))
-    return roster

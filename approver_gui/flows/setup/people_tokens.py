@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from datetime import datetime
 from pathlib import Path
 
-from approver_gui.flows.ceremony.collecting import without_rejections
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.sheets import HandedOutToken, write_token_files
+from approver_gui.flows.exchange._returned import without_rejections
 from approver_gui.flows.people.policy import PolicyChanging
 from approver_gui.flows.setup.registration import OpenCeremony, token_of
 from approver_gui.journal import Journal

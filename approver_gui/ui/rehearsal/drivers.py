@@ -17,9 +17,9 @@ from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.ceremony.ceremony import Ceremony, Connected, LoggedIn, SignedOut
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.flows.evidence.hsm_log import LogBesideJournal
 from approver_gui.flows.people.policy import PolicyChanging
-from approver_gui.flows.people.roster import read_roster
 from approver_gui.flows.receipts.receipt import verify
 from approver_gui.flows.rehearsal.rehearsal_cluster import NEEDED, role_of
 from approver_gui.hsm.port import HsmSession

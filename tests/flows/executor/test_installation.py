@@ -9,7 +9,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.files import lock_folder
-from approver_gui.flows.people.roster import read_roster
+from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import KeyFilter, Role, Service

@@ -15,9 +15,9 @@ from approver_gui.flows.cluster.roster_keeper import (
     FileRosterKeeper,
     PolicyMemory,
     policy_facts,
+    read_roster,
 )
 from approver_gui.flows.people.policy import policy_warnings
-from approver_gui.flows.people.roster import read_roster
 from approver_gui.journal import Act
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import MOST_STEPS, PolicyStep

@@ -12,7 +12,7 @@ from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster.cluster_connection import ViaExecutor, parse
-from approver_gui.flows.people.roster import read_roster
+from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.hsm.answers import ExecutorUser, Signature
 from approver_gui.hsm.executor_protocol import UnrecordedSignature
 from approver_gui.journal import Act

@@ -1,0 +1,249 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Sort the files that approvers return, and verify the sheets and rejections among them.
+
+The approver's window combines signatures too, so this module imports nothing that reaches a
+cluster.
+"""
+
+import hashlib
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Set as AbstractSet
+from contextlib import suppress
+from dataclasses import replace
+from functools import lru_cache
+from typing import TypeVar
+
+from approver_gui.errors import TokenFileError
+from approver_gui.keys.operation_approvals import votes
+from approver_gui.keys.roster import RosterUser
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.token_file import ServiceToken
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.approval_count import FileFinding, HandedIn, SheetCount
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.operation_file import is_sheet, parse_operation
+from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
+from approver_gui.tokens.request_file import ReviewRequest
+from approver_gui.tokens.sheet import OperationRequest, SignedOperationRequest
+
+HandedInSheet = tuple[str, SignedOperationRequest]
+HandedInRejection = tuple[str, RejectionFile]
+A = TypeVar("A")
+
+
+def sort_returned(
+    files: Iterable[tuple[str, bytes]],
+) -> tuple[list[HandedIn], list[HandedInSheet], list[HandedInRejection]]:
+    """Sort submitted files into tokens, sheets and rejections.
+
+    A damaged file is listed with the tokens, paired with its parsing error.
+    """
+    rest, rejected = without_rejections(files)
+    others, signed = split_sheets(rest)
+    tokens: list[HandedIn] = []
+    for name, untrusted in others:
+        try:
+            tokens.append((name, parse(untrusted)))
+        except TokenFileError as error:
+            tokens.append((name, error))
+    return tokens, signed, rejected
+
+
+def split_by_kind(
+    files: Iterable[tuple[str, bytes]],
+    is_one: Callable[[bytes], bool],
+    read: Callable[[bytes], A],
+) -> tuple[list[tuple[str, bytes]], list[tuple[str, A]]]:
+    """Parse the files for which ``is_one`` is true, and separate them from the rest.
+
+    Returns the remaining files, then the parsed ones. A file that cannot be parsed is listed
+    with the remaining files.
+    """
+    others, parsed = [], []
+    for name, data in files:
+        if is_one(data):
+            with suppress(TokenFileError):  # reported together with the other unusable files
+                parsed.append((name, read(data)))
+                continue
+        others.append((name, data))
+    return others, parsed
+
+
+def split_sheets(
+    files: Iterable[tuple[str, bytes]],
+) -> tuple[list[tuple[str, bytes]], list[HandedInSheet]]:
+    return split_by_kind(files, is_sheet, parse_operation)
+
+
+def without_rejections(
+    files: Iterable[tuple[str, bytes]],
+) -> tuple[list[tuple[str, bytes]], list[HandedInRejection]]:
+    return split_by_kind(files, is_rejection, parse_rejection)
+
+
+def count_returned(
+    token: ServiceToken,
+    own: SignedOperationRequest | None,
+    handed_in: Iterable[HandedInSheet],
+    rejections: Iterable[HandedInRejection],
+    members: Sequence[RosterUser],
+    *,
+    requests: Sequence[ReviewRequest] = (),
+) -> tuple[SignedOperationRequest | None, SheetCount]:
+    """Return the sheet with its verified signatures, and a ``SheetCount``.
+
+    The ``SheetCount`` lists who signed the sheet, and contains the findings for the submitted
+    sheets and rejections. ``requests`` are used to identify rejections from a review.
+    """
+    if own:
+        own, sheet_count = count_sheets(own, handed_in, members)
+    else:  # a drill has no sheet, so any submitted sheet belongs to another token
+        unrelated = tuple(other_token(name) for name, _file in handed_in)
+        sheet_count = SheetCount(findings=unrelated)
+    digest = hashlib.sha256(token.approval_data).digest()
+    rejected = rejection_findings(digest, rejections, members, requests, own)
+    return own, replace(sheet_count, findings=(*sheet_count.findings, *rejected))
+
+
+# --- Sheets ---
+
+
+def count_sheets(
+    own: SignedOperationRequest,
+    handed_in: Iterable[HandedInSheet],
+    members: Sequence[RosterUser],
+) -> tuple[SignedOperationRequest, SheetCount]:
+    """Return the sheet with all verified signatures, and the count of its signers."""
+    names: set[str] = set()
+    misled: set[str] = set()
+    findings: list[FileFinding] = []
+    whole, trusted = replace(own, signatures=()), tuple(members)
+    judged = [(*_signers(signed, trusted), file, signed) for file, signed in handed_in]
+    for who, untrusted_count, file, signed in sorted(judged, key=lambda sheet: len(sheet[0])):
+        if signed.body == own.body:
+            findings += _own_sheet_findings(file, who, names, has_others=untrusted_count > 0)
+            names.update(who)
+            whole = whole.signed(*signed.signatures) if who else whole
+        elif signed.sheet.token == own.sheet.token:
+            misled.update(who)
+            findings.append(FileFinding("M23", Verdict.STOP, _OTHER_OPERATION, file))
+        else:
+            findings.append(other_token(file))
+    return whole, SheetCount(frozenset(names), frozenset(misled), tuple(findings))
+
+
+def other_token(file: str) -> FileFinding:
+    return FileFinding("M22", Verdict.STOP, _OTHER_TOKEN, file)
+
+
+def _own_sheet_findings(
+    file: str, who: Sequence[str], known: AbstractSet[str], *, has_others: bool
+) -> Iterable[FileFinding]:
+    for name in who:
+        if name not in known:
+            yield FileFinding("M21", Verdict.GOOD, _APPROVED.put(name=name), file, name)
+    if who and known >= set(who):
+        yield FileFinding("M21", Verdict.GOOD, _AGAIN, file)
+    if has_others or not who:
+        message = _UNKNOWN_SIGNERS if has_others else _UNSIGNED
+        yield FileFinding("M26", Verdict.DOUBT, message, file)
+
+
+@lru_cache(maxsize=1024)
+def _signers(
+    file: SignedOperationRequest, members: tuple[RosterUser, ...]
+) -> tuple[tuple[str, ...], int]:
+    """Return the users who signed a sheet, and the number of untrusted signatures.
+
+    The result is cached, because all sheets are recounted whenever a file is submitted.
+    """
+    result = votes(file, members)
+    keys = {approver.key for approver in result.approvers}
+    names = (
+        member.username for member in members if member.key is not None and member.key in keys
+    )
+    return tuple(names), result.strangers
+
+
+_APPROVED = say(
+    "{name} approved the whole operation: the signature on the sheet verifies with their key."
+)
+_AGAIN = say("This sheet's signatures have already been counted. The duplicate is harmless.")
+_OTHER_TOKEN = say(
+    "This sheet is for a different token or cluster. Do not use it. Ask for the correct one."
+)
+_OTHER_OPERATION = say(
+    "This sheet describes the token differently from the sheet that was sent to approvers. It"
+    " was altered, or a second sheet was created. Do not use it, and find out where this"
+    " happened."
+)
+_UNKNOWN_SIGNERS = say(
+    "Some signatures on this sheet were not made with a registered key. They do not count."
+)
+_UNSIGNED = say("This sheet is not signed. Ask for the signed copy.")
+
+
+# --- Rejections ---
+
+
+def is_signed_by(user: RosterUser, file: RejectionFile) -> bool:
+    return (
+        user.key is not None
+        and user.username.lower() == file.rejection.username.lower()
+        and user.key.verify_sheet(file.encoding, file.signature)
+    )
+
+
+def rejection_findings(
+    token: bytes,
+    handed_in: Iterable[HandedInRejection],
+    members: Sequence[RosterUser],
+    requests: Sequence[ReviewRequest] = (),
+    own: SignedOperationRequest | None = None,
+) -> Iterator[FileFinding]:
+    """Yield a finding for each rejection submitted for a token.
+
+    ``token`` is the SHA-256 of the token's approval data. A rejection of one of the
+    ``requests`` applies to the token if its sheet, ``own``, describes the same operation.
+    """
+    is_same = {
+        request.digest: own is not None and not difference(own.sheet, request.sheet)
+        for request in requests
+    }
+    for file, rejection_file in handed_in:
+        rejection = rejection_file.rejection
+        signer: str | None = None
+        if rejection.token != token and not is_same.get(rejection.token):
+            message = say("This rejection is for a different token.")
+            if rejection.token in is_same:
+                message = say(
+                    "This rejection refers to a review request that cannot be matched to"
+                    " this token's sheet."
+                )
+        elif signer := next(
+            (who.username for who in members if is_signed_by(who, rejection_file)), None
+        ):
+            message = say("{name} rejected the operation: {reason}")
+            if rejection.token != token:
+                message = say("{name} rejected the request for this operation: {reason}")
+            message = message.put(name=signer, reason=rejection.reason)
+        else:
+            message = say(
+                "A rejection claims to be from {name}, but was not signed with a key"
+                " registered for that user."
+            )
+            message = message.put(name=rejection.username)
+        yield FileFinding("M28" if signer else "M29", Verdict.DOUBT, message, file, signer)
+
+
+def difference(sheet: OperationRequest, reviewed: OperationRequest) -> Sentence | None:
+    """Return the name of the first field in which a sheet differs from a request, or None."""
+    fields = (
+        (say("Cluster"), sheet.cluster.ident == reviewed.cluster.ident),
+        (say("Key"), sheet.key == reviewed.key),
+        (say("Operation"), sheet.operation == reviewed.operation),
+        (say("Arguments"), sheet.shared_arguments == reviewed.shared_arguments),
+        (say("Requester"), sheet.requester.lower() == reviewed.requester.lower()),
+        (say("Payload"), sheet.payload == reviewed.payload),
+    )
+    return next((name for name, is_same in fields if not is_same), None)
