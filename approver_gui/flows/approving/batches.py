@@ -83,19 +83,22 @@ def sign_all(
         error = both_errors(error, failure)
     signed = tuple(result for result in results if isinstance(result, TokenSigned))
     pairs = zip(items, results, strict=False)
-    refused = tuple(
-        item.opened.path for item, result in pairs if isinstance(result, ApproverError)
-    )
+    refused = [item for item, result in pairs if isinstance(result, ApproverError)]
     if error and signed:
-        names = tuple(path.name for path in refused)
-        names += tuple(item.opened.path.name for item in items[len(results) :])
+        names = tuple(_name_of(item.opened) for item in (*refused, *items[len(results) :]))
         detail = say("Not signed: {names}. {title}. {detail}")
         error = ApproverError(
             say("Some files were not signed"),
             detail.put(names=names, title=error.title, detail=error.detail),
             say("They are still in your list of requests."),
         )
-    return BatchResult(signed, refused, error)
+    return BatchResult(signed, tuple(item.opened.path for item in refused), error)
+
+
+def _name_of(opened: TokenOpened) -> str:
+    """Return a file's name, followed by that of its payload, under which the inbox lists it."""
+    payload = opened.enclosed.file.sheet.payload if opened.enclosed else None
+    return f"{opened.path.name} ({payload.name})" if payload else opened.path.name
 
 
 def save_all(

@@ -3,6 +3,7 @@
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol, cast
@@ -29,6 +30,7 @@ from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.flows.approving.replies import SignedRejection
 from approver_gui.flows.approving.signer import named_cluster, role_for
 from approver_gui.flows.approving.token_queue import FileOutcome
+from approver_gui.journal import Entry
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_notices import place_of
@@ -54,12 +56,24 @@ if TYPE_CHECKING:
     from approver_gui.ui.approver.confirmation import ConfirmationView
     from approver_gui.ui.approver.review import ReviewView
 
+_Saving = tuple[Sequence[TokenSigned | TokenSaved], ApproverError | None]  # from ``save_all``
+
+
+@dataclass(frozen=True, slots=True)
+class _SaveFailure:
+    """An error about unsaved replies, which is outdated once they are saved."""
+
+    error: ApproverError
+    digests: frozenset[str]
+    refusal: ApproverError | None = None  # the part of ``error`` that remains true
+
 
 class DecisionPage(Protocol):
     """The widget that shows the file to decide on, and the results of the decisions."""
 
     state: ApproveState
     confirming: tuple[TokenOpened, ...]
+    error: ApproverError | None
     finder: RequestFinder
     trouble: MessageBar
 
@@ -72,10 +86,15 @@ class DecisionPage(Protocol):
     def show_list(self) -> None: ...
     def show_state(self, state: ApproveState) -> None: ...
     def show_done(self, what: str, more: str = "") -> None: ...
+    def add_done(self, what: str, more: str) -> None: ...
     def show_error(self, error: ApproverError | None) -> None: ...
     def fail(self, error: ApproverError) -> None: ...
     def render_state(self) -> None: ...
     def render_queue(self) -> None: ...
+
+
+def _digests_of(results: Sequence[TokenSigned]) -> frozenset[str]:
+    return frozenset(digest for it in results for digest in it.opened.related.all_digests)
 
 
 class DecisionSteps:
@@ -90,6 +109,7 @@ class DecisionSteps:
         self.results: tuple[TokenSigned | TokenSaved, ...] = ()  # of the latest signing
         self.rejections: list[tuple[TokenOpened, bytes]] = []  # with their QR code content
         self._notice: Callable[[], None] | None = None  # reports the latest rejection
+        self._failure: _SaveFailure | None = None  # the latest one
         self._asked: ApproveDialog | SignAllDialog | RejectDialog | None = None
 
     # --- Unsaved work ---
@@ -176,7 +196,14 @@ class DecisionSteps:
     ) -> None:
         from approver_gui.ui.approver.approve_dialogs import SignAllDialog
 
-        def signed(result: BatchResult) -> None:
+        def sign() -> tuple[BatchResult, _Saving]:
+            result = sign_all(
+                self._flow, batch.items, batch.passphrase, keep_unlocked=batch.keep_unlocked
+            )
+            return result, save_all(self._flow, result.signed)
+
+        def signed(outcome: tuple[BatchResult, _Saving]) -> None:
+            result, saving = outcome
             self._context.look_at_lock()
             for path in result.refused:  # these need a new decision
                 if self.accepted.pop(path, None):
@@ -189,20 +216,14 @@ class DecisionSteps:
                 return
             if result.signed:
                 self._take_signed(result.signed)
-                self._save(result.signed, error=result.error)
+                self._take_saved(saving, result.error)
             elif result.error:
                 self._page.fail(result.error)
 
-        self._run(
-            lambda: sign_all(
-                self._flow, batch.items, batch.passphrase, keep_unlocked=batch.keep_unlocked
-            ),
-            signed,
-            asker.fail,
-        )
+        self._page.finder.run_reply(sign, signed, asker.fail)
 
     def _take_signed(self, results: Sequence[TokenSigned]) -> None:
-        first, self.results = results[0], tuple(results)
+        first = results[0]
         self._last_key = first.decision.key_name
         user = (first.card.fingerprint.hex(), first.decision.username, first.decision.role)
         cluster = named_cluster(first.opened)
@@ -212,7 +233,6 @@ class DecisionSteps:
                 self._page.set_outcome(
                     FileOutcome.WAITING, result.opened.path
                 )  # until it is saved
-        self._page.show_state(first)
 
     def own_keys(self) -> "OwnKeys":
         from approver_gui.ui.approver.approve_dialogs import OwnKeys
@@ -242,11 +262,12 @@ class DecisionSteps:
         # Sign the token that the dialog showed, even if another has been opened since.
         opened = dialog.opened
 
-        def signed(state: TokenSigned) -> None:
+        def signed(outcome: tuple[TokenSigned, _Saving]) -> None:
+            state, saving = outcome
             dialog.succeed()
             self._context.look_at_lock()
             self._take_signed([state])
-            self._save([state], request.path)
+            self._take_saved(saving)
 
         def failed(error: ApproverError) -> None:
             self._context.look_at_lock()
@@ -254,8 +275,8 @@ class DecisionSteps:
             if isinstance(error, RefusedError):
                 self._page.recheck()  # the checks may now require a reason
 
-        self._run(
-            lambda: self._flow.approve(
+        def sign() -> tuple[TokenSigned, _Saving]:
+            state = self._flow.approve(
                 opened,
                 request.decision,
                 request.passphrase,
@@ -264,10 +285,10 @@ class DecisionSteps:
                 unseen=request.unseen,
                 note=request.note,
                 saves_requester=request.saves_requester,
-            ),
-            signed,
-            failed,
-        )
+            )
+            return state, save_all(self._flow, [state], request.path)
+
+        self._page.finder.run_reply(sign, signed, failed)
 
     def _save(
         self,
@@ -275,35 +296,38 @@ class DecisionSteps:
         path: Path | None = None,
         *,
         folder: Path | None = None,
-        error: ApproverError | None = None,
     ) -> None:
-        """Save signed files. ``error`` says why other files in the batch were not signed."""
         shown = self._page.state
+        self._page.finder.run_reply(
+            lambda: save_all(self._flow, results, path, folder),
+            lambda saving: self._take_saved(saving, is_shown=self._page.state is shown),
+            self._page.fail,
+        )
 
-        def saved(
-            outcome: tuple[Sequence[TokenSigned | TokenSaved], ApproverError | None],
-        ) -> None:
-            files, failure = outcome
-            for file in files:
-                signed = file.signed if isinstance(file, TokenSaved) else file
-                opened = signed.opened
-                if isinstance(file, TokenSaved) or signed.is_stored:
-                    done = FileOutcome.ACCEPTED if opened.is_request else FileOutcome.APPROVED
-                    self._page.set_outcome(done, opened.path)
-                if isinstance(file, TokenSaved):
-                    show = partial(self._show_reply, file)
-                    self._page.finder.note_reply(opened.related.all_digests, file.path, show)
-            if self._page.state is shown:
-                self.results = tuple(files)
-                self._page.show_state(
-                    next((f for f in files if isinstance(f, TokenSigned)), files[0])
-                )
-            else:
-                self._page.render_queue()  # the user has already left the result
-            if problem := both_errors(failure, error) if error else failure:
-                self._page.fail(problem)
-
-        self._run(lambda: save_all(self._flow, results, path, folder), saved, self._page.fail)
+    def _take_saved(
+        self, saving: _Saving, refusal: ApproverError | None = None, *, is_shown: bool = True
+    ) -> None:
+        """Show the result of saving. ``refusal`` says why other files were not signed."""
+        files, failure = saving
+        for file in files:
+            signed = file.signed if isinstance(file, TokenSaved) else file
+            opened = signed.opened
+            if isinstance(file, TokenSaved) or signed.is_stored:
+                done = FileOutcome.ACCEPTED if opened.is_request else FileOutcome.APPROVED
+                self._page.set_outcome(done, opened.path)
+            if isinstance(file, TokenSaved):
+                show = partial(self._show_reply, file)
+                self._page.finder.note_reply(opened.related.all_digests, file.path, show)
+        unsaved = [file for file in files if isinstance(file, TokenSigned)]
+        if is_shown:
+            self.results = tuple(files)
+            self._page.show_state((unsaved or files)[0])
+        else:
+            self._page.render_queue()  # the user has already left the result
+        if problem := both_errors(failure, refusal) if refusal else failure:
+            self._page.fail(problem)
+            if all(it.is_stored for it in unsaved) and failure:
+                self._failure = _SaveFailure(problem, _digests_of(unsaved), refusal)
 
     def _show_reply(self, saved: TokenSaved) -> None:
         self.results = (saved,)
@@ -324,23 +348,32 @@ class DecisionSteps:
     # --- Stored replies ---
 
     def report_saved(self, paths: Sequence[Path]) -> None:
-        """Report that stored replies were saved, and leave the view that asks to save them."""
-        page, state = self._page, self._page.state
-        unsaved = [it for it in self.results if isinstance(it, TokenSigned)]
-        digests = {digest for it in unsaved for digest in it.opened.related.all_digests}
-        due = partial(self._flow.replies.due, self._context.clock(), digests)
-        is_asking = isinstance(state, TokenSigned) and all(it.is_stored for it in unsaved)
+        """Report that stored replies were saved, and leave the view that asks to save them.
 
-        def report(still_due: Sequence[object]) -> None:
-            if is_asking and page.state is state and not still_due:
+        The only error that this removes is the one that says that they are not saved.
+        """
+        page = self._page
+
+        def report(still_due: Sequence[Entry]) -> None:
+            due = {digest for entry in still_due for digest in entry.texts("digests")}
+            error, failure = page.error, self._failure
+            if failure and failure.error is error and due.isdisjoint(failure.digests):
+                page.show_error(error := failure.refusal)
+            unsaved = [it for it in self.results if isinstance(it, TokenSigned)]
+            if (
+                isinstance(page.state, TokenSigned)
+                and all(it.is_stored for it in unsaved)
+                and due.isdisjoint(_digests_of(unsaved))
+            ):
                 page.show_list()
+                page.show_error(error)
             places = dict.fromkeys(place_of(path, self._context.drives()) for path in paths)
             more = tr("Return your reply to the coordinator. It is saved {place}.")
-            page.show_done(
+            page.add_done(
                 tr("Your stored reply was saved."), more.format(place=", ".join(places))
             )
 
-        self._run(due, report, page.fail)
+        self._run(partial(self._flow.replies.due, self._context.clock()), report, page.fail)
 
     def save_stored(self, dialog: TaskDialog, row: InboxRow) -> None:
         def saved(paths: Sequence[Path]) -> None:
@@ -425,7 +458,7 @@ class DecisionSteps:
             self._context.look_at_lock()
             dialog.fail(error)
 
-        self._run(reject, rejected, failed)
+        self._page.finder.run_reply(reject, rejected, failed)
 
     def ask_to_withdraw(self, review: AcceptedRequest) -> None:
         from approver_gui.ui.approver.approve_dialogs import WithdrawAcceptanceDialog
@@ -471,6 +504,7 @@ class DecisionSteps:
                     error, ApproverError(error.title, signed.problem, error.hint)
                 )
             page.show_error(error)
+            self._failure = _SaveFailure(error, frozenset(opened.related.all_digests))
             save = partial(self._ask_to_save_rejection, opened, signed, code)
             page.trouble.offer(tr("Save the signed file..."), save)
         else:
@@ -504,7 +538,7 @@ class DecisionSteps:
 
         if path := ask_new_file(self._parent, tr("Save the signed file"), signed.path.name):
             save = partial(self._flow.save_rejection, opened, signed.data, path)
-            self._run(save, report, self._page.fail)
+            self._page.finder.run_reply(save, report, self._page.fail)
 
     def _show_rejection(self, opened: TokenOpened, code: bytes) -> None:
         from approver_gui.ui.controls.codes import RejectionCodeDialog  # rarely needed

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from PySide6.QtCore import QObject, Signal
 
@@ -16,7 +16,7 @@ from approver_gui.flows.approving.request_list import ListedRequest
 from approver_gui.flows.approving.stored_payloads import unrecorded_files
 from approver_gui.flows.files import KEYS_ON_STICK, drive_name
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.controls.worker import BackgroundSearch, Timer, Worker
+from approver_gui.ui.controls.worker import BackgroundSearch, Failed, Timer, Worker
 
 if TYPE_CHECKING:
     from approver_gui.flows.approving.inbox_reader import InboxReader
@@ -25,6 +25,7 @@ DRIVES_MS, POLL_MS = 500, 1500
 PARTIAL_S = 0.5  # the time after which a long scan first shows what it has found so far
 RECEIPTS_PER_JOB = 10  # few enough that a signature waiting for the same worker is not delayed
 _Found = tuple[Inbox, tuple[Path, ...]]
+_T = TypeVar("_T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +59,8 @@ class RequestFinder(QObject):
         self._reader: InboxReader | None = None  # created by the worker
         self._search: BackgroundSearch[_Found | None] | None = None
         self._is_checking = self._is_saving = False
+        self._replying = 0  # the number of jobs that are writing a reply
+        self._postponed: list[bool] = []  # ``is_requested`` of the searches that wait for them
         self._journal_size = 0  # in bytes, when the inbox was last rebuilt
         self._connected: tuple[Path, ...] = ()
         self._folder = context.settings.inbox_folder
@@ -87,6 +90,28 @@ class RequestFinder(QObject):
         if self._search:
             self._search.stop()
         self._worker.run(tuple, lambda _none: act(), self._context.trouble.emit)
+
+    def run_reply(
+        self, job: Callable[[], _T], done: Callable[[_T], None], failed: Failed
+    ) -> None:
+        """Run a job that writes a reply in the context's worker, and pause the search for it.
+
+        The journal lists a reply as due from its decision until it is saved. A search in
+        between would ask for the drive, and save the reply a second time.
+        """
+
+        def resume(_none: object) -> None:
+            self._replying -= 1
+            if self._postponed and not self._replying:
+                postponed, self._postponed = self._postponed, []
+                self.search(is_requested=any(postponed))
+
+        self._replying += 1
+        if self._search and self._worker.is_busy:
+            self._search.stop()
+            self._postponed.append(False)
+        self._context.worker.run(job, done, failed)
+        self._context.worker.run(tuple, resume, failed)  # also after an unexpected error
 
     def note_reply(self, digests: Sequence[str], path: Path, show: Callable[[], None]) -> None:
         """Remember a saved reply until its drive is removed, if it is on a removable drive."""
@@ -132,6 +157,9 @@ class RequestFinder(QObject):
 
     def search(self, *, is_requested: bool = True, is_stale: bool = True) -> None:
         """Scan the places. If ``is_stale``, first rebuild the inbox from the known files."""
+        if self._replying:
+            self._postponed.append(is_requested)
+            return
         if self._search:
             self._search.stop()
         if is_stale:

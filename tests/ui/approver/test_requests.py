@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the list of requests, batches and confirmations in the approver's window."""
 
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 import pytest
 from PySide6.QtWidgets import QMessageBox, QPlainTextEdit
 
@@ -16,15 +20,34 @@ from approver_gui.ui.approver.approve_dialogs import (
 from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file
-from tests.keys.stand_ins import PASSPHRASE
+from tests.keys.stand_ins import PASSPHRASE, Clock
 from tests.ui.approver.requests import (
     accept_for_later,
     confirm,
+    poll,
     send_request,
     send_token,
     sign_accepted,
 )
 from tests.ui.findings import told
+from tests.ui.stage import Stage
+
+
+class _SlowClock(Clock):
+    """A clock through which a test can hold the thread that reads it."""
+
+    before_read = staticmethod(lambda: None)
+
+    def __call__(self):
+        self.before_read()
+        return super().__call__()
+
+
+@pytest.fixture
+def slow(qtbot, tmp_path):
+    stage = Stage(qtbot, tmp_path, ["user1"], _SlowClock())
+    yield stage.open_window()
+    stage.close()
 
 
 def listed(page):
@@ -148,6 +171,103 @@ def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
     assert "Not signed: a.request.json" in told(approver.page.trouble)
     assert approver.outcomes() == ["waiting", "accepted"]
     assert approver.dialogs(SignAllDialog) == []
+
+
+@contextmanager
+def _polling_before_saving(approver: Stage, act: str) -> Iterator[list[str]]:
+    """Hold the worker between a decision and its saved file, as a slow disk would, and poll.
+
+    Yields a list that receives the page's text at that moment.
+    """
+    is_held, gate, shown = threading.Event(), threading.Event(), []
+    journal, finder = approver.places.journal_file, approver.page.finder
+
+    writer: list[int] = []
+    approver.context.worker.run(threading.get_ident, writer.append, pytest.fail)
+    approver.settle()
+
+    def hold() -> None:
+        if threading.get_ident() in writer and act in journal.read_text("utf-8"):
+            is_held.set()
+            gate.wait()
+
+    approver.clock.before_read = hold
+    try:
+        yield shown
+        approver.bot.waitUntil(is_held.is_set)
+        finder.search(is_requested=False)
+        approver.bot.waitUntil(lambda: not finder._worker.is_busy)
+        shown.append(told(approver.page))
+    finally:
+        gate.set()
+    approver.settle()
+
+
+def _accept_two_and_let_the_first_expire(approver: Stage) -> SignAllDialog:
+    first = send_request(approver, "a")
+    approver.clock.move(days=6)
+    approver.take(first, send_request(approver, "b"))
+    accept_for_later(approver)
+    accept_for_later(approver)
+    approver.clock.move(days=2)
+    dialog = approver.dialog(SignAllDialog)
+    dialog.username.setText("user1")
+    dialog.passphrase.setText(PASSPHRASE)
+    return dialog
+
+
+def test_reply_is_written_once_and_the_warning_stays_if_the_inbox_polls_during_sign_all(slow):
+    dialog = _accept_two_and_let_the_first_expire(slow)
+    with _polling_before_saving(slow, "request_accepted") as shown:
+        dialog.primary.click()
+    assert "the drive again" not in shown[0]
+    assert "Reply ready to return" not in shown[0]
+    assert "Not signed: a.request.json (a.txt)" in told(slow.page.trouble)
+    assert "stored reply" not in told(slow.page)
+    assert [path.name for path in slow.stick.glob("*.signed*")] == [
+        "b.user1.signed.request.json"
+    ]
+
+
+def test_inbox_does_not_ask_for_the_drive_while_a_rejection_is_being_written(slow):
+    slow.take(send_request(slow, "a"))
+    dialog = slow.ask_to_reject()
+    dialog.reason.setText("Nobody told me")
+    dialog.passphrase.setText(PASSPHRASE)
+    rows, finder = [], slow.page.finder
+    finder.changed.connect(lambda: rows.extend(finder.inbox.rows))
+    with _polling_before_saving(slow, "token_rejected"):
+        dialog.primary.click()
+    assert [row.reminder for row in rows if row.reminder] == []
+    assert (listed(slow.page), len(list(slow.stick.glob("*.rejected*")))) == (
+        [("a.txt", "Done")],
+        1,
+    )
+
+
+def test_refusal_remains_when_the_stored_reply_of_its_batch_is_saved(approver):
+    dialog = _accept_two_and_let_the_first_expire(approver)
+    away = approver.stick.rename(approver.folder / "away")
+    approver.click(dialog.primary)
+    assert "Cannot write" in told(approver.page.trouble)
+    away.rename(approver.stick)
+    poll(approver)
+    assert "Not signed: a.request.json" in told(approver.page.trouble)
+    assert "Cannot write" not in told(approver.page)
+    assert "Your stored reply was saved" in told(approver.page)
+
+
+def test_error_about_another_file_remains_when_a_stored_reply_is_saved(approver):
+    approver.take(send_request(approver, "a"))
+    dialog = approver.ask_to_approve()
+    dialog.passphrase.setText(PASSPHRASE)
+    away = approver.stick.rename(approver.folder / "away")
+    approver.click(dialog.primary)
+    approver.take(approver.folder / "gone.json")
+    away.rename(approver.stick)
+    poll(approver)
+    assert "gone.json: Cannot read the file" in told(approver.page.trouble)
+    assert "Your stored reply was saved" in told(approver.page)
 
 
 def test_full_review_replaces_the_confirmation_if_chosen_or_if_a_new_warning_appears(approver):
