@@ -12,11 +12,13 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import PurePath
 
+from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.incoming.text import base64_bytes, decode_text, plain_bytes
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import is_hsm_name, service_of
 from approver_gui.signing.token_file import (
+    DIGEST_BYTES,
     MAX_TEXT_CHARACTERS,
     SIGNATURE_BYTES,
     Approval,
@@ -68,6 +70,18 @@ def read_signatures(untrusted: bytes) -> tuple[LooseSignature, ...]:
         text = _ARMOUR.sub("", decode_text(untrusted)).strip().rstrip(",").strip('"')
         return (LooseSignature(_signature(text)),)
     return ()
+
+
+def wrong_size(untrusted: bytes) -> int | None:
+    """Return the size of short binary or base64 data, such as a truncated signature.
+
+    Returns None for any other content.
+    """
+    data = b""
+    with suppress(ValueError):
+        data = base64_bytes(decode_text(untrusted)) if _is_text(untrusted) else untrusted
+    is_short = DIGEST_BYTES <= len(data) <= 4 * SIGNATURE_BYTES
+    return len(data) if is_short and not identify_file(untrusted) else None
 
 
 def _is_text(untrusted: bytes) -> bool:

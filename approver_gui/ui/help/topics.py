@@ -23,6 +23,7 @@ TOPICS: dict[str, str] = {
     "ReadCodeDialog": "approver-reference#qr-codes",
     "RejectionCodeDialog": "approver-reference#qr-codes",
     "SettingsDialog": "approver-reference#keyboard-and-accessibility",
+    "CombinePage": "merging#combine-signatures",
     "ReceiptMatchView": "approver#check-the-receipt",
     "SavedView": "approver#return-your-reply",
     "ConfirmationView": "approver#confirm-the-token",

@@ -1,0 +1,265 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for ``merge`` and ``tally`` with the files that AWS's manual procedure produces."""
+
+import base64
+import hashlib
+import json
+from pathlib import Path
+
+import pytest
+
+from approver_gui.journal import Act, Journal
+from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.rejection import REJECTION_TYPE
+from approver_gui.tokens.voters import Policy
+from tests.builders import a_file, a_service_token, a_signature, an_approval
+from tests.flows.approving.operation import lay
+from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
+from tests.headless.console import Console
+from tests.hsm.approvers import key_of
+
+TOKEN = a_service_token(service="key-usage", requester="cus")
+NAMES = ("ann", "ben", "cat")
+
+
+def signature(name):
+    return key_of(name).sign(TOKEN.digest)
+
+
+def entry(name, signer=None, role="crypto-user"):
+    text = base64.b64encode(signature(signer or name)).decode()
+    return json.dumps({"username": name, "role": role, "signature": text}).encode()
+
+
+def put(name, data):
+    Path(name).write_bytes(data)
+    return name
+
+
+@pytest.fixture
+def custodian(tmp_path, monkeypatch):
+    """Return a console in a folder with the token and each user's key and signature."""
+    monkeypatch.chdir(tmp_path)
+    put("token.json", a_file(TOKEN))
+    for name in NAMES:
+        put(f"{name}.pub", key_of(name).public.pem())
+        put(f"{name}.sig.bin", signature(name))
+    put("keys.json", json.dumps({name: f"{name}.pub" for name in NAMES}).encode())
+    return Console(tmp_path / "home")
+
+
+def merge(console, *arguments):
+    return console.run(
+        "merge", "token.json", *arguments, "--need", 2, "--out", "out.json", "--json"
+    )
+
+
+def written():
+    approvals = parse(Path("out.json").read_bytes()).approvals
+    return [(it.username, it.role, it.signature) for it in approvals]
+
+
+def expected(*names):
+    return [(name, "crypto-user", signature(name)) for name in names]
+
+
+def findings(ended):
+    return {(it["id"], it["username"]) for it in ended.json["findings"]}
+
+
+FORMS = {
+    "binary": lambda: signature("ann"),
+    "base64": lambda: base64.b64encode(signature("ann")),
+    "wrapped": lambda: base64.encodebytes(signature("ann")),
+    "entry": lambda: entry("ann"),
+    "token": lambda: a_file(
+        TOKEN.with_approval(an_approval("ann", signature=signature("ann")))
+    ),
+}
+
+
+@pytest.mark.parametrize("form", FORMS)
+@pytest.mark.parametrize("keys", [("ann.pub", "ben.pub"), ("--roster", "keys.json")])
+def test_every_form_of_signature_counts_whatever_its_file_name(custodian, form, keys):
+    ended = merge(custodian, put("cat.txt", FORMS[form]()), "ben.sig.bin", *keys)
+
+    assert (ended.code, ended.json["verdict"]) == (DONE, "good")
+    assert written() == expected("ann", "ben")
+    assert ended.json.get("unverified") == (None if "--roster" in keys else [])
+
+
+def test_key_file_is_never_called_the_registered_key(custodian):
+    files = ("ann.sig.bin", put("ben.sig", a_signature()), "ann.pub", "ben.pub")
+
+    ended = custodian.run("tally", "token.json", *files, "--need", 2)
+
+    report, caveat = ended.out.strip().rsplit("\n", 1)
+    assert "matches ann.pub" in report
+    assert "registered" not in report
+    assert caveat.startswith("Only the cluster can check")
+
+
+def test_user_prefix_names_key_and_signature(custodian):
+    key, bare = put("public.pem", key_of("ann").public.pem()), put("sig", signature("ben"))
+
+    ended = merge(custodian, f"Ann={key}", "ann.sig.bin", f"ben={bare}", "--unverified")
+
+    assert (ended.code, written()) == (DONE, expected("ann", "ben"))
+
+
+@pytest.mark.parametrize("name", ["public.pem", "ann.pem"])
+def test_key_without_clear_owner_is_a_usage_error(custodian, name):
+    ended = merge(custodian, "ann.pub", put(name, key_of("ben").public.pem()))
+
+    assert (ended.code, "USER=FILE" in ended.json["error"]["hint"]) == (USAGE, True)
+
+
+def test_signature_without_key_is_not_counted_or_written_by_default(custodian):
+    ended = merge(custodian, "ann.sig.bin", "ben.sig.bin", "ann.pub")
+
+    assert (ended.code, ended.json["counted"]) == (TOO_FEW, 1)
+    assert not Path("out.json").exists()
+
+
+def test_unverified_writes_only_as_many_as_are_missing(custodian):
+    files = (f"{name}.sig.bin" for name in NAMES)
+
+    ended = merge(custodian, *files, "cat.pub", "--unverified")
+
+    report = ended.json
+    assert (ended.code, report["verdict"], report["unverified"]) == (DONE, "doubt", ["ann"])
+    assert (report["counted"], report["approvals"]) == (1, ["cat"])
+    assert written() == expected("cat", "ann")
+
+
+def test_unverified_writes_none_if_enough_are_verified(custodian):
+    files = (f"{name}.sig.bin" for name in NAMES)
+
+    ended = merge(custodian, *files, "ben.pub", "cat.pub", "--unverified")
+
+    assert (ended.json["unverified"], written()) == ([], expected("ben", "cat"))
+
+
+def test_tally_lists_signatures_without_key(custodian):
+    files = ("ann.sig.bin", "ben.sig.bin", "ann.pub")
+
+    ended = custodian.run("tally", "token.json", *files, "--need", 2, "--json")
+
+    assert (ended.code, ended.json["unverified"]) == (TOO_FEW, ["ben"])
+
+
+HASHED_TWICE = hashlib.sha256(TOKEN.digest).digest()
+NEVER_WRITTEN = {
+    "fails with its key": ("M14", lambda: [put("ben.sig", a_signature()), "ben.pub"]),
+    "wrong data": ("M13", lambda: [put("x.sig", key_of("ben").sign(HASHED_TWICE)), "ben.pub"]),
+    "another user's key": ("M11", lambda: [put("e.json", entry("ben", "ann"))]),
+    "another user's key, wrong data": (
+        "M11",
+        lambda: [
+            put(
+                "e.json",
+                entry("ben").replace(
+                    base64.b64encode(signature("ben")),
+                    base64.b64encode(key_of("ann").sign(HASHED_TWICE)),
+                ),
+            )
+        ],
+    ),
+    "two signatures": ("M14", lambda: ["ben.sig.bin", put("ben.sig", a_signature())]),
+    "two names": ("M15", lambda: ["ben.sig.bin", put("e.json", entry("cat", "ben"))]),
+    "wrong role": ("M10", lambda: [put("e.json", entry("ben", role="admin"))]),
+    "no name": ("M8", lambda: [put("signature.bin", signature("ben"))]),
+    "invalid name": ("M8", lambda: [put("e.json", entry("ben!", "ben"))]),
+}
+
+
+@pytest.mark.parametrize("case", NEVER_WRITTEN)
+def test_unverified_never_writes_failed_or_ambiguous_signature(custodian, case):
+    check_id, files = NEVER_WRITTEN[case]
+
+    ended = merge(custodian, "ann.sig.bin", "ann.pub", *files(), "--unverified")
+
+    assert (ended.code, Path("out.json").exists()) == (TOO_FEW, False)
+    assert check_id in {found for found, _name in findings(ended)}
+
+
+@pytest.mark.parametrize("encode", [bytes, base64.b64encode])
+def test_truncated_signature_is_reported_with_its_size(custodian, encode):
+    ended = merge(custodian, put("ann.sig", encode(signature("ann")[:240])))
+
+    (finding,) = ended.json["findings"]
+    assert (finding["id"], "240 bytes" in finding["words"]) == ("M4", True)
+
+
+def test_unverified_does_not_get_past_a_stop(custodian):
+    other = put("other.json", a_file(a_service_token()))
+
+    ended = merge(custodian, "ann.sig.bin", "ben.sig.bin", other, "--unverified")
+
+    assert (ended.code, Path("out.json").exists()) == (REFUSED, False)
+
+
+@pytest.mark.parametrize("keys", [("ann.pub", "ben.pub"), ("--roster", "keys.json")])
+def test_entry_with_wrong_role_does_not_count(custodian, keys):
+    ended = merge(custodian, put("e.json", entry("ann", role="admin")), "ben.sig.bin", *keys)
+
+    assert (ended.code, ended.json["approvals"]) == (TOO_FEW, ["ben"])
+    assert ("M10", "ann") in findings(ended)
+
+
+def test_roster_excludes_unverified_and_key_files(custodian):
+    roster = put("roster.json", dump(Roster((RosterUser("ann", key=key_of("ann").public),))))
+    files = ("ann.sig.bin", "ben.sig.bin", "ben.pub", "--roster", roster)
+
+    assert merge(custodian, *files, "--unverified").code == USAGE
+    ended = merge(custodian, *files)
+    assert (ended.code, ended.json["approvals"]) == (TOO_FEW, ["ann"])
+
+
+def _store_policy(console):
+    console.places.rosters_folder.mkdir(parents=True)
+    roster = Roster(policy=Policy(excludes_requester=True))
+    put(console.places.rosters_folder / "cluster.json", dump(roster))
+
+
+def _record_policy(console):
+    Journal(console.places.journal_file, console.clock).record(Act.RULES_SEEN, rules_number=1)
+
+
+SIGNS_OF_POLICY = {
+    "damaged sheet next to the token": lambda _console: put("token.sheet.json", b"{") and (),
+    "rejection": lambda _console: [put("no.json", REJECTION_TYPE.encode())],
+    "roster among the files": lambda _console: ["keys.json"],
+    "stored roster": _store_policy,
+    "journal": _record_policy,
+}
+
+
+@pytest.mark.parametrize("sign", SIGNS_OF_POLICY)
+def test_roster_is_required_if_team_may_have_a_policy(custodian, sign):
+    more = SIGNS_OF_POLICY[sign](custodian) or ()
+
+    ended = merge(custodian, "ann.sig.bin", "ben.sig.bin", "ann.pub", "ben.pub", *more)
+
+    assert (ended.code, ended.json["error"]["title"]) == (REFUSED, "A roster is required")
+    assert not Path("out.json").exists()
+
+
+def test_roster_is_required_only_for_this_tokens_sheet(custodian, tmp_path):
+    (folder := tmp_path / "sent").mkdir()
+    sent = lay(folder)
+    (sheet,) = folder.glob("*.sheet.json")
+    put("token.sheet.json", sheet.read_bytes())
+    files = ("ann.sig.bin", "ben.sig.bin", "ann.pub", "ben.pub")
+
+    assert merge(custodian, *files).code == DONE
+    assert custodian.run("tally", sent, *files, "--need", 2).code == REFUSED
+
+
+def test_merge_and_tally_run_on_windows(custodian):
+    custodian.is_windows = True
+    files = ("ann.sig.bin", "ben.sig.bin", "ann.pub", "ben.pub")
+
+    assert merge(custodian, *files).code == DONE
+    assert custodian.run("tally", "token.json", *files, "--need", 2).code == DONE

@@ -1,0 +1,201 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the Combine signatures page."""
+
+import base64
+import json
+import shlex
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLineEdit, QMessageBox
+
+from approver_gui.flows._combining import MAX_FILES
+from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.system import IS_WINDOWS
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.rejection import REJECTION_TYPE
+from approver_gui.tokens.voters import Policy
+from tests.builders import a_file, a_service_token, an_approval
+from tests.hsm.approvers import key_of
+from tests.journeys.window_user import plain
+from tests.ui.onlooker import drop_on
+
+TOKEN = a_service_token(service="key-usage", requester="cus")
+
+
+def signature(name):
+    return key_of(name).sign(TOKEN.digest)
+
+
+class Custodian:
+    """A user of the page, with the token and each user's key and signature in a folder."""
+
+    def __init__(self, stage):
+        self.stage, self.out = stage, stage.stick / "all approvals.json"
+        self.page = stage.controller.at_combine()
+        stage.lay(TOKEN, "token.json")
+        for name in ("ann", "ben", "cat"):
+            stage.lay(key_of(name).public.pem(), f"{name}.pub")
+            stage.lay(signature(name), f"{name}.sig")
+
+    def add(self, *names):
+        self.stage.choose(*(self.stage.stick / name for name in names))
+        self.stage.click(self.page.add)
+
+    def row(self, name):
+        return next(row for row in self.page.rows if row.line.file.name.endswith(name))
+
+    def status(self, name):
+        return self.row(name).line.username, plain(self.row(name).status.words.text())
+
+    def rename(self, name, username):
+        field = self.row(name).username
+        field.setText(username)
+        QTest.keyClick(field, Qt.Key.Key_Return)
+        self.stage.settle()
+
+    def save(self):
+        self.stage.choose(self.out)
+        self.stage.click(self.page.save)
+        return [(it.username, it.signature) for it in parse(self.out.read_bytes()).approvals]
+
+    @property
+    def note(self):
+        return plain(self.page.note.words.text())
+
+
+@pytest.fixture
+def custodian(bare):
+    return Custodian(bare.open_window())
+
+
+def test_matching_signatures_are_saved_and_argument_is_shown(custodian):
+    custodian.add("ann.sig", "ben.sig", "ann.pub", "ben.pub", "token.json")
+
+    assert custodian.status("ann.sig") == ("ann", "Matches ann.pub")
+    assert plain(custodian.page.subject.text()).endswith("requested by cus")
+    assert custodian.page.save.text() == "Save..."
+    assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
+    custodian.page.copy.click()
+    argument = shlex.split(QApplication.clipboard().text(), posix=not IS_WINDOWS)
+    assert [word.strip('"') for word in argument] == ["--approval", str(custodian.out)]
+
+
+def test_signed_token_serves_as_original(custodian):
+    signed = TOKEN.with_approval(an_approval("ann", signature=signature("ann")))
+    custodian.stage.lay(signed, "token.ann.signed.json")
+
+    custodian.add("token.ann.signed.json", "ann.pub", "ben.sig")
+
+    assert custodian.status("token.ann.signed.json") == ("ann", "Matches ann.pub")
+    assert custodian.status("ben.sig") == ("ben", "Not verified: no public key")
+    assert custodian.page.save.text() == "Save with 1 not verified..."
+    assert [name for name, _signature in custodian.save()] == ["ann", "ben"]
+
+
+def test_save_is_disabled_until_quorum_value_is_reached(custodian):
+    custodian.add("token.json", "ann.sig", "ben.sig")
+    custodian.page.need.setValue(3)
+    custodian.stage.settle()
+
+    assert (custodian.page.save.isEnabled(), custodian.page.missing.text()) == (
+        False,
+        "Missing: 1",
+    )
+    assert drop_on(custodian.page, custodian.stage.stick / "cat.sig")
+    custodian.stage.settle()
+    assert custodian.page.save.text() == "Save with 3 not verified..."
+
+
+def test_page_asks_for_token_if_there_is_none(custodian):
+    custodian.add("ann.sig", "ann.pub")
+
+    assert custodian.note.startswith("Add the token file")
+    assert not custodian.page.save.isEnabled()
+
+
+def test_correcting_name_of_key_moves_its_signature(custodian):
+    custodian.stage.lay(key_of("ann").public.pem(), "public.pem")
+    custodian.add("token.json", "ann.sig", "ben.sig", "public.pem")
+    assert "unclear whose key public.pem is" in custodian.note
+
+    custodian.rename("public.pem", "Anna")
+
+    assert custodian.status("ann.sig") == ("anna", "Matches public.pem")
+    assert not isinstance(custodian.row("ann.sig").username, QLineEdit)
+
+
+def test_pasted_signature_is_written_once_it_has_a_name(custodian):
+    custodian.add("token.json", "ann.sig", "ann.pub")
+    QApplication.clipboard().setText(base64.encodebytes(signature("ben")).decode())
+    custodian.stage.activate()
+    QTest.keyClick(custodian.page.add, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    custodian.stage.settle()
+    assert not custodian.page.save.isEnabled()
+    asked = custodian.stage.when_modal(QMessageBox, QMessageBox.reject)
+    assert (custodian.page.may_leave(), len(asked)) == (False, 1)
+
+    custodian.rename("Pasted text 1", "ben")
+
+    assert custodian.save()[1] == ("ben", signature("ben"))
+    assert custodian.page.may_leave()
+
+
+def test_file_of_another_token_blocks_saving_until_it_is_removed(custodian):
+    other = a_service_token(approvals=[an_approval("ann")])
+    custodian.stage.lay(a_file(other), "old.json")
+    custodian.add("old.json", "token.json", "ann.sig", "ben.sig")
+    assert (custodian.row("old.json").status.mark, custodian.page.save.isEnabled()) == (
+        "stop",
+        False,
+    )
+
+    custodian.stage.click(custodian.row("old.json").remove)
+
+    assert custodian.page.save.isEnabled()
+
+
+def test_rejection_requires_roster_whose_policy_then_applies(custodian):
+    stage, page = custodian.stage, custodian.page
+    users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
+    stage.lay(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
+    stage.lay(json.dumps({"payloadType": REJECTION_TYPE}).encode(), "no.json")
+    custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig", "cat.pub", "no.json")
+    assert ("Add the roster file" in custodian.note, page.save.isEnabled()) == (True, False)
+
+    custodian.add("roster.json")
+
+    assert (page.need.value(), page.missing.text(), page.save.isEnabled()) == (
+        3,
+        "Missing: 1",
+        False,
+    )
+    assert "ignored" in custodian.status("cat.pub")[1]
+
+
+def test_existing_file_is_not_overwritten(custodian):
+    custodian.add("token.json", "ann.sig", "ben.sig")
+    custodian.stage.choose(custodian.stage.stick / "token.json")
+
+    custodian.stage.click(custodian.page.save)
+
+    assert (custodian.page.bar.isVisible(), custodian.page.saved.isVisible()) == (True, False)
+    assert parse((custodian.stage.stick / "token.json").read_bytes()) == TOKEN
+
+
+def test_page_is_empty_for_next_token_only_after_saving(custodian):
+    custodian.add("token.json", "ann.sig", "ben.sig")
+    custodian.stage.click(custodian.page.back)
+    assert len(custodian.stage.controller.at_combine().rows) == 3
+
+    custodian.save()
+    custodian.stage.click(custodian.page.back)
+
+    assert not custodian.stage.controller.at_combine().rows
+
+
+def test_too_many_files_are_refused_without_reading_them(custodian):
+    custodian.page.add_files([custodian.out] * (MAX_FILES + 1))
+
+    assert (custodian.page.bar.isVisible(), custodian.page.rows) == (True, [])
