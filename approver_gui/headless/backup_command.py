@@ -3,9 +3,12 @@
 
 from argparse import Namespace
 from collections.abc import Callable
+from contextlib import nullcontext
 from datetime import datetime
 
-from approver_gui.flows.backup import archive
+from approver_gui.errors import UsageError
+from approver_gui.flows.approving.key_management import last_backups
+from approver_gui.flows.backup import _with_keys, archive
 from approver_gui.flows.backup.creating import create_backup, is_on_home_drive
 from approver_gui.flows.backup.restoring import restore_backup
 from approver_gui.flows.backup.status import BackupConfig
@@ -14,18 +17,25 @@ from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.journal import Journal
 from approver_gui.keys.sealed import new_recovery_code
+from approver_gui.keys.store import KeyStore
 from approver_gui.settings import AppFolders
-from approver_gui.text import safe_text, utc
+from approver_gui.text import safe_text, say, utc
 
 _FORMAT = "approver-gui/backup/1"
 _MAX_SHOWN_PATH = 4096
 
 
 def run(
-    terminal: Terminal, arguments: Namespace, places: AppFolders, clock: Callable[[], datetime]
+    terminal: Terminal,
+    arguments: Namespace,
+    places: AppFolders,
+    clock: Callable[[], datetime],
+    *,
+    open_store: Callable[[], KeyStore] | None = None,
 ) -> ExitCode:
+    """Run a subcommand. ``open_store`` is needed only for ``--with-key``."""
     if arguments.act == "create":
-        backup = _create(terminal, arguments, places, clock)
+        backup = _create(terminal, arguments, places, clock, open_store)
     else:
         archive.require_records_backup(arguments.file)
         prompt = "Recovery code for the records"
@@ -46,20 +56,31 @@ def run(
 
 
 def _create(
-    terminal: Terminal, arguments: Namespace, places: AppFolders, clock: Callable[[], datetime]
+    terminal: Terminal,
+    arguments: Namespace,
+    places: AppFolders,
+    clock: Callable[[], datetime],
+    open_store: Callable[[], KeyStore] | None,
 ) -> archive.RecordsBackup:
+    name = _key_name(arguments)
     is_new = arguments.new_code or not BackupConfig.load(places).key
     code = new_recovery_code() if is_new else None
 
-    def show(backup: archive.RecordsBackup) -> None:
+    def show(complete: _with_keys.CompleteBackup) -> None:
+        backup, key_files = complete.records, [*map(str, complete.key_files.values())]
         text = code.reveal().decode("ascii") if code else None
         if arguments.json:
             skipped = [*map(str, backup.not_included)]
             fields = {"file": str(backup.file), "recovery_code": text, "not_included": skipped}
+            fields |= {"key_file": key_files[0]} if key_files else {}
             terminal.show_json(_fields(backup) | fields)
             return
         terminal.show(f"Saved the records to {safe_text(str(backup.file), _MAX_SHOWN_PATH)}.")
-        terminal.show("Keys are not included. They have their own backups.")
+        for key_file in key_files:
+            terminal.show(f"Saved the key to {safe_text(key_file, _MAX_SHOWN_PATH)}.")
+            terminal.show("Restoring the key needs the recovery code and its passphrase.")
+        if not key_files:
+            terminal.show("Keys are not included. They have their own backups.")
         for path in backup.not_included:
             terminal.show(f"Not included: {safe_text(str(path), _MAX_SHOWN_PATH)}")
         if text:
@@ -69,17 +90,63 @@ def _create(
                 " backups from this computer."
             )
 
-    def show_surely(backup: archive.RecordsBackup) -> None:
-        with passphrases.printing_recovery_code(terminal):
-            show(backup)
+    def show_surely(complete: _with_keys.CompleteBackup) -> None:
+        with passphrases.printing_recovery_code(terminal) if code else nullcontext():
+            show(complete)
 
     journal, folder = Journal(places.journal_file, clock), arguments.out
-    backup = create_backup(
-        places, journal, clock(), folder, code, show=show_surely if code else show
-    )
+    if name is not None and open_store:
+        store, shared = open_store(), code
+        store.card(name)
+        store._require_file(name)  # noqa: SLF001  # before any secret is requested
+        if shared is None:
+            prompt = "Current recovery code"
+            shared = passphrases.ask_secret(terminal, prompt, arguments.recovery_code_fd)
+            _with_keys.require_current_code(places, shared)
+        prompt = f"Passphrase for key {safe_text(name)}"
+        keys = {name: passphrases.ask_secret(terminal, prompt, arguments.passphrase_fd)}
+        backup = _with_keys.back_up_with_keys(
+            places,
+            journal,
+            clock(),
+            folder,
+            store=store,
+            passphrases=keys,
+            code=shared,
+            is_new_code=is_new,
+            show=show_surely,
+        ).records
+    else:
+        backup = create_backup(
+            places,
+            journal,
+            clock(),
+            folder,
+            code,
+            show=lambda records: show_surely(_with_keys.CompleteBackup(records)),
+        )
+    if is_new and getattr(arguments, "recovery_code_fd", None) is not None:
+        terminal.remark("This backup has a new recovery code. --recovery-code-fd was not read.")
+    if arguments.new_code and backup.holds:
+        for other in sorted(last_backups(journal).keys() - {name}):
+            terminal.remark(
+                f"The backup of key {safe_text(other)} still needs its earlier code."
+            )
     if is_on_home_drive(places, folder):
         terminal.remark("The backup is on the same drive as the records. Copy it to another.")
     return backup
+
+
+def _key_name(arguments: Namespace) -> str | None:
+    name: str | None = getattr(arguments, "with_key", None)
+    descriptors = (getattr(arguments, it, None) for it in ("recovery_code_fd", "passphrase_fd"))
+    if name is None and any(descriptor is not None for descriptor in descriptors):
+        raise UsageError(
+            say("No key was named"),
+            say("--recovery-code-fd and --passphrase-fd are used only with --with-key."),
+            say("Add --with-key NAME, or omit these options."),
+        )
+    return name
 
 
 def _restore(

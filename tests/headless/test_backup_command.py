@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, files_in
-from tests.headless.codes import DONE, FILE, LOCKED, REFUSED
+from tests.headless.codes import DONE, FILE, LOCKED, REFUSED, USAGE
 from tests.headless.console import Console, child, everything_below, piped
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -143,3 +143,38 @@ def test_keys_restore_names_the_command_for_a_backup_of_records(create, new, tmp
     ended = new.run("keys", "restore", create("--json").json["file"])
     assert "approver-gui backup restore" in ended.err
     assert ended.code == new.run("keys", "restore", other).code
+
+
+def with_key(create, *options, code=None, passphrase=PASSPHRASE):
+    with piped(code or "") as code_fd, piped(passphrase) as passphrase_fd:
+        secrets = ("--passphrase-fd", passphrase_fd)
+        secrets += ("--recovery-code-fd", code_fd) if code else ()
+        return create("--with-key", "mine", *secrets, *options)
+
+
+def test_key_and_records_are_restored_with_one_code(create, keyed, new):
+    code = with_key(create, "--json").json["recovery_code"]
+    made = with_key(create, "--json", code=code).json
+    assert made["recovery_code"] is None
+    assert keyed.run("keys", "list", "--json").json["keys"][0]["backed_up_at"]
+
+    assert with_code(new, "restore", made["file"], code).code == DONE
+    with piped(code) as code_fd, piped(PASSPHRASE) as passphrase_fd:
+        secrets = ("--recovery-code-fd", code_fd, "--passphrase-fd", passphrase_fd)
+        result = new.run("keys", "restore", made["key_file"], "--passphrase-only", *secrets)
+    assert (result.code, "backup restore" in result.err) == (DONE, False)
+
+
+def test_new_code_names_the_key_that_it_does_not_open(create):
+    with_key(create)
+    assert "earlier code" not in with_key(create, "--new-code").err
+    assert "key mine still needs its earlier code" in create("--new-code").err
+
+
+def test_wrong_secret_writes_nothing(create, keyed, tmp_path):
+    assert with_key(create, passphrase="wrong wrong wrong").code == LOCKED
+    assert not keyed.places.backup_config_file.exists()
+    Path(create("--json").json["file"]).unlink()
+    assert with_key(create, code=OTHER_CODE.reveal().decode()).code == LOCKED
+    assert create("--passphrase-fd", 0).code == USAGE
+    assert not list((tmp_path / "drive").iterdir())

@@ -154,7 +154,7 @@ def open_backup(path: Path, code: Secret) -> OpenedBackup:
         raise WrongPassphraseError(
             say("The recovery code belongs to another backup"),
             say("{path} was encrypted with a different code.").put(path=str(path)),
-            say("Enter the recovery code for your records, not the one for a key."),
+            say("Enter the code that these records were backed up with."),
         )
     content.writelines(decrypted(path, key))
     size = content.tell()

@@ -150,7 +150,7 @@ def test_wrong_code_and_damage_are_reported_with_the_path(file):
     assert archive.header_of(file) == data[:63]
     assert error_of(WrongPassphraseError, open_backup, file, OTHER_CODE) == (
         f"The recovery code belongs to another backup: {file} was encrypted with a different"
-        " code. Enter the recovery code for your records, not the one for a key."
+        " code. Enter the code that these records were backed up with."
     )
     for size, code in ((62, OTHER_CODE), (63, CODE), (-1, CODE)):
         file.write_bytes(data[:size])

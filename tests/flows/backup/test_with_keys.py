@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for backing up and restoring keys and records with one recovery code."""
+
+import os
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.errors import FileAccessError, RefusedError, WrongPassphraseError
+from approver_gui.flows.approving.key_management import KeyManager, last_backups
+from approver_gui.flows.backup._with_keys import (
+    KeyToRestore,
+    back_up_with_keys,
+    keys_to_offer,
+    missing_keys,
+    restore_with_keys,
+)
+from approver_gui.flows.backup.archive import open_backup
+from approver_gui.flows.backup.creating import back_up_automatically
+from approver_gui.journal import Act
+from approver_gui.keys.store import KeyStore, Protection, no_keyring
+from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, error_of, files_in
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, QUICK, secret
+
+PASSPHRASES = {"ann": PASSPHRASE, "bob": OTHER_PASSPHRASE}
+
+
+def store_of(home: RecordsHome) -> KeyStore:
+    return KeyStore(home.places.keys_folder, no_keyring, lambda: home.now, QUICK)
+
+
+@pytest.fixture
+def keyed(old) -> RecordsHome:
+    for name, passphrase in PASSPHRASES.items():
+        store_of(old).create(name, secret(passphrase), Protection.PASSPHRASE_ONLY)
+    return old
+
+
+def back_up(home, code=CODE, *, is_new_code=True, typed=PASSPHRASES, **more):
+    return back_up_with_keys(
+        *(home.places, home.journal, home.now, home.drive),
+        store=store_of(home),
+        passphrases={name: secret(text) for name, text in typed.items()},
+        code=code,
+        is_new_code=is_new_code,
+        **more,
+    )
+
+
+def restore(home, code=CODE, typed=PASSPHRASES, protection=Protection.PASSPHRASE_ONLY):
+    keys = [
+        KeyToRestore(store_of(home), backups, secret(typed[backups[0].name]), protection)
+        for backups in missing_keys(home.drive, store_of(home))
+    ]
+    return restore_with_keys(home.places, lambda: home.now, home.drive, code, keys)
+
+
+def test_records_are_restored_before_the_keys_with_one_code(keyed, new):
+    backup = back_up(keyed)
+    assert {*keyed.drive.iterdir()} == {backup.records.file, *backup.key_files.values()}
+    assert last_backups(keyed.journal).keys() == {"ann", "bob"}
+    assert CODE.reveal()[:5] not in b"".join(files_in(keyed.folder.parent).values())
+
+    restore(new)
+    acts = [it.act for it in new.journal.find(Act.RECORDS_RESTORED, Act.KEY_RESTORED)]
+    assert acts == [Act.RECORDS_RESTORED, Act.KEY_RESTORED, Act.KEY_RESTORED]
+    assert store_of(new).cards() == store_of(keyed).cards()
+    assert missing_keys(new.drive, store_of(new)) == []
+
+
+def interrupt(_backup):
+    raise KeyboardInterrupt
+
+
+@pytest.mark.parametrize(
+    ("error", "options"),
+    [
+        (WrongPassphraseError, {"typed": {"ann": PASSPHRASE, "bob": PASSPHRASE}}),
+        (WrongPassphraseError, {"is_new_code": False}),
+        (KeyboardInterrupt, {"show": interrupt}),
+    ],
+)
+def test_failed_backup_leaves_no_file_and_keeps_the_code(keyed, error, options):
+    keyed.back_up().file.unlink()
+    with pytest.raises(error):
+        back_up(keyed, OTHER_CODE, **options)
+    assert not [*keyed.drive.iterdir()]
+    assert not last_backups(keyed.journal)
+    assert open_backup(keyed.back_up(None).file, CODE)
+
+
+def test_rotation_keeps_the_key_files(keyed, new):
+    backup = back_up(keyed, remember=True)
+    for _ in range(4):
+        keyed.decide()
+        back_up_automatically(keyed.places, keyed.journal, keyed.now)
+    assert not backup.records.file.exists()
+    assert len([*keyed.drive.iterdir()]) == 3 + 2
+    restore(new)
+    assert len(store_of(new).cards()) == 2
+
+
+def test_new_code_writes_new_files_and_each_code_restores_its_own(keyed, new):
+    first = back_up(keyed)
+    keyed.now += timedelta(days=1)
+    second = back_up(keyed, OTHER_CODE)
+    os.utime(second.key_files["ann"], (0, 0))
+
+    result = restore(new)
+    assert result.backup.file == first.records.file
+    assert f"{second.records.file} may be newer" in str(result.notes[0])
+    third = RecordsHome(new.folder.with_name("third"))
+    result = restore(third, OTHER_CODE)
+    assert result.backup.file == second.records.file
+    assert "may be newer" not in str(result.notes)
+    assert store_of(third).cards() == store_of(new).cards() == store_of(keyed).cards()
+
+
+def test_latest_records_are_restored_if_the_clock_was_set_back(old, new):
+    old.back_up()
+    old.decide()
+    old.now -= timedelta(days=1)
+    latest = old.back_up(None)
+    assert restore(new).backup.file == latest.file
+
+
+@pytest.mark.parametrize("fault", ["code", "passphrase", "records", "key"])
+def test_restore_changes_nothing_unless_all_files_open(keyed, new, fault):
+    backup = back_up(keyed)
+    if fault == "records":
+        backup.records.file.write_bytes(backup.records.file.read_bytes()[:-1])
+    if fault == "key":
+        backup.key_files["bob"].write_bytes(
+            store_of(keyed).backup("bob", secret(OTHER_PASSPHRASE)).data
+        )
+    typed = PASSPHRASES | ({"bob": PASSPHRASE} if fault == "passphrase" else {})
+    with pytest.raises(FileAccessError if fault == "records" else WrongPassphraseError):
+        restore(new, OTHER_CODE if fault == "code" else CODE, typed)
+    assert not new.folder.exists()
+
+
+def test_no_key_is_restored_if_the_records_are_refused(keyed, new):
+    back_up(keyed)
+    new.decide()
+    assert "would undo decisions" in error_of(RefusedError, restore, new)
+    assert not store_of(new).cards()
+
+
+def test_key_that_cannot_be_stored_is_reported_with_the_restored_records(keyed, new):
+    back_up(keyed, typed={"ann": PASSPHRASE})
+    result = restore(new, protection=Protection.KEYRING)
+    assert str(result.notes[0]).startswith("Key ann was not restored.")
+
+
+def test_other_key_with_the_same_name_is_kept(keyed, new):
+    back_up(keyed, typed={"ann": PASSPHRASE})
+    store_of(new).create("ann", secret(), Protection.PASSPHRASE_ONLY)
+    assert str(restore(new).notes[0]) == "Key ann-2 is restored too."
+
+
+def test_keys_without_a_current_backup_are_preselected(keyed):
+    store = store_of(keyed)
+    back_up(keyed, typed={"ann": PASSPHRASE})
+    assert keys_to_offer(store, keyed.journal) == {"ann": False, "bob": True}
+    assert keys_to_offer(store, keyed.journal, "ann") == {"ann": True, "bob": False}
+    KeyManager(store, keyed.journal).change_passphrase(
+        "ann", secret(), secret(OTHER_PASSPHRASE)
+    )
+    assert keys_to_offer(store, keyed.journal) == {"ann": True, "bob": True}
