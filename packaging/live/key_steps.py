@@ -26,14 +26,10 @@ def create_key(machine: VirtualMachine, name: str) -> None:
 
 
 def back_up_key(machine: VirtualMachine) -> Secret:
-    """Back up the new key to the first drive offered, and return the recovery code."""
-    machine.press("ret")
-    machine.wait_for_change("backup-drive")
-    _submit(machine, "backup-passphrase")
-    machine.type(PASSPHRASE)
-    _submit(machine, "recovery-code")
+    """Back up the new key and the records to the first drive, and return the recovery code."""
+    _submit(machine, "backup")
     code = _read_recovery_code(machine)
-    machine.type(f"\t{code[-GROUP_CHARACTERS:]}")
+    machine.type(f"{PASSPHRASE}\t\t{code[-GROUP_CHARACTERS:]}")
     _submit(machine, "backed-up")
     return Secret(code)
 

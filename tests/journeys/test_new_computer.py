@@ -10,8 +10,8 @@ from approver_gui.flows.approving.flow import TokenOpened
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS
 from tests.flows.approving.operation import lay
-from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.backup.steps import back_up, greet, restore, user_of, with_backups, write_down
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, secret
+from tests.ui.backup.steps import back_up, greet, restore, user_of, with_backups
 from tests.ui.stage import Stage
 
 if not IS_WINDOWS:
@@ -36,25 +36,57 @@ def restarted(old: Stage, folder: Path) -> Stage:
     return new
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("is_key_first", [False, True])
-def test_approver_s_rejection_survives_the_move(qtbot, stage, bare_elsewhere, is_key_first):
-    user, key = user_of(with_backups(stage)), stage.stick / "user1.key-backup.json"
-    stage.turn_to(1)
-    user.click_and_choose(r"Back up\.\.\.", key)
-    user.type("Passphrase", PASSPHRASE, enter=True)
-    key_code = write_down(user)
-    user.click("I have written it down")
-    user.click("Back up records")
-    assert "not the code of a key backup" in user.text
-    code = back_up(user, stage.stick / "records")
+def rejected_and_closed(stage: Stage) -> Verdict:
+    """Reject a token and close the window. Return the verdict that the rejection causes."""
     before = open_token(stage, stage.folder / "first/request")
     stage.reject()
     after = open_token(stage, stage.folder / "second/request")
     assert after["T15"] != before.get("T15")
     stage.clock.move(seconds=1)
     stage.window.close()
-    records = max((stage.stick / "records").iterdir())
+    return after["T15"]
+
+
+@pytest.mark.parametrize("is_key_chosen", [False, True])
+def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, is_key_chosen):
+    user, folder = user_of(with_backups(stage)), stage.stick / "backups"
+    stage.turn_to(1)
+    user.click(r"Back up\.\.\.")
+    code = back_up(user, folder)
+    user.read("Key user1 backed up")
+    user.read("Backed up 2026-03-14")
+    verdict = rejected_and_closed(stage)
+
+    user = user_of(with_backups(bare_elsewhere))
+    if is_key_chosen:
+        user.click("Use a key I already have")
+        user.click_and_choose("PEM file or backup", folder / "user1.key-backup.json")
+    else:
+        user.click_and_choose("Restore a backup", folder)
+    user.type("Passphrase for key user1", OTHER_PASSPHRASE)
+    restore(user, code)
+    user.read("but not key user1")
+    assert not bare_elsewhere.places.journal_file.exists()
+    user.type("Passphrase for key user1", PASSPHRASE)
+    user.click("Restore$")
+    with closing(restarted(bare_elsewhere, stage.folder / "restarted")) as new:
+        user = user_of(new)
+        user.read("Key user1 is restored too")
+        user.click("Done")
+        assert new.store.card("user1").fingerprint == stage.store.card("user1").fingerprint
+        assert open_token(new, stage.folder / "third/request")["T15"] == verdict
+        assert new.context.care.missing_records() is None
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_key_first", [False, True])
+def test_key_backup_with_its_own_code_is_restored_too(stage, bare_elsewhere, is_key_first):
+    user, key = user_of(with_backups(stage)), stage.stick / "user1.key-backup.json"
+    key_code = stage.context.care.back_up("user1", secret(), key).reveal().decode()
+    user.choose_from_menu("Back up")
+    user.click("Include key")
+    code = back_up(user, stage.stick)
+    verdict = rejected_and_closed(stage)
 
     def restore_key() -> None:
         user.type("Passphrase when", PASSPHRASE)
@@ -63,11 +95,14 @@ def test_approver_s_rejection_survives_the_move(qtbot, stage, bare_elsewhere, is
         user.read("Key user1 restored from backup")
 
     user = user_of(with_backups(bare_elsewhere))
-    user.click_and_choose(r"Restore\.\.\.", key if is_key_first else records)
+    user.click_and_choose("Restore a backup", stage.stick)
     if is_key_first:
+        user.click_and_choose("Restore only a key", key)
         restore_key()
         user.read("does not have your earlier rejections")
-        user.click_and_choose("Restore records", records)
+        user.click_and_choose("Restore records", stage.stick)
+    else:
+        user.click("Include key")
     restore(user, key_code)
     user.read("belongs to another backup")
     restore(user, code)
@@ -82,7 +117,7 @@ def test_approver_s_rejection_survives_the_move(qtbot, stage, bare_elsewhere, is
             user.click_and_choose("Restore my key", key)
             restore_key()
             assert "does not have your" not in user.text
-        assert open_token(new, stage.folder / "third/request")["T15"] == after["T15"]
+        assert open_token(new, stage.folder / "third/request")["T15"] == verdict
 
 
 @pytest.fixture

@@ -24,8 +24,10 @@ from approver_gui.tokens.sheet import SheetPayload
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_dialog import DriveDialog
-from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.backup.dialogs import RecordsBackupDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.recovery_code import RecoveryCodeField
 from tests.flows.approving.operation import a_sheet, key_token, lay
 from tests.keys.stand_ins import QUICK
 from tests.ui.conftest import _apply_theme, bare
@@ -39,9 +41,7 @@ _QT_NAMES = {"ret": "Return", "spc": "Space", "\t": "Tab"}
 _DIALOGS = {
     "new-key": NewKeyDialog,
     "key-created": NewKeyStepsDialog,
-    "backup-drive": DriveDialog,
-    "backup-passphrase": BackupDialog,
-    "recovery-code": BackupDialog,
+    "backup": RecordsBackupDialog,
     "backed-up": NewKeyStepsDialog,
     "export-drive": DriveDialog,
     "exported": NewKeyStepsDialog,
@@ -105,7 +105,8 @@ class OffscreenMachine:
         assert screen != "stick-noticed" or page.blank.requests.rows
 
     def find_in_memory(self, _marker: bytes, _margin: int) -> set[bytes]:
-        return {self.stage.dialog(BackupDialog).code.text().encode("utf-16-le")}
+        field = self.stage.dialog(RecordsBackupDialog).findChild(RecoveryCodeField)
+        return {field.code.text().encode("utf-16-le")}
 
 
 @pytest.fixture
@@ -124,6 +125,7 @@ def boot(bare, monkeypatch) -> Iterator[Callable[..., OffscreenMachine]]:
             drives=lambda: bare.drives,
             **options,
         )
+        bare.context.has_backups = True
         bare.record_crashes()
         bare.open_window(size).settle()
         return OffscreenMachine(bare)
@@ -149,7 +151,8 @@ def test_first_key_is_created_backed_up_and_exported(bare, boot):
     key_steps.back_up_key(machine)
     key_steps.export_public_key(machine)
     names = sorted(path.name for path in bare.stick.iterdir())
-    assert names == [f"{USER}.key-backup.json", f"{USER}.public.pem"]
+    assert names[0].startswith("records-")
+    assert names[1:] == [f"{USER}.key-backup.json", f"{USER}.public.pem"]
     machine.press("ctrl-q")
     assert not bare.window.isVisible()
 

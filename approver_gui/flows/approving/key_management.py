@@ -13,6 +13,7 @@ from approver_gui.errors import FileAccessError, JournalError, KeyStoreError, Re
 from approver_gui.flows import files
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import records_of
+from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.journal import Act, Fact, Journal, Task, TaskOutcome, act_of, log_task
 from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
@@ -81,6 +82,15 @@ def inspect_backup(path: Path, purpose: KeyPurpose = APPROVER) -> GivenBackup:
             ) from error
         raise
     return GivenBackup(path, header.name, header.public.fingerprint(), header.made_at)
+
+
+def _inspect_own_key(path: Path) -> GivenKey | GivenBackup | None:
+    """Inspect a PEM private key or a key backup. Returns None for a backup of records."""
+    if next(files.read_in_pieces(path, len(MAGIC)), b"") == MAGIC:
+        return None
+    file_type = identify_file(files.read_file(path, MAX_KEY_FILE_BYTES))
+    is_backup = file_type is not None and file_type.kind is FileKind.KEY_BACKUP
+    return inspect_backup(path) if is_backup else inspect_key(path)
 
 
 _NEW_KEY = (Act.KEY_CREATED, Act.KEY_IMPORTED, Act.KEY_DELETED)

@@ -6,6 +6,7 @@ from datetime import datetime
 from pathlib import Path
 
 from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QWidget
 
 from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.flow import ApproveFlow
@@ -23,6 +24,8 @@ class ApproverContext(WindowContext):
     keys_changed = Signal()
     lock_changed = Signal()
     backups_changed = Signal()
+    key_backup_asked = Signal(str, QWidget, object)  # the key, a parent and a success callback
+    backup_chosen = Signal(object)  # carries a backup of a key or of records, to be restored
 
     def __init__(
         self,
@@ -47,7 +50,7 @@ class ApproverContext(WindowContext):
             received=places.received_folder,
         )
         self.approving.creates_profiles = True
-        self.journal = journal
+        self.journal, self.store = journal, store
         self.care = key_manager or KeyManager(store, journal)
         self.keyring = KeyringStatus(
             self.worker, self.care.keyring_name, may_exist=store.may_use_keyring

@@ -29,7 +29,6 @@ from approver_gui.ui.shell.welcome import (
     WelcomeCard,
     WelcomeView,
     centred,
-    practice_card,
     practise,
 )
 
@@ -44,10 +43,12 @@ class StartView(QWidget):
     """The inbox, or the welcome page if there is no key."""
 
     dropped = Signal(list)  # of Path
+    files_asked = Signal()
+    combine_asked = Signal()
     folder_asked = Signal()
     scan_asked = Signal()
     key_asked = Signal()
-    other_key_asked = Signal()  # a smart card or a backup
+    other_key_asked = Signal()  # a PEM file, a backup or a smart card
     restore_asked = Signal()
 
     def __init__(self, *, has_backups: bool = False) -> None:
@@ -95,27 +96,37 @@ class StartView(QWidget):
     def welcome(self) -> WelcomeView:
         key = WelcomeCard(
             "key",
-            tr("I approve requests"),
-            tr("Create your approval key, back it up and register it with your coordinator."),
-            tr("Create my key"),
-            tr("Use a smart card or a backup"),
+            tr("I approve"),
+            tr("Your key stays on this computer, protected by a passphrase."),
+            tr("Create a key"),
+            tr("Use a key I already have..."),
             is_primary=True,
         )
         request = WelcomeCard(
-            "usb",
-            tr("I have a request"),
-            tr("Open it from a drive, a folder or a QR code. You can read it without a key."),
+            "file",
+            tr("I have a file to sign"),
+            tr("Read a token or a request. You need no key for that."),
+            tr("Open a file..."),
             tr("Choose drive or folder..."),
-            tr("Scan QR code..."),
         )
-        practice = practice_card(
-            tr("Review sample requests. One of them has been tampered with.")
+        combine = WelcomeCard(
+            "people",
+            tr("I collect signatures"),
+            tr("Make one file for cloudhsm-cli. You need no connection."),
+            tr("Combine signatures"),
+        )
+        links = (
+            icon_button(
+                "play", tr("Practise with samples"), lambda: practise(self), role="link"
+            ),
+            icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit, role="link"),
         )
         key.button.clicked.connect(self.key_asked)
         key.link.clicked.connect(self.other_key_asked)
-        request.button.clicked.connect(self.folder_asked)
-        request.link.clicked.connect(self.scan_asked)
-        view = WelcomeView((key, request, practice))
+        request.button.clicked.connect(self.files_asked)
+        request.link.clicked.connect(self.folder_asked)
+        combine.button.clicked.connect(self.combine_asked)
+        view = WelcomeView((key, request, combine), links)
         view.restore.setVisible(self._has_backups)
         view.restore.clicked.connect(self.restore_asked)
         self._pages.addWidget(view)

@@ -6,12 +6,14 @@ The dialogs and flows are imported on first use, because they would delay the fi
 
 import os
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QApplication, QWidget
 
 from approver_gui.errors import FileAccessError
@@ -20,7 +22,7 @@ from approver_gui.flows.backup.status import BackupStatus, backup_status
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import local_time, say
-from approver_gui.ui.controls.dialogs import ask_file
+from approver_gui.ui.controls.dialogs import ask_file, ask_files, ask_folder
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel, show_error
 from approver_gui.ui.controls.theme import tr, translate
@@ -29,8 +31,10 @@ from approver_gui.ui.controls.worker import Timer, Worker
 from approver_gui.ui.shell.window import BaseWindow, Greeting, WindowController
 
 if TYPE_CHECKING:
-    from approver_gui.flows.backup.archive import RecordsBackup
+    from approver_gui.flows.backup._with_keys import BackupFolder, CompleteBackup
     from approver_gui.flows.backup.restoring import RestoredRecords
+    from approver_gui.keys.store import KeyStore
+    from approver_gui.ui.controls.password_fields import KeyringStatus
 
 _POLL_MS = 3000
 
@@ -42,6 +46,8 @@ class KeyRestore:
     action: str  # the label of the button
     is_needed: Callable[[], bool]  # runs in the worker
     start: Callable[[Path | None], object]  # asks for a file if it receives None
+    store: "KeyStore | None" = None  # if its keys share the records' folder and recovery code
+    keyring: "KeyringStatus | None" = None
 
 
 class BackupBanner(QWidget):
@@ -49,6 +55,8 @@ class BackupBanner(QWidget):
 
     A dismissed message stays hidden while the window is open, unless its cause recurs.
     """
+
+    keys_backed_up = Signal()
 
     def __init__(
         self,
@@ -67,14 +75,14 @@ class BackupBanner(QWidget):
         self._dismissed: set[str] = set()
         self._worker = Worker(self)  # A backup must not delay the pages' own work.
         self._worker.crashed.connect(self._on_crash)
-        back_up = button(tr("Back up records..."), self._back_up)
+        back_up = button(tr("Back up records..."), self.back_up)
         self._panel = MessagePanel("doubt", acts=(back_up, button(tr("Later"), self._dismiss)))
         vbox(self, self._panel, margin=(24, 8, 24, 8))
         self.hide()
         controller.window.above.addWidget(self)
         controller.window.closed.connect(self._on_closed)
         context.backup_offered.connect(self._offer)
-        context.backup_asked.connect(self._back_up)
+        context.backup_asked.connect(self.back_up)
         context.restore_asked.connect(self._restore)
         self._timer = Timer(self, _POLL_MS, self.look)
         self._timer.start()
@@ -140,39 +148,112 @@ class BackupBanner(QWidget):
 
     # --- Dialogs ---
 
-    def _back_up(self) -> None:
+    def back_up(
+        self,
+        key: str = "",
+        parent: QWidget | None = None,
+        then: Callable[[Path], object] = lambda _file: None,
+    ) -> None:
+        """Open the backup dialog. If ``key`` is backed up, ``then`` receives its file."""
+        from approver_gui.flows.backup._with_keys import keys_to_offer
         from approver_gui.ui.backup.dialogs import RecordsBackupDialog
 
-        context, window = self._context, self._controller.window
+        context, store = self._context, self._keys.store
 
-        def ask(status: BackupStatus) -> None:
-            dialog = RecordsBackupDialog(context, self._journal, status, self._drives, window)
-            dialog.made.connect(self._on_made)
+        def look() -> tuple[BackupStatus, dict[str, bool]]:
+            keys = keys_to_offer(store, self._journal, key) if store else {}
+            return backup_status(context.places), keys
+
+        def made(backup: "CompleteBackup") -> None:
+            message = tr("Records backed up to {path}").format(path=backup.records.file)
+            if backup.key_files:
+                message = tr("Records and key {keys} backed up to {path}").format(
+                    keys=", ".join(backup.key_files), path=backup.records.file.parent
+                )
+                self.keys_backed_up.emit()
+            self._controller.say(message)
+            self.look()
+            if key in backup.key_files:
+                then(backup.key_files[key])
+
+        def ask(found: tuple[BackupStatus, dict[str, bool]]) -> None:
+            (status, keys), owner = found, parent or self._controller.window
+            dialog = RecordsBackupDialog(
+                context, self._journal, status, self._drives, owner, store=store, keys=keys
+            )
+            dialog.made.connect(made)
             dialog.open()
 
-        context.worker.run(partial(backup_status, context.places), ask, self._controller.report)
-
-    def _on_made(self, backup: "RecordsBackup") -> None:
-        self._controller.say(tr("Records backed up to {path}").format(path=backup.file))
-        self.look()
+        context.worker.run(look, ask, self._controller.report)
 
     def _restore(self, given: Path | None) -> None:
+        from approver_gui.flows.backup._with_keys import BackupFolder, find_backups
         from approver_gui.flows.backup.archive import is_records_backup
-        from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
 
-        context, window = self._context, self._controller.window
-        parent = QApplication.activeModalWidget() or window
-        path = given or ask_file(parent, tr("Choose a backup"))
+        parent = QApplication.activeModalWidget() or self._controller.window
+        if self._keys.store:
+            path = given or ask_folder(parent, tr("Choose the folder with your backup"))
+        else:
+            path = given or ask_file(parent, tr("Choose a backup"))
         if path is None:
             return
-        if path.suffix != ".backup" and not is_records_backup(path):
-            self._keys.start(path)
+        if not path.is_dir() and (path.suffix == ".backup" or is_records_backup(path)):
+            self._restore_records(path, parent)
             return
+
+        def look() -> BackupFolder:
+            if path.is_dir():
+                return find_backups(path)
+            # Only a new computer needs the records that were backed up with a key.
+            keys, places = self._keys, self._context.places
+            if keys.store and keys.is_needed() and not backup_status(places).has_code:
+                with suppress(FileAccessError):
+                    return find_backups(path.parent)
+            return BackupFolder((), ())
+
+        route = partial(self._restore_from, path, parent)
+        self._context.worker.run(look, route, self._controller.report)
+
+    def _restore_from(self, path: Path, parent: QWidget, found: "BackupFolder") -> None:
+        """Restore a folder, or a key's backup together with the records next to it."""
+        from approver_gui.flows.backup._with_keys import no_backup_error
+
+        key_files = [backup.path for backup in found.keys]
+        if path.is_dir() and found.records:
+            self._restore_records(path, parent)
+        elif path in key_files and found.records:
+            self._restore_records(path.parent, parent, path)
+        elif not path.is_dir():
+            self._keys.start(path)
+        elif key_files:
+            self._restore_key(key_files[0] if len(key_files) == 1 else path)
+        else:
+            self._controller.report(no_backup_error(path))
+
+    def _restore_key(self, path: Path) -> None:
+        """Restore only a key, from a file or from one that the user chooses in a folder."""
+        window, title = self._controller.window, tr("Choose a key backup")
+        for file in (ask_files(window, title, path) if path.is_dir() else [path])[:1]:
+            self._keys.start(file)
+
+    def _restore_records(
+        self, path: Path, parent: QWidget, key_file: Path | None = None
+    ) -> None:
+        from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
+
+        context, window, keys = self._context, self._controller.window, self._keys
         if not self._controller.may_restart():
             return
         dialog = RestoreRecordsDialog(
-            context.places, context.clock, context.worker, path, parent
+            context.places,
+            context.clock,
+            context.worker,
+            path,
+            parent,
+            store=keys.store,
+            keyring=keys.keyring,
         )
+        dialog.only_key_asked.connect(lambda folder: self._restore_key(key_file or folder))
 
         def restart(_result: int) -> None:
             if dialog.restored or os.path.lexists(context.places.restore_marker):

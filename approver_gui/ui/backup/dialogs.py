@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The dialogs that back up and restore the records."""
+"""The dialogs that back up and restore the records, together with an approver's keys."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from pathlib import Path
@@ -10,34 +10,64 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
-from approver_gui.flows.backup.archive import BROKEN_JOURNAL, RecordsBackup, open_backup
+from approver_gui.flows.approving.key_management import GivenBackup
+from approver_gui.flows.backup._with_keys import (
+    CompleteBackup,
+    KeyPassphraseError,
+    KeyToRestore,
+    back_up_with_keys,
+    missing_keys,
+    restore_with_keys,
+)
+from approver_gui.flows.backup.archive import BROKEN_JOURNAL
 from approver_gui.flows.backup.creating import create_backup, is_on_home_drive
-from approver_gui.flows.backup.restoring import RestoredRecords, restore_backup
+from approver_gui.flows.backup.restoring import RestoredRecords
 from approver_gui.flows.backup.status import BackupStatus
 from approver_gui.flows.files import is_live
 from approver_gui.journal import Journal
 from approver_gui.keys.sealed import new_recovery_code
+from approver_gui.keys.store import KeyStore
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.text import local_time
+from approver_gui.ui.backup._key_fields import KeyFields
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_folder
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import hbox, marked, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.password_fields import KeyringStatus, ProtectionField
 from approver_gui.ui.controls.recovery_code import CODE_PX, RecoveryCodeField
 from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button, set_property
-from approver_gui.ui.controls.worker import Timer, Worker
+from approver_gui.ui.controls.worker import Timer, Worker, ignore
 from approver_gui.ui.shell.context import WindowContext
 
 _POLL_MS = 1000
 
 
-class RecordsBackupDialog(TaskDialog):
-    """The dialog that makes a backup, and chooses the folder and code for later ones."""
+def _code_field(dialog: TaskDialog, caption: str) -> QLineEdit:
+    field = dialog.field(caption, QLineEdit(maxLength=80))
+    set_property(field, "fixed", value=True)
+    field.setMinimumWidth(scaled(CODE_PX))
+    return field
 
-    made = Signal(object)  # RecordsBackup
+
+def _ask_again(error: ApproverError, keys: Sequence[KeyFields], code: QLineEdit) -> None:
+    """Focus the field whose secret was wrong."""
+    if isinstance(error, KeyPassphraseError):
+        next(key for key in keys if key.name == error.key).passphrase.ask_again(error)
+    elif isinstance(error, WrongPassphraseError):
+        code.setFocus()
+
+
+class RecordsBackupDialog(TaskDialog):
+    """The dialog that makes a backup, and chooses the folder and code for later ones.
+
+    ``keys`` maps each key in ``store`` that can be included to whether it is preselected.
+    """
+
+    made = Signal(object)  # CompleteBackup
     enter_acts, has_badge = True, False
 
     def __init__(
@@ -47,18 +77,16 @@ class RecordsBackupDialog(TaskDialog):
         status: BackupStatus,
         drives: Callable[[], Sequence[Path]],
         parent: QWidget,
+        *,
+        store: KeyStore | None = None,
+        keys: Mapping[str, bool] | None = None,
     ) -> None:
         super().__init__(tr("Back up your records"), tr("Back up now"), parent)
+        self._store = store
         self._context, self._journal, self._drives = context, journal, drives
         self._chosen, self._is_made = status.folder, False
-        text = tr(
-            "Your records are everything that this computer remembers, such as rejections and"
-            " approvals, but not keys. After this backup, each decision is backed up to the"
-            " same folder automatically."
-        )
-        if status.made_at:
-            text += " " + tr("Last backup: {when}").format(when=local_time(status.made_at))
-        self._intro = self.note(text)
+        self._made_at, self._intro = status.made_at, Label(wrap=True)
+        self.put_above(self._intro)
         self.folder = ComboBox(tr("Backup folder"))
         self.folder.set_width_in_characters(12)
         browse = button(tr("Choose..."), self._browse)
@@ -66,12 +94,19 @@ class RecordsBackupDialog(TaskDialog):
         browse.setVisible(not is_live())  # The live system's other folders are in memory.
         self._same_drive = MessagePanel("doubt")
         self.form.addRow(self._same_drive)
+        self.keys = [
+            KeyFields(self, name, is_checked=is_due or not status.has_code)
+            for name, is_due in (keys or {}).items()
+        ]
+        self.code = _code_field(self, tr("Current recovery code"))
         self.renew = self.check_box(tr("Use a new recovery code"), on=not status.has_code)
         self.form.setRowVisible(self.renew, status.has_code)
         text = tr(
-            "This is the recovery code for your records, not the code of a key backup. Write it"
-            " down and store it separately from the backups. It is not shown again."
+            "Write down this recovery code and store it separately from the backups. It is not"
+            " shown again."
         )
+        if keys:
+            text += " " + tr("To restore a key, you also need its passphrase.")
         if status.has_code:
             text += " " + tr("Earlier backups still need the earlier code.")
         self._recovery = RecoveryCodeField(text)
@@ -80,16 +115,55 @@ class RecordsBackupDialog(TaskDialog):
         self._recovery.changed.connect(self.refresh)
         self.unsaved_fields = (self._recovery.written,)
         self.form.addRow(self._recovery)
-        self.form.setRowVisible(self._recovery, self.renew.isChecked())
-        self.renew.toggled.connect(lambda on: self.form.setRowVisible(self._recovery, on))
+        self._render()
+        self.renew.toggled.connect(self._on_renew)
+        for key in self.keys:
+            key.box.toggled.connect(lambda _on: self._render())
+        for key in self._included()[:1]:
+            key.passphrase.setFocus()
         self.finished.connect(lambda _result: self._code.wipe())
         self.folder.currentTextChanged.connect(lambda _text: self._on_folder())
         self._list_folders()
         self._timer = Timer(self, _POLL_MS, self._list_folders)
         self._timer.start()
 
+    def _included(self) -> list[KeyFields]:
+        return [key for key in self.keys if key.is_checked]
+
+    def _on_renew(self, is_new: bool) -> None:
+        for key in self.keys if is_new else ():  # so that one code opens everything
+            key.box.setChecked(True)
+        self._render()
+
+    def _render(self) -> None:
+        is_new, has_key = self.renew.isChecked(), bool(self._included())
+        title = tr("Back up your records")
+        text = tr(
+            "Your records are everything that this computer remembers, such as rejections and"
+            " approvals, but not keys. After this backup, each decision is backed up to the"
+            " same folder automatically."
+        )
+        if has_key:
+            title = tr("Back up your key and records")
+            text = tr(
+                "Your key and your records, such as rejections and approvals, are saved in one"
+                " folder with one recovery code. After this, the records are backed up there"
+                " automatically."
+            )
+        if self._made_at:
+            text += " " + tr("Last backup: {when}").format(when=local_time(self._made_at))
+        self.setWindowTitle(title)
+        self.setAccessibleDescription(text)
+        self.question.show_text(title)
+        self._intro.show_text(text)
+        self.form.setRowVisible(self._recovery, is_new)
+        self.form.setRowVisible(self.code, has_key and not is_new)
+        self.refresh()
+
     def _list_folders(self) -> None:
-        folders = dict.fromkeys(filter(None, (self._chosen, *self._drives())))
+        # A backup on the drive with the keys would be lost with them, so that drive is last.
+        drives = sorted(self._drives(), key=self._context.places.keys_folder.is_relative_to)
+        folders = dict.fromkeys(filter(None, (self._chosen, *drives)))
         self.folder.offer([(folder, str(folder)) for folder in folders])
 
     def _browse(self) -> None:
@@ -123,15 +197,35 @@ class RecordsBackupDialog(TaskDialog):
         if self._is_made or not isinstance(folder, Path):
             self.succeed()
             return
-        code = self._code if self.renew.isChecked() else None
-        job = partial(create_backup, context.places, self._journal, context.clock(), folder)
-        context.worker.run(partial(job, code, remember=True), self._on_made, self.fail)
+        is_new, store, typed = self.renew.isChecked(), self._store, Secret(self.code.text())
+        passphrases = {key.name: key.passphrase.secret() for key in self._included()}
+        target = (context.places, self._journal, context.clock(), folder)
 
-    def _on_made(self, backup: RecordsBackup) -> None:
+        def write() -> CompleteBackup:
+            if store is None or not passphrases:
+                new_code = self._code if is_new else None
+                return CompleteBackup(create_backup(*target, new_code, remember=True))
+            code = self._code if is_new else typed
+            return back_up_with_keys(
+                *target,
+                store=store,
+                passphrases=passphrases,
+                code=code,
+                is_new_code=is_new,
+                remember=True,
+            )
+
+        context.worker.run(write, self._on_made, self.fail, (typed, *passphrases.values()))
+
+    def fail(self, error: ApproverError) -> None:
+        super().fail(error)
+        _ask_again(error, self.keys, self.code)
+
+    def _on_made(self, complete: CompleteBackup) -> None:
         """Close the dialog, unless the backup is incomplete or its journal is broken."""
-        self._is_made, self.unsaved_fields = True, ()
+        self._is_made, self.unsaved_fields, backup = True, (), complete.records
         self._timer.stop()
-        self.made.emit(backup)
+        self.made.emit(complete)
         template = tr("Not included, so back it up separately: {path}")
         notes = [template.format(path=path) for path in backup.not_included]
         notes += [] if backup.holds else [translate(BROKEN_JOURNAL)]
@@ -149,8 +243,13 @@ class RecordsBackupDialog(TaskDialog):
 
 
 class RestoreRecordsDialog(TaskDialog):
-    """The dialog that restores the records. Without a file, it repeats an unfinished one."""
+    """The dialog that restores the records from a file or a folder.
 
+    Without a path, it repeats an unfinished restore. With a store, it also offers the keys
+    whose backups are in the same folder.
+    """
+
+    only_key_asked = Signal(object)  # carries the folder
     has_badge = False
     is_complete = TaskDialog.is_filled_in
 
@@ -161,6 +260,9 @@ class RestoreRecordsDialog(TaskDialog):
         worker: Worker,
         path: Path | None,
         parent: QWidget | None,
+        *,
+        store: KeyStore | None = None,
+        keyring: KeyringStatus | None = None,
     ) -> None:
         title = tr("Restore your records") if path else tr("A restore is unfinished")
         super().__init__(title, tr("Restore records"), parent)
@@ -179,32 +281,87 @@ class RestoreRecordsDialog(TaskDialog):
             )
             self.cancel.setText(tr("Close"))
         self.note(text)
-        self.note(tr("Enter the recovery code for your records, not the one for a key."))
         self.file = QLineEdit(str(path or ""))
-        self.file.setAccessibleName(tr("Backup file"))
+        self.file.setAccessibleName(tr("Backup"))
         self.file.textChanged.connect(lambda _text: self.refresh())
         browse = button(tr("Choose..."), self._browse)
-        self.captioned(tr("Backup file"), hbox(self.file, browse, grows=0), self.file)
-        self.code = self.field(tr("Recovery code"), QLineEdit(maxLength=80))
-        set_property(self.code, "fixed", value=True)
-        self.code.setMinimumWidth(scaled(CODE_PX))
+        self.captioned(tr("Backup"), hbox(self.file, browse, grows=0), self.file)
+        self.code = _code_field(self, tr("Recovery code"))
         self.unsaved_fields = (self.code,)
         (self.code if path else browse).setFocus()
+        self._store, self._title = store, title
+        self._keys: list[tuple[KeyFields, Sequence[GivenBackup]]] = []
+        self.protection: ProtectionField | None = None
+        self.only_key = button(tr("Restore only a key..."), self._ask_only_key, role="link")
+        self.put_below(hbox(self.only_key, None))
+        self.only_key.hide()
+        if keyring:
+            self.protection = ProtectionField(keyring, self.refresh)
+            self.put_below(self.protection)
+            self.protection.hide()
+            keyring.look()
+        self.file.editingFinished.connect(self._find_keys)
+        self._searched: str | None = None
+        self._find_keys()
 
     def _browse(self) -> None:
         if path := ask_file(self, tr("Choose a backup")):
             self.file.setText(str(path))
             self.code.setFocus()
+            self._find_keys()
+
+    def _find_keys(self) -> None:
+        if self._store and self._searched != self.file.text():
+            self._searched = self.file.text()
+            search = partial(missing_keys, Path(self._searched), self._store)
+            self._worker.run(search, self._show_keys, ignore)
+
+    def done(self, result: int) -> None:
+        """Close the dialog and ignore the result of a search that is still running."""
+        self._store = None
+        super().done(result)
+
+    def _show_keys(self, found: Sequence[Sequence[GivenBackup]]) -> None:
+        if self._store is None or list(found) == [backups for _key, backups in self._keys]:
+            return
+        for key, _backups in self._keys:
+            key.remove()
+        self._keys = [(KeyFields(self, it[0].name, is_checked=True), it) for it in found]
+        for key, _backups in self._keys:
+            key.box.toggled.connect(lambda _on: self._render())
+        self.only_key.setVisible(bool(found))
+        self._render()
+
+    def _render(self) -> None:
+        has_key = any(key.is_checked for key, _backups in self._keys)
+        self.question.show_text(tr("Restore your key and records") if has_key else self._title)
+        self.primary.setText(tr("Restore") if has_key else tr("Restore records"))
+        if self.protection:
+            self.protection.setVisible(has_key)
+        self.refresh()
+
+    def _ask_only_key(self) -> None:
+        folder = self._keys[0][1][0].path.parent
+        self.leave()
+        if not self.isVisible():
+            self.only_key_asked.emit(folder)
+
+    def lacks(self) -> str:
+        protection = self.protection
+        return protection.lacks() if protection and not protection.isHidden() else ""
 
     def act(self) -> None:
         path, code = Path(self.file.text()), Secret(self.code.text())
-        places, now = self._places, self._clock()
-        self._worker.run(
-            lambda: restore_backup(places, now, open_backup(path, code)),
-            self._on_restored,
-            self.fail,
-            (code,),
-        )
+        keys = [
+            KeyToRestore(
+                self._store, backups, key.passphrase.secret(), self.protection.alone.protection
+            )
+            for key, backups in self._keys
+            if key.is_checked and self._store and self.protection
+        ]
+        restore = partial(restore_with_keys, self._places, self._clock, path, code, keys)
+        secrets = (code, *(key.passphrase for key in keys))
+        self._worker.run(restore, self._on_restored, self.fail, secrets)
 
     def _on_restored(self, restored: RestoredRecords) -> None:
         self.restored = restored
@@ -212,8 +369,7 @@ class RestoreRecordsDialog(TaskDialog):
 
     def fail(self, error: ApproverError) -> None:
         super().fail(error)
-        if isinstance(error, WrongPassphraseError):
-            self.code.setFocus()
+        _ask_again(error, [key for key, _backups in self._keys], self.code)
 
 
 class RecordsRestoredDialog(TaskDialog):

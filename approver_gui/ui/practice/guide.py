@@ -104,7 +104,7 @@ class PracticeEndDialog(TaskDialog):
     def __init__(self, left_out: str, parent: QWidget | None) -> None:
         super().__init__(tr("After practice: your next step"), tr("End practice"), parent)
         approver = tr(
-            "Create your key. Open Approver GUI outside practice, choose 'Create my key', and"
+            "Create your key. Open Approver GUI outside practice, choose 'Create a key', and"
             " register the key with your coordinator."
         )
         coordinator = tr(

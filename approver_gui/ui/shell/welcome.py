@@ -7,8 +7,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
-from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, Surface
+from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, Surface, icon_button
 from approver_gui.ui.controls.layouts import (
+    FlowLayout,
     TurningRow,
     hbox,
     marked,
@@ -100,32 +101,40 @@ def _step(number: int, title: str, text: str) -> QWidget:
     return widget_of(row)
 
 
+def _steps() -> QWidget:
+    return TurningRow(
+        _step(1, tr("Review"), tr("See exactly what will be signed.")),
+        _step(2, tr("Approve offline"), tr("By USB drive or QR code.")),
+        _step(3, tr("The HSM signs"), tr("Only after enough people approve.")),
+        narrowest=_NARROWEST_CARD,
+    )
+
+
 class WelcomeView(QWidget):
-    """A headline, a row of cards and the three steps of an approval.
+    """A headline, a row of cards, and either links or the three steps of an approval.
 
     Further widgets can be added to the layout ``below``. The first card takes the focus.
     """
 
-    def __init__(self, cards: Sequence[WelcomeCard]) -> None:
+    def __init__(self, cards: Sequence[WelcomeCard], links: Sequence[QPushButton] = ()) -> None:
         super().__init__()
-        self.cards = tuple(cards)
+        self.cards, self.links = tuple(cards), tuple(links)
         self.headline = Label(tr("No one signs alone."), role="hero", wrap=True)
         subtitle = Label(
             tr("Offline quorum approvals for AWS CloudHSM"), role="muted", wrap=True
         )
-        steps = TurningRow(
-            _step(1, tr("Review"), tr("See exactly what will be signed.")),
-            _step(2, tr("Approve offline"), tr("By USB drive or QR code.")),
-            _step(3, tr("The HSM signs"), tr("Only after enough people approve.")),
-            narrowest=_NARROWEST_CARD,
-        )
         self.below = vbox(spacing=GAP)
-        self.restore = button(tr("Restore..."))
+        title = hbox(vbox(None, self.headline, subtitle, spacing=2), grows=0)
+        if links:
+            self.restore = icon_button("undo", tr("Restore a backup..."), role="link")
+            footer = widget_of(FlowLayout(*links, self.restore, spacing=GAP, is_centred=True))
+        else:
+            self.restore, footer = button(tr("Restore...")), _steps()
+            title.addWidget(self.restore)
         self.restore.setToolTip(tr("Restore your records or a key from a backup"))
         self.restore.hide()  # the owner shows it if the window has backups
-        title = hbox(vbox(None, self.headline, subtitle, spacing=2), self.restore, grows=0)
         self._row = TurningRow(*cards, narrowest=_NARROWEST_CARD)
-        content = widget_of(vbox(None, title, self._row, steps, self.below, spacing=24))
+        content = widget_of(vbox(None, title, self._row, footer, self.below, spacing=24))
         page = vbox(None, None, centred(content), None, spacing=0, margin=PAGE_MARGIN)
         vbox(self, ScrollArea(page))
         self.setFocusProxy(cards[0].button)
@@ -134,7 +143,7 @@ class WelcomeView(QWidget):
     def order_tabs(self) -> None:
         """Start the tab order at the focus proxy, because Tab skips any earlier widget."""
         controls = [control for card in self.cards for control in (card.button, card.link)]
-        set_tab_order([*controls, *reading_order(self.below), self.restore])
+        set_tab_order([*controls, *self.links, *reading_order(self.below), self.restore])
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the icons in a short window, so that the buttons stay visible."""

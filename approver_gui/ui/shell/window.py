@@ -376,10 +376,10 @@ class WindowController(QObject):
         """Return whether the window has no unfinished work that a restart would lose."""
         return True
 
-    def add_backup_actions(self, menu: QMenu) -> None:
+    def add_backup_actions(self, menu: QMenu, label: str = "") -> None:
         context = self.context
         if context.has_backups:
-            self.add_action(menu, tr("&Back up records..."), context.backup_asked.emit)
+            self.add_action(menu, label or tr("&Back up records..."), context.backup_asked.emit)
             self.add_action(menu, tr("Restor&e..."), lambda: context.restore_asked.emit(None))
             menu.addSeparator()
 

@@ -4,13 +4,15 @@
 from collections.abc import Iterator
 from pathlib import Path
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.journal import Act
+from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
 from approver_gui.ui.shell.window import BaseWindow
 from tests.journeys.window_user import Effort, WindowUser
+from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.onlooker import BaseDriver
 from tests.ui.stage import Stage
 
@@ -40,6 +42,8 @@ def back_up(user: WindowUser, folder: Path) -> str:
     """Complete the open dialog for the first backup, and return the recovery code."""
     folder.mkdir(exist_ok=True)
     user.click_and_choose("Choose", folder)
+    if user.controls(QLineEdit, "Passphrase"):
+        user.type("Passphrase", PASSPHRASE)
     code = write_down(user)
     user.click("Back up now")
     return code
@@ -48,7 +52,7 @@ def back_up(user: WindowUser, folder: Path) -> str:
 def restore(user: WindowUser, code: str) -> None:
     """Complete the open dialog, after which the window closes."""
     user.type("Recovery code", code)
-    user.click("Restore records$")
+    user.click("Restore( records)?$")
 
 
 def greet(closed: BaseWindow, new: BaseWindow) -> None:
@@ -75,11 +79,15 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     yield "backups: first", dialog
     code = user.read(CODE)[0]
     dialog.unsaved_fields[0].setText(code[-5:])
+    for key in dialog.keys:
+        key.passphrase.setText(PASSPHRASE)
     stage.click(dialog.primary)
     yield "backups: incomplete", dialog
     stage.click(dialog.primary)
     context.backup_asked.emit()
     stage.settle()
+    for key in user.front.keys:
+        key.box.setChecked(True)
     yield "backups: again", user.front
     stage.click(user.front.cancel)
     stage.book.record(Act.TOKEN_REJECTED)
@@ -91,11 +99,35 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     away.rename(folder)
     banner.look()
     stage.settle()
+    yield from _restore_scenes(stage, folder, code)
+
+
+def _restore_scenes(stage: Stage, folder: Path, code: str) -> Iterator[tuple[str, QWidget]]:
+    user, context, banner, window = (
+        user_of(stage),
+        stage.context,
+        banner_of(stage),
+        stage.window,
+    )
     unfinished = RestoreRecordsDialog(stage.places, stage.clock, context.worker, None, None)
     unfinished.open()
     yield "backups: unfinished restore", unfinished
     unfinished.reject()
-    path = max(folder.iterdir())
+    path = max(folder.glob("*.backup"))
+    store = KeyStore(stage.folder / "no-keys", no_keyring, stage.clock)
+    both = RestoreRecordsDialog(
+        stage.places,
+        stage.clock,
+        context.worker,
+        folder,
+        window,
+        store=store,
+        keyring=context.keyring,
+    )
+    both.open()
+    stage.settle()
+    yield "backups: restore with a key", both
+    both.reject()
     dialog = RestoreRecordsDialog(stage.places, stage.clock, context.worker, path, window)
     dialog.open()
     dialog.code.setText("AAAAA")

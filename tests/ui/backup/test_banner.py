@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QAbstractButton, QMessageBox
+from PySide6.QtWidgets import QAbstractButton, QLineEdit, QMessageBox
 
 from approver_gui.errors import WrongPassphraseError
 from approver_gui.flows.backup.archive import open_backup
@@ -15,10 +15,12 @@ from approver_gui.flows.backup.creating import create_backup
 from approver_gui.flows.backup.status import backup_status
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.sealed import new_recovery_code
+from approver_gui.keys.store import Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.backup.banner import repeat_restore
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, secret
 from tests.ui.backup.steps import back_up, banner_of, restore, user_of, with_backups, write_down
 from tests.ui.stage import Stage
 
@@ -30,7 +32,7 @@ class Computer:
         self.stage, self.user = with_backups(stage), user_of(stage)
         self.folder, self.away = stage.stick / "backups", stage.stick / "away"
         self.decide()
-        self.user.choose_from_menu("Back up records")
+        self.user.choose_from_menu("Back up")
         self.code = back_up(self.user, self.folder)
 
     def decide(self) -> None:
@@ -167,10 +169,11 @@ def test_offer_asks_only_for_a_folder_if_there_is_a_code(stage):
 def test_code_and_folder_can_be_changed(computer):
     user, other = computer.user, computer.stage.stick / "other"
     other.mkdir()
-    user.choose_from_menu("Back up records")
+    user.choose_from_menu("Back up")
     assert "same drive as your records" in user.text
     assert "Write it down" not in user.text
     user.click("Use a new recovery code")
+    user.click("Include key")
     user.type("Type the last", "WRONG")
     assert not user.controls(QAbstractButton, "Back up now")
     user.click_and_choose("Choose", other)
@@ -188,17 +191,17 @@ def test_code_and_folder_can_be_changed(computer):
 def test_code_is_not_saved_if_the_first_backup_fails(stage):
     user = user_of(with_backups(stage))
     stage.book.record(Act.TOKEN_REJECTED)
-    user.choose_from_menu("Back up records")
+    user.choose_from_menu("Back up")
     code = back_up(user, stage.places.data / "inside")
     assert "one of Approver GUI's own folders" in user.text
     assert not backup_status(stage.places).has_code
     assert back_up(user, stage.stick) == code
-    open_backup(next(stage.stick.iterdir()), Secret(code))
+    open_backup(next(stage.stick.glob("*.backup")), Secret(code))
 
 
 def test_refused_restore_leaves_the_window_open(computer):
     computer.decide()
-    computer.stage.choose(computer.backups[0])
+    computer.stage.choose(computer.folder)
     computer.user.choose_from_menu(r"Restore\.\.\.")
     restore(computer.user, computer.code)
     assert "Restoring would undo decisions" in computer.user.text
@@ -210,7 +213,7 @@ def test_window_without_backups_offers_none(bare):
     window = bare.open_window().window
     assert banner_of(bare) is None
     assert not user_of(bare).controls(QAbstractButton, "Restore")
-    assert not any("records" in action.text() for action in window.menus[0].actions())
+    assert not any("Back up" in action.text() for action in window.menus[0].actions())
 
 
 def test_german_menu_keeps_unique_mnemonics(german, bare):
@@ -244,6 +247,7 @@ from pathlib import Path
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QDialog
 from approver_gui import dependencies, launcher
+from approver_gui.keys.store import Protection
 from approver_gui.settings import AppFolders
 
 role, home, backup, code = sys.argv[1:]
@@ -311,3 +315,46 @@ def test_window_refuses_to_start_during_an_unfinished_restore(tmp_path, role):
     options = ["--coordinator"] * (role == "coordinator")
     child = run_python("-m", "approver_gui", "--home", tmp_path, *options)
     assert (child.returncode, "A restore is unfinished" in child.stderr) == (5, True)
+
+
+# --- Keys ---
+
+
+def test_backing_up_a_key_again_asks_for_the_code_and_the_passphrase(computer):
+    user, key_file = computer.user, computer.folder / "user1-2.key-backup.json"
+    user.choose_from_menu("Back up")
+    assert not user.controls(QLineEdit)
+    user.click("Include key user1")
+    for passphrase, code, wrong in (
+        (PASSPHRASE, new_recovery_code().reveal().decode(), "Current recovery code"),
+        (OTHER_PASSPHRASE, computer.code, "Passphrase for key user1"),
+    ):
+        user.type("Passphrase", passphrase)
+        user.type("Current recovery code", code)
+        user.click("Back up now")
+        assert user.front.focusWidget().accessibleName() == wrong
+        assert (key_file.exists(), len(computer.backups)) == (False, 1)
+    user.type("Passphrase", PASSPHRASE, enter=True)
+    code, protection = Secret(computer.code), Protection.KEYRING
+    computer.stage.store.restore(key_file.read_bytes(), secret(), code, "copy", protection)
+
+
+def test_new_code_includes_the_key(computer):
+    computer.user.choose_from_menu("Back up")
+    computer.user.click("Use a new recovery code")
+    assert back_up(computer.user, computer.away) != computer.code
+    assert sorted(path.suffix for path in computer.away.iterdir()) == [".backup", ".json"]
+
+
+def test_folder_without_a_backup_is_reported(bare):
+    user = user_of(with_backups(bare))
+    user.click_and_choose("Restore a backup", bare.stick)
+    user.read("No backup in this folder")
+
+
+def test_folder_with_only_a_key_restores_it(stage):
+    user = user_of(with_backups(stage))
+    stage.lay(stage.store.backup("user1", secret()).data, "user1.key-backup.json")
+    stage.choose(stage.stick)
+    user.choose_from_menu(r"Restore\.\.\.")
+    user.read("Restore a key from a backup")

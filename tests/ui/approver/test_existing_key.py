@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the welcome page, and for using a key that was created elsewhere."""
+
+import re
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton, QLabel
+
+from approver_gui.flows.approving.flow import TokenOpened
+from approver_gui.ui.approver.key_dialogs import CardDialog, ImportKeyDialog, RestoreDialog
+from approver_gui.ui.controls.dialogs import TaskDialog
+from tests.flows.harness import pem_of
+from tests.journeys.window_user import Effort, WindowUser
+from tests.keys.stand_ins import PASSPHRASE, another_key, secret
+from tests.ui.backup.steps import user_of, with_backups
+from tests.ui.findings import told
+
+
+def words_of(user: WindowUser) -> int:
+    """Count the words on the page or dialog, without the window's header."""
+    front = user.front
+    page = front if isinstance(front, TaskDialog) else front.pages
+    texts = [
+        widget.text()
+        for kind in (QLabel, QAbstractButton)
+        for widget in page.findChildren(kind)
+        if widget.isVisible()
+    ]
+    return len(" ".join(texts).split())
+
+
+def import_key(user: WindowUser) -> None:
+    user.type("New passphrase", PASSPHRASE)
+    user.type("Repeat", PASSPHRASE)
+    user.click("Import key")
+
+
+def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(bare):
+    effort = Effort()
+    user = WindowUser(with_backups(bare), effort, by_keyboard=True)
+    words = words_of(user)
+    user.click("Use a key I already have")
+    words += words_of(user)
+    user.click_and_choose("PEM file or backup", bare.lay(pem_of(another_key()), "ann.key"))
+    words += words_of(user)
+    user.read(r"Keep .*ann\.key until the key is backed up")
+    assert not re.search(r"(?i)destroy|delete", user.text)
+    import_key(user)
+
+    assert [key.name for key in bare.store.cards()] == ["ann"]
+    assert (bare.dialogs(TaskDialog), bare.page.isVisible()) == ([], True)
+    assert "Key ann imported" in user.text
+    assert "regist" not in user.text
+    assert len(effort.clicks) == 4
+    assert words <= 150
+
+
+@pytest.mark.parametrize("start", ["token", "menu", "keys"])
+def test_import_returns_to_the_open_token(bare, start):
+    user, pem = user_of(bare.open_window()), bare.lay(pem_of(another_key()), "ann.key")
+    opened = bare.open()
+    if start == "token":
+        bare.page.other_key_asked.emit()
+        user.click_and_choose("PEM file or backup", pem)
+    elif start == "menu":
+        bare.choose(pem)
+        user.choose_from_menu("Import")
+    else:
+        bare.turn_to(1)
+        user.click_and_choose("Import", pem)
+    import_key(user)
+    assert bare.page.review.approve.isVisible()
+    assert bare.page.state.path == opened.path
+    assert bare.page.review.approve.isEnabled()
+
+
+@pytest.mark.parametrize(
+    ("file", "name"),
+    [("ann.key.pem", "ann"), ("a.lee.PEM", "a.lee"), ("ann.rsa", "ann"), (".key", "key")],
+)
+def test_suggested_name_comes_from_the_file_name(bare, file, name):
+    user = user_of(bare.open_window())
+    user.click("Use a key I already have")
+    user.click_and_choose("PEM file or backup", bare.lay(pem_of(another_key()), file))
+    assert bare.dialog(ImportKeyDialog).name.text() == name
+
+
+def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage):
+    user = user_of(with_backups(stage))
+    stage.page.other_key_asked.emit()
+    public = stage.lay(stage.store.card("user1").public.pem(), "ann.pub")
+    user.click_and_choose("PEM file or backup", public)
+    assert "public key" in user.text
+    backup = stage.lay(stage.store.backup("user1", secret()).data, "copy")
+    user.click_and_choose("PEM file or backup", backup)
+    stage.dialog(RestoreDialog).close()
+    stage.page.other_key_asked.emit()
+    user.click("Smart card")
+    assert stage.dialogs(TaskDialog) == [stage.dialog(CardDialog)]
+
+
+def test_welcome_page_opens_a_token(bare):
+    user_of(bare.open_window()).click_and_choose("Open a file", bare.lay())
+    assert isinstance(bare.page.state, TokenOpened)
+
+
+@pytest.mark.parametrize("by_menu", [False, True])
+def test_combine_page_receives_files_until_it_is_closed(bare, by_menu):
+    user = user_of(bare.open_window())
+    (user.choose_from_menu if by_menu else user.click)("Combine signatures")
+    page, token = bare.controller.combine, bare.lay()
+    before = told(page)
+    bare.take(token)
+    assert (page.isVisible(), bare.window.tabs.currentIndex()) == (True, 0)
+    assert told(page) != before
+    page.closed.emit()
+    bare.take(token)
+    assert (page.isVisible(), bare.page.review.isVisible()) == (False, True)
