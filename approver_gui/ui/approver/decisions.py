@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Protocol, cast
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.flows.approving._bare_signature import signature_file
 from approver_gui.flows.approving.batches import (
     BatchResult,
     both_errors,
@@ -30,6 +31,7 @@ from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.flows.approving.replies import SignedRejection
 from approver_gui.flows.approving.signer import named_cluster, role_for
 from approver_gui.flows.approving.token_queue import FileOutcome
+from approver_gui.flows.files import write_file
 from approver_gui.journal import Entry
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
@@ -344,6 +346,26 @@ class DecisionSteps:
         name = str(self._flow.propose_path(signed.opened, signed.decision.username))
         if path := ask_new_file(self._parent, tr("Save the signed file"), name):
             self._save([signed], path)
+
+    def save_copy(self, saved: TokenSaved) -> None:
+        if path := ask_new_file(self._parent, tr("Save the signed file"), saved.path.name):
+            self._export(path, lambda: self._flow.save(saved.signed, path))
+
+    def save_signature(self, saved: TokenSaved) -> None:
+        signed = saved.signed
+        name = f"{signed.opened.path.stem}.{signed.decision.username}.sig.b64"
+        proposed = str(saved.path.with_name(name))
+        if path := ask_new_file(self._parent, tr("Save the signature"), proposed):
+            self._export(path, lambda: write_file(path, signature_file(signed)))
+
+    def _export(self, path: Path, write: Callable[[], object]) -> None:
+        def written(_result: object) -> None:
+            place = place_of(path, self._context.drives())
+            self._page.show_done(
+                tr("{file} is saved {place}.").format(file=path.name, place=place)
+            )
+
+        self._run(write, written, self._page.fail)
 
     # --- Stored replies ---
 

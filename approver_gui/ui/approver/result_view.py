@@ -3,6 +3,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 
 from PySide6.QtCore import Signal
@@ -10,14 +11,17 @@ from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
-from approver_gui.flows.approving.code_exchange import ANSWER_VERSION, answer_to
+from approver_gui.flows.approving._bare_signature import json_entry
+from approver_gui.flows.approving.code_exchange import ANSWER_VERSION, answer_to, received_at
 from approver_gui.flows.approving.flow import TokenSaved, TokenSigned
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.request_list import name_of
-from approver_gui.signing.token_file import LoginToken, RegistrationToken
+from approver_gui.signing.token_file import LoginToken, RegistrationToken, ServiceToken
 from approver_gui.text import grouped_hex
+from approver_gui.tokens.statements import meaning
 from approver_gui.ui.approver.drive_notices import EjectNotice, place_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
+from approver_gui.ui.approver.token_facts import TokenCountdown, first_issued
 from approver_gui.ui.controls.blocks import (
     GAP,
     PAGE_MARGIN,
@@ -25,25 +29,30 @@ from approver_gui.ui.controls.blocks import (
     Disclosure,
     StatusLine,
     Surface,
+    icon_button,
 )
 from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import EdgeFrame, MessagePanel
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import colours, tr, translate
 from approver_gui.ui.controls.widgets import (
     Heading,
     Icon,
     Label,
     button,
+    copy_text,
     is_enter,
     set_property,
+    text_view,
 )
-from approver_gui.ui.shell.welcome import centred
+from approver_gui.ui.shell.welcome import CONTENT_WIDTH, centred
 
 Result = TokenSigned | TokenSaved
 _SMALLEST_CODE, _AROUND_CODE = 220, 90  # in pixels
 _MOST_NAMED = 3  # a transaction with more tokens is described by its first and last file
+_ENTRY_LINES = 7
+_PLAIN_WIDTH = 680  # in pixels at the default font size
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +62,7 @@ class OutgoingReply:
     opened: TokenOpened
     code: bytes  # the content of its QR code; empty if it must be returned as a file
     is_rejection: bool = False
-    files: tuple[str, ...] = ()  # the names of the saved tokens of a transaction with several
+    saved: TokenSaved | None = None
     key_fingerprint: bytes = b""  # of the key that signed
 
 
@@ -61,35 +70,71 @@ def _signed(result: Result) -> TokenSigned:
     return result.signed if isinstance(result, TokenSaved) else result
 
 
-def _token_names(result: Result) -> tuple[str, ...]:
-    parts = result.parts if isinstance(result, TokenSaved) and result.other_parts else ()
-    return tuple(sorted(part.path.name for part in parts))
-
-
-def _describe_files(names: Sequence[str]) -> str:
-    if not names:
-        return ""
+def _describe_files(saved: TokenSaved) -> str:
+    """Return the names of the files to return."""
+    if not saved.other_parts:
+        paths = (saved.path, saved.sheet_path, saved.public_key_path)
+        return "\n".join(path.name for path in paths if path)
+    names = sorted(part.path.name for part in saved.parts)
     heading = tr("{count} signed tokens, each with its sheet:").format(count=len(names))
     if len(names) > _MOST_NAMED:
-        names = (names[0], "\u2026", names[-1])
+        names = [names[0], "\u2026", names[-1]]
     return "\n".join((heading, *names))
+
+
+def _requester(opened: TokenOpened) -> str:
+    """Return the requester in a service token's signed data, or "" if there is none."""
+    token = opened.token
+    return (isinstance(token, ServiceToken) and meaning(token).requester) or ""
+
+
+class _ManualEntry(Disclosure):
+    """The section with the approval for a colleague who does not use this program."""
+
+    def __init__(self) -> None:
+        entry = text_view(tr("JSON entry"))
+        entry.setProperty("fixed", True)
+        entry.setLineWrapMode(entry.LineWrapMode.NoWrap)
+        entry.setFixedHeight((_ENTRY_LINES + 1) * entry.fontMetrics().lineSpacing())
+        copy = button(tr("Copy this entry"), lambda: copy_text(entry.toPlainText(), copy))
+        save = button(tr("Save only the signature..."))
+        text = tr("This does not include your signature on the sheet.")
+        note = Label(text, role="small", wrap=True)
+        content = vbox(None, entry, note, FlowLayout(copy, save))
+        super().__init__(tr("If the token file is edited by hand"), content)
+        self.entry, self.copy, self.save, self._sheet_note = entry, copy, save, note
+
+    def show_saved(self, saved: TokenSaved | None) -> None:
+        text = json_entry(saved.signed) if saved else ""
+        if text != self.entry.toPlainText():
+            self.entry.setPlainText(text)
+            self.set_open(False)
+        self._sheet_note.setVisible(bool(saved and saved.sheet_path))
+        self.setVisible(bool(text))
 
 
 class SavedView(QWidget):
     """The result of signing one or more files, or a prompt to save them.
 
     The replies of a batch are shown one after another, each with its own QR code and words.
+    QR codes are shown on request, or at once if a file was scanned into ``received``.
     """
 
     code_shown = Signal(object)  # carries the digests of the reply whose QR code is displayed
+    copy_asked = Signal(object)  # carries the TokenSaved
+    signature_asked = Signal(object)  # carries the TokenSaved
 
     def __init__(
         self,
         drives: Callable[[], Sequence[Path]] = tuple,
         operation_id: Callable[[TokenOpened], str] = lambda _opened: "",
+        received: Path | None = None,
     ) -> None:
         super().__init__()
         self._drives, self._operation_id = drives, operation_id
+        self._received = received
+        self._saved: tuple[TokenSaved, ...] = ()  # empty unless every signed file is saved
+        self._issued: datetime | None = None
         self.operation_id = Label(role="muted")
         self.replies: tuple[OutgoingReply, ...] = ()
         self._at = 0
@@ -107,27 +152,46 @@ class SavedView(QWidget):
         self.words, self.stick = ComparisonPhrase(), EjectNotice()
         self.key_words = ComparisonPhrase(tr("Words of your key"))
         self._afterwards = Label(role="muted", wrap=True)
-        self.files = Label(role="small", wrap=True, focus=True)
+        self.requester = Label(role="muted", wrap=True)
+        self._file_row = self._build_file_row()
+        self.manual = _ManualEntry()
+        self.manual.save.clicked.connect(lambda: self.signature_asked.emit(self._file))
         self.problem = MessagePanel("doubt")
         self.where = Label(role="small", wrap=True, focus=True)
         self.details = Disclosure(tr("Technical details"), self.where)
         card = Surface()
         phrases = (self.words, self.key_words)
         status = hbox(self.status, self.operation_id, grows=0)
-        parts = (self._pager, self.subject, status, *phrases, self.stick, self.problem)
-        below = (self.files, self._afterwards, self.code.controls, None, self.details)
+        self._about = widget_of(
+            vbox(None, self.subject, self.requester, status, *phrases, spacing=8)
+        )
+        parts = (self._pager, self._about, self._file_row, self.stick, self.problem)
+        below = (self._afterwards, self.code.controls, None, self.manual, self.details)
         vbox(card, *parts, *below, spacing=8, margin=GAP)
         self.next = button("", role="primary")
         self.save = button(tr("Save the signed file..."), role="primary")
+        self.show_code = icon_button("qr", "", role="link")
+        self.show_code.setCheckable(True)
+        self.show_code.clicked.connect(lambda: self._show_reply(self._at))
+        self.countdown = TokenCountdown()
         title = hbox(
             self._mark, vbox(None, self.headline, self.what, spacing=0), spacing=12, grows=1
         )
         self._cards = TurningRow(self._code_card, card)
-        content = widget_of(vbox(None, title, self._cards, spacing=12))
+        self._content = content = widget_of(vbox(None, title, self._cards, spacing=12))
         page = vbox(None, None, centred(content), None, spacing=0, margin=PAGE_MARGIN)
         footer = EdgeFrame("footer")
-        footer.setLayout(hbox(None, self.next, self.save, margin=(24, 12, 24, 12)))
+        buttons = FlowLayout(self.countdown, self.show_code, self.next, self.save, apart=3)
+        vbox(footer, buttons, margin=(24, 12, 24, 12))
         vbox(self, ScrollArea(page), footer, spacing=0, grows=0)
+
+    def _build_file_row(self) -> QWidget:
+        self.files = Label(role="strong", wrap=True, focus=True)
+        self.place = Label(role="muted", wrap=True)
+        self.save_copy = button(tr("Save a copy..."), lambda: self.copy_asked.emit(self._file))
+        icon = Icon("file", lambda: colours().accent, 26)
+        names = vbox(None, self.files, self.place, spacing=2)
+        return widget_of(hbox(icon, names, self.save_copy, spacing=12, grows=1))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Limit the QR code's height, so that it can be scanned without scrolling."""
@@ -142,6 +206,16 @@ class SavedView(QWidget):
             (self.save if self.save.isVisible() else self.next).click()
         else:
             super().keyPressEvent(event)
+
+    @property
+    def _file(self) -> TokenSaved | None:
+        return self.replies[self._at].saved
+
+    def show_time(self, now: datetime) -> None:
+        """Show the time until the first of the approved tokens expires."""
+        self.countdown.setVisible(self._issued is not None)
+        if self._issued:
+            self.countdown.show_age(self._issued, now)
 
     def start_reading(self) -> None:
         self.headline.setAccessibleDescription(self.what.text())
@@ -166,19 +240,22 @@ class SavedView(QWidget):
                 OutgoingReply(
                     reply.opened,
                     (has_codes and answer_to(reply)) or b"",
-                    files=_token_names(result),
+                    saved=result if isinstance(result, TokenSaved) else None,
                     key_fingerprint=reply.card.fingerprint,
                 )
                 for reply, result in zip(signed, results, strict=True)
             ),
             *(OutgoingReply(*pair, is_rejection=True) for pair in rejections if has_codes),
         )
+        self._saved = tuple(saved) if is_saved else ()
+        self._issued = first_issued(*(reply.opened for reply in signed))
         if replies != self.replies:
             self.replies = replies
+            self.show_code.setChecked(any(map(self._is_scanned, replies)))
             self._show_reply(0)
             self.details.set_open(False)
         if is_saved:
-            self._show_saved(saved, is_request=is_request)
+            self.stick.follow(saved[0].path)
         else:
             self.headline.show_text(tr("Signed, but not saved yet"))
             text = tr("The signed file is only in memory. Save it so that you can return it.")
@@ -213,10 +290,32 @@ class SavedView(QWidget):
         set_property(self.next, "role", "primary" if is_saved else "")
         self.save.setVisible(not is_saved)
 
-    def _show_saved(self, saved: Sequence[TokenSaved], *, is_request: bool) -> None:
+    def _is_scanned(self, reply: OutgoingReply) -> bool:
+        return bool(self._received and received_at(reply.opened.path, self._received))
+
+    def _show_next_step(self, *, has_code: bool) -> bool:
+        """Show how to return the saved files. Returns whether the short form is used.
+
+        That form is for one token without a sheet, whose requester merges the signatures. With
+        a sheet, the requester may be an executor's user instead of a person.
+        """
+        saved, drives = self._saved, self._drives()
+        opened, user = saved[0].signed.opened, saved[0].signed.decision.username
+        requester = "" if opened.enclosed else _requester(opened)
+        places = ", ".join(dict.fromkeys(place_of(result.path, drives) for result in saved))
+        if requester and len(self.replies) == 1 and not has_code:
+            headline = tr("Signed. Send this file to {requester}").format(requester=requester)
+            is_own = requester.lower() == user.lower()
+            self.headline.show_text(tr("Approval saved") if is_own else headline)
+            text = tr("{operation}: approved as {user}.")
+            operation = shown_name(name_of(opened.token, None))
+            self.what.show_text(text.format(operation=operation, user=user))
+            self.place.show_text(tr("Saved {place}").format(place=places))
+            return True
+        is_request = opened.is_request
         headline = tr("Request accepted") if is_request else tr("Approval saved")
         text = tr("Return your reply to the coordinator. It is saved {place}.")
-        if self.replies[0].code:
+        if has_code:
             text = tr(
                 "Show this QR code to the coordinator, or return your reply. It is saved"
                 " {place}."
@@ -232,16 +331,14 @@ class SavedView(QWidget):
             )
         if len(self.replies) > 1:
             text = tr("Return your replies to the coordinator. They are saved {place}.")
-            if self.replies[0].code:
+            if has_code:
                 text = tr(
                     "Show each reply's QR code to the coordinator, or return your replies. They"
                     " are saved {place}."
                 )
-        drives = self._drives()
-        places = dict.fromkeys(place_of(result.path, drives) for result in saved)
         self.headline.show_text(headline.format(count=len(saved)))
-        self.what.show_text(text.format(place=", ".join(places)))
-        self.stick.follow(saved[0].path)
+        self.what.show_text(text.format(place=places))
+        return False
 
     def _show_reply(self, index: int) -> None:
         self._at = index % len(self.replies)
@@ -258,7 +355,19 @@ class SavedView(QWidget):
             self.status.show_status(
                 "good", tr("Accepted") if opened.is_request else tr("Approved")
             )
-        self.files.tell(_describe_files(reply.files))
+        requester = _requester(opened)
+        self.requester.tell(requester and tr("Requested by {user}").format(user=requester))
+        code = reply.code if self.show_code.isChecked() else b""
+        self.show_code.setText(tr("Hide QR code") if code else tr("Show QR code"))
+        self.show_code.setVisible(bool(reply.code))
+        is_short = bool(self._saved) and self._show_next_step(has_code=bool(code))
+        self._about.setVisible(not is_short)
+        for widget in (self.place, self.save_copy):
+            widget.setVisible(is_short)
+        self.files.show_text(_describe_files(reply.saved) if reply.saved else "")
+        self._file_row.setVisible(reply.saved is not None)
+        self.manual.show_saved(reply.saved)
+        self._content.setMaximumWidth(scaled(CONTENT_WIDTH if code else _PLAIN_WIDTH))
         self.words.show_digest(opened.comparison_digest, follows_request=opened.follows_request)
         # After a registration, the coordinator compares the key's words, not the token's.
         registers = isinstance(opened.token, RegistrationToken) and not reply.is_rejection
@@ -269,10 +378,10 @@ class SavedView(QWidget):
         self._position.show_text(position.format(number=self._at + 1, count=len(self.replies)))
         self._pager.setVisible(len(self.replies) > 1)
         for part in (self._code_card, self.code.controls):
-            part.setVisible(bool(reply.code))
-        self.code.show_content(reply.code, ANSWER_VERSION)
+            part.setVisible(bool(code))
+        self.code.show_content(code, ANSWER_VERSION)
         self._cards.fit()
-        if reply.code:
+        if code:
             self.code_shown.emit(opened.related.all_digests)
 
 

@@ -174,6 +174,7 @@ def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
 def test_user_name_is_required_and_used_in_proposed_file_name(open_dialog, stage):
     dialog = open_dialog(keys=OwnKeys(stage.store.cards(), Settings()))
     dialog.passphrase.setText(PASSPHRASE)
+    dialog.username.clear()
     assert "HSM user name" in dialog.primary.toolTip()
     dialog.username.setText("officer2")
     assert dialog.primary.isEnabled()
@@ -398,6 +399,7 @@ def both_keys(stage):
 
 def test_user_name_field_accepts_only_valid_hsm_user_names(open_dialog, both_keys):
     username = open_dialog(keys=OwnKeys(both_keys, Settings())).username
+    username.clear()
     QTest.keyClicks(username, "a b.-c" + "x" * 40)
     assert username.text() == "abc" + "x" * 28
     assert username.validator().validate("a-b", 0)[0] is QValidator.State.Invalid

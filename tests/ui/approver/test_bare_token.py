@@ -1,0 +1,205 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the pages that show and sign a token without a sheet, and for the result page."""
+
+import base64
+import json
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QLineEdit, QWidget
+
+from approver_gui.codes.series import split
+from approver_gui.flows.approving.code_exchange import pack_files
+from approver_gui.flows.approving.flow import TokenSaved
+from approver_gui.ui.approver.approve_dialogs import ApproveDialog
+from approver_gui.ui.controls.codes import ReadCodeDialog
+from tests.builders import a_file, a_registration_token, a_service_token, an_approval
+from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.approver.requests import send_request, send_token
+from tests.ui.findings import told
+
+
+def a_token(**fields):
+    return a_service_token(**{"service": "key-usage", "requester": "cus", **fields})
+
+
+def visible(top: QWidget) -> str:
+    widgets = (
+        it for kind in (QLabel, QAbstractButton, QLineEdit) for it in top.findChildren(kind)
+    )
+    return "\n".join(it.text() for it in widgets if it.isVisible()).replace("\u200b", "")
+
+
+# --- The token's page ---
+
+
+def test_first_screen_has_the_start_of_the_token_field_and_the_details_have_the_rest(approver):
+    path, page = approver.open(a_token()).path, approver.page
+    assert json.loads(path.read_bytes())["token"][:24] + "\u2026" in visible(page)
+    assert "cus may sign anything with this key" in visible(page)
+    moved = ("nverified", f"Operation {page.operation_id(page.state)}", "Key profile...")
+    assert [text for text in moved if text in visible(page)] == []
+    page.review.card.details.click()
+    assert [text for text in moved if text not in visible(page)] == []
+
+
+@pytest.mark.parametrize(
+    ("token", "text"),
+    [
+        (a_service_token(service="quorum"), "it claims service quorum"),
+        (a_token(approvals=[an_approval("bob")]), "Approvals (unverified)"),
+        (a_token(data=b"unknown layout"), "Service (unverified)"),
+    ],
+)
+def test_claim_that_does_not_repeat_the_signed_data_stays_on_the_first_screen(
+    approver, token, text
+):
+    approver.open(token)
+    assert text in visible(approver.page)
+
+
+def test_token_with_a_sheet_keeps_its_operation_id_and_key_profile(approver):
+    approver.take(send_token(approver, "march"))
+    page = approver.page
+    assert f"Operation {page.operation_id(page.state)}" in visible(page.queue)
+    assert (page.review.card.profile.isVisible(), "begins with" in visible(page)) == (
+        True,
+        False,
+    )
+
+
+def test_existing_key_is_offered_and_the_token_can_be_signed_once_it_is_found(bare):
+    opened = bare.open_window().open(a_token())
+    bar = bare.page.review.bar
+    assert "Your key is not on this computer" in visible(bar)
+    assert "Use a key I already have..." in visible(bar)
+    with bare.bot.waitSignal(bare.page.other_key_asked):
+        bar.other_key.click()
+    bare.settle()
+    QApplication.activeModalWidget().close()
+    bare.lay_keys("user2")
+    bare.context.look_for_keys()
+    bare.settle()
+    assert bare.page.state is opened
+    assert "key" not in visible(bar)
+    assert bare.approve().signed.decision.username == "user2"
+
+
+def test_name_of_a_key_is_suggested_until_the_key_has_signed_as_a_user(approver):
+    for suggested in ("user1", "ann"):
+        approver.open(a_token(requester=f"for_{suggested}"), f"{suggested}.json")
+        approver.page.review.approve.click()
+        dialog = approver.dialog(ApproveDialog)
+        assert dialog.username.text() == suggested
+        dialog.username.setText("ann")
+        dialog.passphrase.setText(PASSPHRASE)
+        approver.click(dialog.primary)
+
+
+def test_token_is_signed_with_two_clicks_and_at_most_330_words(approver):
+    approver.open(a_token())
+    screens = [visible(approver.window)]
+    approver.page.review.approve.click()
+    dialog = approver.dialog(ApproveDialog)
+    screens.append(visible(dialog))
+    dialog.passphrase.setText(PASSPHRASE)
+    approver.click(dialog.primary)
+    assert isinstance(approver.page.state, TokenSaved)
+    screens.append(visible(approver.window))
+    assert len(" ".join(screens).split()) <= 330
+
+
+# --- The result ---
+
+
+def test_result_names_the_file_and_the_requester_and_counts_down(approver):
+    approver.open(a_token(), "token.json")
+    approver.approve()
+    done = approver.page.done
+    assert done.headline.text() == "Signed. Send this file to cus"
+    assert "token.user1.signed.json" in visible(done)
+    assert str(approver.stick) in visible(done)
+    assert (done.code.isVisible(), done.manual.entry.isVisible()) == (False, False)
+    approver.tick(minutes=10)
+    assert "expired" in visible(done.countdown)
+
+
+def test_result_does_not_ask_the_requester_to_send_the_file_to_themselves(approver):
+    approver.open(a_token(requester="user1"))
+    approver.approve()
+    assert approver.page.done.headline.text() == "Approval saved"
+
+
+def test_entry_and_signature_file_have_the_own_signature_despite_a_false_entry(approver):
+    token = a_token(approvals=[an_approval("user1")])
+    approver.open(token)
+    saved, manual = approver.approve("Checked by telephone"), approver.page.done.manual
+    manual.link.click()
+    manual.copy.click()
+    entry = json.loads(QApplication.clipboard().text())
+    assert entry == json.loads(saved.path.read_bytes())["signatures"][-1]
+    assert saved.signed.card.public.verify(token.digest, base64.b64decode(entry["signature"]))
+    assert "sheet" not in visible(manual)
+    approver.choose(target := approver.folder / "user1.sig.b64")
+    approver.click(manual.save)
+    assert target.read_bytes() == entry["signature"].encode() + b"\n"
+    assert "user1.sig.b64 is saved in the folder" in told(approver.page.trouble)
+
+
+def test_copy_equals_the_signed_file_and_never_replaces_a_file(approver):
+    path = approver.open(a_token()).path
+    saved, before = approver.approve(), path.read_bytes()
+    approver.choose(path)
+    approver.click(approver.page.done.save_copy)
+    assert (path.read_bytes(), approver.page.state) == (before, saved)
+    assert approver.page.error
+    approver.choose(copy := approver.folder / "copy.json")
+    approver.click(approver.page.done.save_copy)
+    assert copy.read_bytes() == saved.path.read_bytes()
+
+
+def test_qr_code_is_shown_on_request_or_at_once_for_a_scanned_token(approver):
+    approver.open(a_token())
+    approver.approve()
+    done = approver.page.done
+    assert "Show this QR code" not in done.what.text()
+    done.show_code.click()
+    assert (done.code.isVisible(), "Show this QR code" in done.what.text()) == (True, True)
+    done.show_code.click()
+    assert not done.code.isVisible()
+    approver.click(done.next)
+    approver.page.read_code()
+    files = pack_files({"t.json": a_file(a_token(requester="bob"))})
+    approver.dialog(ReadCodeDialog).take_texts(split(files).texts)
+    approver.bot.waitUntil(approver.page.review.isVisible)
+    approver.approve()
+    assert (done.code.isVisible(), "Show this QR code" in done.what.text()) == (True, True)
+    assert "reply_shown" in approver.acts()
+
+
+def test_result_with_a_sheet_names_both_files_and_what_the_entry_lacks(approver):
+    approver.take(send_token(approver, "march"))
+    saved, done = approver.approve("The payload follows by post"), approver.page.done
+    done.manual.link.click()
+    for text in (saved.path.name, saved.sheet_path.name, "Requested by", "on the sheet"):
+        assert text in visible(done)
+
+
+def test_results_of_a_registration_and_a_request_have_no_entry(approver):
+    approver.open(a_registration_token())
+    saved, done = approver.approve(), approver.page.done
+    assert saved.public_key_path.name in visible(done)
+    assert (done.manual.isVisible(), done.key_words.isVisible()) == (False, True)
+    approver.take(send_request(approver, "march"))
+    assert approver.approve().path.name in visible(done)
+    assert (done.manual.isVisible(), done.countdown.isVisible()) == (False, False)
+
+
+def test_result_names_no_file_if_saving_failed(approver):
+    approver.open(a_token())
+    dialog = approver.ask_to_approve()
+    dialog.passphrase.setText(PASSPHRASE)
+    approver.stick.rename(approver.folder / "away")
+    approver.click(dialog.primary)
+    done = approver.page.done
+    assert done.headline.text() == "Signed, but not saved yet"
+    assert (done.files.isVisible(), done.show_code.isVisible()) == (False, False)
