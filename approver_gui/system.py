@@ -22,6 +22,10 @@ from collections.abc import Iterable, Mapping
 from contextlib import ExitStack
 from pathlib import Path
 from string import ascii_uppercase
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from ctypes import CDLL
 
 IS_WINDOWS = sys.platform == "win32"
 IS_LINUX = sys.platform == "linux"
@@ -38,7 +42,8 @@ if sys.platform == "win32":
     import msvcrt
 
     _KERNEL = ctypes.WinDLL("kernel32")
-    _REMOVABLE, _PRIMARY_LANGUAGE, _GERMAN = 2, 0x3FF, 0x07
+    _KERNEL.CreateFileW.restype = ctypes.c_ssize_t  # a handle, or -1
+    _PRIMARY_LANGUAGE, _GERMAN = 0x3FF, 0x07
     _LOOPBACK, _UP, _NO_ADDRESSES, _NO_ADAPTERS, _LIST_BYTES = 24, 1, 0x0F, 232, 256 * 1024
 
     def try_lock(descriptor: int) -> None:
@@ -68,18 +73,8 @@ if sys.platform == "win32":
             os.lseek(descriptor, before, os.SEEK_SET)
 
     def removable_drives() -> tuple[tuple[Path, str, str], ...]:
-        """Return the root, label and serial number of each removable drive."""
-        drives, letters = [], _KERNEL.GetLogicalDrives()
-        for at, letter in enumerate(ascii_uppercase):
-            drive = f"{letter}:"
-            root = f"{drive}\\"
-            if letters >> at & 1 and _KERNEL.GetDriveTypeW(root) == _REMOVABLE:
-                name, number = ctypes.create_unicode_buffer(261), ctypes.c_ulong()
-                rest = (None, None, None, 0)
-                if _KERNEL.GetVolumeInformationW(root, name, 261, ctypes.byref(number), *rest):
-                    shown = f"{name.value} ({drive})" if name.value else drive
-                    drives.append((Path(root), shown, f"{number.value:08x}"))
-        return tuple(drives)
+        """Return the root, label and serial number of each removable or USB drive."""
+        return _windows_drives(_KERNEL)
 
     def user_language() -> str:
         """Return ``de`` if the Windows display language is German, otherwise ``en``."""
@@ -153,6 +148,60 @@ else:
         for kind, most in ((resource.RLIMIT_CPU, cpu_s), (resource.RLIMIT_FSIZE, file_bytes)):
             if most is not None:
                 resource.setrlimit(kind, (most, most))
+
+
+# Drives on Windows. The functions take kernel32 as an argument, so tests can run anywhere.
+_REMOVABLE, _FIXED = 2, 3  # results of GetDriveTypeW
+_SHARE_READ_AND_WRITE, _OPEN_EXISTING, _NO_HANDLE, _NAME_LENGTH = 3, 3, -1, 261
+_QUERY_PROPERTY = 0x2D1400  # IOCTL_STORAGE_QUERY_PROPERTY
+_BUS_TYPE_OFFSET, _USB = 28, 7  # in STORAGE_DEVICE_DESCRIPTOR
+
+
+def _windows_drives(kernel: "CDLL") -> tuple[tuple[Path, str, str], ...]:
+    """List the removable drives, and the USB drives that report themselves as fixed.
+
+    The drive that Windows runs from is never listed.
+    """
+    import ctypes  # noqa: PLC0415  # most commands do not need it
+
+    windows = ctypes.create_unicode_buffer(_NAME_LENGTH)
+    kernel.GetSystemWindowsDirectoryW(windows, _NAME_LENGTH)
+    drives, letters = [], kernel.GetLogicalDrives()
+    for at, letter in enumerate(ascii_uppercase):
+        drive = f"{letter}:"
+        root = f"{drive}\\"
+        if not letters >> at & 1 or windows.value.upper().startswith(drive):
+            continue
+        kind = kernel.GetDriveTypeW(root)
+        if kind == _REMOVABLE or (kind == _FIXED and _is_on_usb(kernel, drive)):
+            name, number = ctypes.create_unicode_buffer(_NAME_LENGTH), ctypes.c_ulong()
+            rest = (ctypes.pointer(number), None, None, None, 0)
+            if kernel.GetVolumeInformationW(root, name, _NAME_LENGTH, *rest):
+                shown = f"{name.value} ({drive})" if name.value else drive
+                drives.append((Path(root), shown, f"{number.value:08x}"))
+    return tuple(drives)
+
+
+def _is_on_usb(kernel: "CDLL", drive: str) -> bool:
+    """Return whether a volume such as ``E:`` is on the USB bus, or False if that is unknown.
+
+    The volume is opened without access rights, so this needs no administrator.
+    """
+    import ctypes  # noqa: PLC0415
+
+    mode = (0, _SHARE_READ_AND_WRITE, None, _OPEN_EXISTING, 0, None)
+    if (opened := kernel.CreateFileW(f"\\\\.\\{drive}", *mode)) == _NO_HANDLE:
+        return False
+    handle = ctypes.c_void_p(opened)
+    query = bytes(12)  # StorageDeviceProperty, PropertyStandardQuery
+    answer, size = ctypes.create_string_buffer(1024), ctypes.pointer(ctypes.c_ulong())
+    try:
+        is_answered = kernel.DeviceIoControl(
+            handle, _QUERY_PROPERTY, query, len(query), answer, len(answer), size, None
+        )
+    finally:
+        kernel.CloseHandle(handle)
+    return bool(is_answered) and struct.unpack_from("<I", answer, _BUS_TYPE_OFFSET) == (_USB,)
 
 
 # Landlock. Source: Linux, Documentation/userspace-api/landlock.rst.
