@@ -11,7 +11,7 @@ file is checked when it is opened.
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from enum import Enum
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -38,7 +38,7 @@ from approver_gui.incoming.text import moment
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.statements import as_title
 
 if TYPE_CHECKING:
@@ -48,6 +48,7 @@ if TYPE_CHECKING:
 MAX_APPROVALS = 2_000
 """The number of latest approvals that are listed even if their files are not available."""
 _NEVER = datetime.max.replace(tzinfo=UTC)
+_CLOCK_ERROR = timedelta(days=1)  # how fast a clock may plausibly be, as in a wrong time zone
 _DECISIONS = (
     *(Act.TOKEN_SIGNED, Act.TOKEN_REJECTED),
     *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN),
@@ -78,11 +79,13 @@ class InboxNote(Enum):
     UNREADABLE = say("the file cannot be read")
     ACCEPTED = say("you accepted the request {when}")
     NO_TOKEN = say("accepted {when}; waiting for the token")
-    TOKEN_EXPIRED = say("the token expired {when}; ask for a new one")
+    TOKEN_EXPIRED = say(
+        "by this computer's clock, the token expired {when}; if the clock is right, ask for a"
+        " new token"
+    )
     RETURN = say("eject the drive {drive} and return it to the coordinator")
     NO_RECEIPT = say("you approved it {when}; ask the coordinator for the receipt")
     SOME_RECEIPTS = say("tokens that you approved without a receipt: {count}")
-    NO_SHEET = say("you approved it {when} without a sheet, so no receipt can match")
     CHECKING = say("checking the receipt")
     UNCHECKED = say("the receipt could not be checked")
     MISMATCH = InboxReminder.MISMATCH.value
@@ -94,9 +97,10 @@ class InboxNote(Enum):
     CLOSED = say("you closed it without a receipt {when}")
     OTHERS = say("its receipt has arrived, and you did not approve its token")
     SIGNED = say("you signed it {when}")
+    NO_SHEET = SIGNED  # the name in earlier releases
     REJECTED = say("you rejected it {when}")
     WITHDRAWN = say("you withdrew your acceptance {when}")
-    EXPIRED = say("expired {when}")
+    EXPIRED = say("by this computer's clock, it expired {when}")
     DISMISSED = say("you closed the warning about its receipt")
 
 
@@ -137,6 +141,8 @@ class InboxRow:
 
     @property
     def needs_approver(self) -> bool:
+        if self.note is InboxNote.TOKEN_EXPIRED and not self.acceptance:
+            return False  # It is offered only because the clock may be wrong.
         return bool(self.reply) or self.state not in (InboxState.RECEIPT, InboxState.DONE)
 
 
@@ -217,6 +223,10 @@ def build_inbox(
     )
     times = [row.expires for row in (*files.rows, *queued)]
     times += (row.acceptance.until for row in rows if row.acceptance)
+    times += (
+        it.at + _CLOCK_ERROR for it in rows if it.at and it.note is InboxNote.TOKEN_EXPIRED
+    )
+    times += (it.at + TOKEN_LIFE for it in rows if it.at and it.reply and not it.deadline)
     times += (entry.at + TOKEN_LIFE for entry, _files in unsent)
     times += (AcceptedRequest.of(entry).until for entry, _files in unsent)
     unchecked = [
@@ -243,6 +253,7 @@ def _position(row: InboxRow) -> tuple[object, ...]:
         row.note is not InboxNote.MISMATCH,
         row.state is InboxState.DONE,
         row.acceptance is not None,
+        row.note is not InboxNote.TOKEN_EXPIRED,
         row.deadline is not None and bool(row.reply),
         row.deadline or _NEVER,
         time if row.note is InboxNote.OPEN else -time,
@@ -263,7 +274,7 @@ class _InboxBuilder:
     ) -> None:
         self._records, self._now = records, now
         self._verdicts, self._replies = verdicts, replies
-        self._pending = {item.digest for item in records.pending()}
+        self._pending = {item.digest for item in records.pending(only_expected=True)}
         self.operations: dict[tuple[str, str], _ListedOperation] = {}
         self.keys: dict[str, tuple[str, str]] = {}  # by request or token digest
         self._latest: dict[str, tuple[str, str]] = {}  # by content, for files without a label
@@ -400,6 +411,8 @@ class _InboxBuilder:
             row = self._recorded_row(base, operation)
             if not (row.acceptance and any(it.state is row.state for it in waiting)):
                 rows.append(self._with_drive(row, operation))
+        if not waiting and not any(row.acceptance for row in rows):
+            waiting += self._expired_rows(base, operation)
         rows += (*waiting, *self._unrecorded_rows(base, operation))
         if not rows and operation.receipts:
             rows.append(replace(base, state=InboxState.RECEIPT, note=InboxNote.CHECKING))
@@ -414,14 +427,10 @@ class _InboxBuilder:
 
     def _waiting_files(self, operation: _ListedOperation) -> list[ListedRequest]:
         """Return the valid tokens without a decision or, if there are none, the request."""
-        # A token is not offered while its receipt is being checked.
-        checking = {it.digest for it in operation.receipts if it not in self._verdicts}
         waiting = [
             file
             for file in operation.files
-            if self._now < (file.expires or _NEVER)
-            and not self._records.about_token(file.digest, *_DECISIONS, *_RECEIPTS)
-            and file.digest not in checking
+            if self._now < (file.expires or _NEVER) and self._is_unused(file, operation)
         ]
         if valid := [file for file in waiting if not file.is_request]:
             # In an operation's folder, a reissued token replaces the earlier ones.
@@ -436,6 +445,44 @@ class _InboxBuilder:
                 or newest[file.path.parent].expires == file.expires
             ]
         return [file for file in waiting if not _is_answered(file, operation)]
+
+    def _is_unused(self, file: ListedRequest, operation: _ListedOperation) -> bool:
+        """Return whether a file has no decision and no receipt, not even an unchecked one."""
+        return not self._records.about_token(file.digest, *_DECISIONS, *_RECEIPTS) and all(
+            it in self._verdicts for it in operation.receipts if it.digest == file.digest
+        )
+
+    def _with_expired_token(
+        self, row: InboxRow, operation: _ListedOperation
+    ) -> InboxRow | None:
+        """Offer the newest token in a row if it is unused, and expired by this clock.
+
+        Returns None otherwise, and if it is older than the request or than another token in the
+        journal. The times of the entries are not compared, because they are from this clock.
+        """
+        token = next((it for it in reversed(operation.files) if not it.is_request), None)
+        if not (token and token.expires and token.expires <= self._now):
+            return None
+        made = utc(token.made_at or token.expires - TOKEN_LIFE)  # Such times sort as text.
+        issued = max(made, utc(token.expires - TOKEN_LIFE))
+        if not self._is_unused(token, operation) or any(
+            it.text("requested_at") > made or it.text("issued_at") > issued
+            for it in operation.events
+        ):
+            return None
+        step = NextStep.CONFIRM if row.state is InboxState.CONFIRM else token.step
+        file = replace(token, outcome=FileOutcome.EXPIRED, step=step)
+        return replace(row, note=InboxNote.TOKEN_EXPIRED, at=token.expires, file=file)
+
+    def _expired_rows(self, base: InboxRow, operation: _ListedOperation) -> list[InboxRow]:
+        """Return a row for an open operation's token that a fast clock may show as expired."""
+        decisions = Act.REQUEST_ACCEPTED, Act.TOKEN_SIGNED
+        if not base.file or any(it.act not in decisions for it in operation.events[-1:]):
+            return []
+        state = InboxState.CONFIRM if self._review(base.file) else InboxState.REVIEW
+        row = self._with_expired_token(replace(base, state=state), operation)
+        is_recent = row and row.at and self._now - row.at < _CLOCK_ERROR
+        return [row] if row and (is_recent or state is InboxState.CONFIRM) else []
 
     def _open_row(self, base: InboxRow, file: ListedRequest) -> InboxRow:
         row = replace(base, name=file.name, file=file, state=InboxState.REVIEW)
@@ -504,15 +551,12 @@ class _InboxBuilder:
         review = next((it for it in record.acceptances if it.entry is accepted[-1]), None)
         if review and replace(record, acceptances=(review,)).awaiting_token(self._now):
             row = replace(base, state=InboxState.CONFIRM, acceptance=review, file=None)
-            tokens = [file for file in operation.files if not file.is_request]
-            expired = tokens[-1].expires if tokens else None
-            if expired and review.at < expired <= self._now:
-                return replace(row, note=InboxNote.TOKEN_EXPIRED, at=expired)
-            return replace(row, note=InboxNote.NO_TOKEN, at=review.at)
+            row = replace(row, note=InboxNote.NO_TOKEN, at=review.at)
+            return self._with_expired_token(row, operation) or row
         last, approvals = events[-1], [it for it in events if it.act == Act.TOKEN_SIGNED]
         row = replace(base, at=last.at, receipt=receipts[-1].path if receipts else None)
         if pending := self._pending_of(operation):
-            note = InboxNote.NO_RECEIPT if approvals[-1].text("sheet") else InboxNote.NO_SHEET
+            note = InboxNote.NO_RECEIPT
             if any(it.digest in pending and it not in self._verdicts for it in receipts):
                 note = InboxNote.CHECKING
             elif any(self._records.about_token(it, Act.RECEIPT_NOTED) for it in pending):
@@ -539,9 +583,14 @@ class _InboxBuilder:
         if latest is None or latest.digest not in self._replies:
             return row
         is_reply = last.act in _DECISIONS and last.act != Act.ACCEPTANCE_WITHDRAWN
-        if self._now >= (latest.expires or _NEVER) or not is_reply:
+        until, deadline = (
+            latest.expires or _NEVER,
+            None if latest.is_request else latest.expires,
+        )
+        if last.act == Act.TOKEN_SIGNED and until <= last.at:  # The clock may be fast.
+            until, deadline = last.at + TOKEN_LIFE, None
+        if self._now >= until or not is_reply:
             return row
-        deadline = None if latest.is_request else latest.expires
         return replace(
             row, deadline=deadline, reply=latest.digest, drive=self._replies[latest.digest]
         )

@@ -276,10 +276,25 @@ class OperationRecords:
         )
         return tuple(filter(None, (self.of(it).awaiting_token(now) for it in contents)))
 
-    def pending(self) -> tuple[PendingApproval, ...]:
-        """Return the approvals with no matching receipt, unless closed, oldest first."""
+    def pending(self, *, only_expected: bool = False) -> tuple[PendingApproval, ...]:
+        """Return the approvals with no matching receipt, unless closed, oldest first.
+
+        With ``only_expected``, a token that was signed without a sheet is left out, unless a
+        receipt for it has arrived.
+        """
         items, ends = tuple(self._pending.values()), (Act.RECEIPT_MATCHED, Act.APPROVAL_CLOSED)
-        return tuple(it for it in items if not self.about_token(it.digest, *ends))
+        return tuple(
+            it
+            for it in items
+            if not self.about_token(it.digest, *ends)
+            and (not only_expected or self._expects_receipt(it.digest))
+        )
+
+    def _expects_receipt(self, digest: str) -> bool:
+        has_sheet = any(it.text("sheet") for it in self.about_token(digest, Act.TOKEN_SIGNED))
+        return has_sheet or bool(
+            self.about_token(digest, Act.RECEIPT_NOTED, Act.RECEIPT_MISMATCHED)
+        )
 
     def approvals(self) -> tuple[Entry, ...]:
         """Return the entries of all signed tokens, oldest first."""

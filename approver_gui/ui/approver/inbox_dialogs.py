@@ -7,7 +7,7 @@ from datetime import datetime
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
-from approver_gui.flows.approving.inbox import InboxRow
+from approver_gui.flows.approving.inbox import InboxNote, InboxRow
 from approver_gui.flows.approving.record import PENDING_LIMIT, InboxReminder
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.inbox_view import note_of
@@ -78,8 +78,8 @@ class OperationDialog(TaskDialog):
         super().__init__(
             shown_name(row.name), action, parent, role="" if is_unsent else "primary"
         )
-        state = f"{translate(row.state.value)}: {note_of(row, now)}."
-        self.note(f"{shown_id(row.operation_id)} \u00b7 {state}")
+        state = tr("Signed") if row.note is InboxNote.SIGNED else translate(row.state.value)
+        self.note(f"{shown_id(row.operation_id)} \u00b7 {state}: {note_of(row, now)}.")
         self.show_file = button(
             tr("Show request") if row.file and row.file.is_request else tr("Show token")
         )

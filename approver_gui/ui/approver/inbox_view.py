@@ -62,7 +62,7 @@ def _look(row: InboxRow) -> tuple[str, str]:
         InboxNote.OVERRIDDEN,
     ):
         return "doubt", "doubt"
-    if row.acceptance:
+    if row.acceptance or row.note is InboxNote.TOKEN_EXPIRED:
         return "clock", "muted"
     if row.state is InboxState.DONE and row.note not in (InboxNote.MATCHED, InboxNote.SIGNED):
         return "note", "muted"
@@ -150,7 +150,9 @@ class ListedRequestRow(QWidget):
         mark, colour = _look(row)
         self._icon.draw(mark, lambda: str(getattr(colours(), colour)))
         set_property(self.state, "role", colour)
-        self.state.show_text(translate(row.state.value))
+        self.state.show_text(
+            tr("Signed") if row.note is InboxNote.SIGNED else translate(row.state.value)
+        )
         self.countdown.setVisible(row.deadline is not None)
         self.countdown.setMinimumWidth(scaled(_CLOCK_WIDTH))
         # The same link closes a warning whose button shows the receipt.
@@ -159,7 +161,7 @@ class ListedRequestRow(QWidget):
         self.open.setText(_action(row))
         self.open.setMinimumWidth(max(scaled(_BUTTON_WIDTH), self.open.sizeHint().width()))
         self.open.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-        is_enabled = row.acceptance is None or bool(row.reply)
+        is_enabled = row.acceptance is None or bool(row.reply or row.file)
         if not is_enabled and self.open.hasFocus():
             self.withdraw.setFocus()
         self.open.setEnabled(is_enabled)
@@ -218,7 +220,7 @@ class RequestList(QWidget):
         earlier = [row for row in self.listed if not row.needs_approver]
         return (
             [row for row in self.listed if row.needs_approver],
-            [row for row in earlier if row.state is InboxState.RECEIPT],
+            [row for row in earlier if row.state is not InboxState.DONE],
             [row for row in earlier if row.state is InboxState.DONE],
         )
 

@@ -283,7 +283,7 @@ class JournalPage(Page):
             self.summary = check.summary
             self._show_chain_status(chain_words(check.summary), holds=check.summary.holds)
             self._offer_months(months)
-            self.pending = records.pending()
+            self.pending = records.pending(only_expected=True)
             message = tr("Approvals without a receipt: {count}").format(count=len(self.pending))
             self.receipts.tell(message if self.pending else "")
             done()

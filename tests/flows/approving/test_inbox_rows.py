@@ -142,6 +142,7 @@ WAITING = row("CONFIRM", "NO_TOKEN", -50, acceptance=AcceptedRequest.of(accepted
         ([accepted(-50, until=-3), signed(-40), closed(-30)], "CLOSED", -30),
         ([signed(-40, review_request=R1), matched(-30), accepted(-20)], "ACCEPTED", -20),
         ([signed(-40, sheet=None, service="policy")], "SIGNED", -40),
+        ([signed(-40, sheet=None)], "SIGNED", -40),
         ([*THREE, *ALL_MATCHED], "MATCHED", -28),
         ([matched(-20)], "MATCHED", -20),
         ([signed(-40), matched(-30), noted(-20, T2)], "OTHERS", -20),
@@ -161,7 +162,8 @@ def test_finished_operation_is_described_by_its_last_event(entries, note, minute
         ([accepted(-50), signed(-30)], "NO_RECEIPT", -30, (T1,)),
         ([signed(-40), signed(-30), rejected(-20, T2)], "NO_RECEIPT", -30, (T1,)),
         (THREE, "NO_RECEIPT", -28, (T1, T2, T3)),
-        ([*THREE[:2], signed(-28, T3, sheet=None)], "NO_SHEET", -28, (T1, T2, T3)),
+        ([*THREE[:2], signed(-28, T3, sheet=None)], "NO_RECEIPT", -28, (T1, T2)),
+        ([signed(-30, sheet=None), noted(-9)], "UNPROVEN", -30, (T1,)),
         ([*THREE, matched(-9, T2)], "SOME_RECEIPTS", -28, (T1, T3)),
         ([signed(-30), noted(-9, T2)], "SOME_RECEIPTS", -30, (T1,)),
         ([*THREE, noted(-9, T2)], "UNPROVEN", -28, (T1, T2, T3)),
@@ -200,20 +202,70 @@ def test_empty_inbox_is_the_default():
     assert Inbox().valid_until == NEVER
 
 
+# --- Tokens that have expired by this computer's clock ---
+
+DAY = 24 * 60
+
+
+def expired(digest=T1, until=-10, **changes):
+    return token(digest, until, outcome=FileOutcome.EXPIRED, **changes)
+
+
 @pytest.mark.parametrize(
-    ("untils", "note", "minute"),
+    ("untils", "newest"),
+    [([-60], T1), ([-49], T1), ([-2 * DAY], T1), ([-9, 0, -20], T2)],
+    ids=["before-the-acceptance", "after-it", "days-ago", "several"],
+)
+def test_acceptance_offers_its_newest_token_although_it_has_expired(untils, newest):
+    tokens = [token(*pair) for pair in zip((T1, T2, T3), untils, strict=False)]
+    file = expired(newest, max(untils), step=NextStep.CONFIRM)
+    assert inbox(accepted(-50), request(), *tokens).rows == (
+        row("CONFIRM", "TOKEN_EXPIRED", max(untils), file, acceptance=WAITING.acceptance),
+    )
+
+
+@pytest.mark.parametrize(("made", "note"), [(-71, "NO_TOKEN"), (-70, "TOKEN_EXPIRED")])
+def test_acceptance_ignores_a_token_from_before_its_request(made, note):
+    review = accepted(-50, requested_at=utc(at(-70)))
+    assert notes(review, token(until=-60, made_at=at(made))) == [note]
+
+
+def test_expired_token_does_not_hide_a_valid_one():
+    (result,) = inbox(accepted(-50), token(T1, -9), token(T2, 5)).rows
+    assert (result.note, result.file.digest) == (InboxNote.ACCEPTED, T2)
+
+
+def test_reissued_token_is_offered_after_an_approval_although_it_has_expired():
+    earlier = accepted(-50), signed(-40, issued_at=utc(at(-60)))
+    offer, approval = inbox(*earlier, token(T1, -50), token(T2, -10)).rows
+    assert (offer.state, offer.file.digest) == (InboxState.CONFIRM, T2)
+    assert (offer.needs_approver, approval.note) == (False, InboxNote.NO_RECEIPT)
+
+
+@pytest.mark.parametrize(
+    "event",
     [
-        ([], "NO_TOKEN", -50),
-        ([-50], "NO_TOKEN", -50),
-        ([-49], "TOKEN_EXPIRED", -49),
-        ([-9, 0, -20], "TOKEN_EXPIRED", 0),
+        signed(-5),
+        signed(-5, T2, issued_at=utc(at(-19))),
+        rejected(-5, R1),
+        withdrawn(-5),
+        matched(-5, T2),
     ],
 )
-def test_acceptance_reports_a_token_that_expired_after_it(untils, note, minute):
-    tokens = [token(*pair) for pair in zip((T1, T2, T3), untils, strict=False)]
-    name = max(tokens, key=lambda it: it.expires, default=request()).name
-    expected = replace(WAITING, name=name, sender="carol", note=InboxNote[note], at=at(minute))
-    assert inbox(accepted(-50), request(), *tokens).rows == (expected,)
+def test_expired_token_is_not_offered_if_it_was_used_or_superseded(event):
+    assert notes(event, token(until=-10)) == notes(event)
+
+
+@pytest.mark.parametrize("until", [0, 1 - DAY])
+def test_token_without_a_review_is_offered_for_a_day_but_does_not_need_the_approver(until):
+    result = inbox(token(until=until))
+    assert result.rows == (row("REVIEW", "TOKEN_EXPIRED", until, expired(until=until)),)
+    assert (result.rows[0].needs_approver, result.valid_until) == (False, at(until + DAY))
+
+
+def test_expired_token_is_listed_after_open_rows_and_before_earlier_approvals():
+    bare = token(T2, -10, DRIVE, content=""), token(T3, 5, DRIVE, content="")
+    assert notes(signed(-1), *bare) == ["NEW", "TOKEN_EXPIRED", "NO_RECEIPT"]
 
 
 # --- Requests and tokens ---
@@ -226,7 +278,7 @@ def test_acceptance_reports_a_token_that_expired_after_it(untils, note, minute):
         (request(until=0), partial(row, "DONE", "EXPIRED", 0)),
         (token(), partial(row, "REVIEW", "NEW", deadline=at(5))),
         (token(until=None), partial(row, "REVIEW", "NEW")),
-        (token(until=0), partial(row, "DONE", "EXPIRED", 0)),
+        (token(until=-DAY), partial(row, "DONE", "EXPIRED", -DAY)),
         (token(is_registration=True), partial(row, "REVIEW", "REGISTRATION", deadline=at(5))),
         (token(outcome=FileOutcome.UNSIGNED), partial(row, "REVIEW", "UNSIGNED")),
     ],
@@ -236,8 +288,8 @@ def test_file_without_a_decision_has_one_row(file, expected):
 
 
 def test_operation_with_only_expired_files_shows_the_latest():
-    files = request(until=-30), token(T1, -20), token(T2, -10)
-    assert inbox(*files).rows == (row("DONE", "EXPIRED", -10, files[2]),)
+    files = request(until=-30 - DAY), token(T1, -20 - DAY), token(T2, -10 - DAY)
+    assert inbox(*files).rows == (row("DONE", "EXPIRED", -10 - DAY, files[2]),)
 
 
 def test_outcome_of_an_opened_file_is_ignored_unless_it_is_unsigned():
@@ -383,6 +435,8 @@ def test_inbox_is_valid_until_the_next_file_expires():
         ([request(), accepted(-9), withdrawn(-1)], "", None),
         ([token(), signed(-9), matched(-1)], "", None),
         ([token(until=0), signed(-1)], "", None),
+        ([token(until=-15), signed(-9)], T1, None),  # The clock may be fast.
+        ([token(until=-15), signed(-10)], "", None),
         ([token(T3), signed(-1, T3)], "", None),
         ([signed(-1)], "", None),
     ],

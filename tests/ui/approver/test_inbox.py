@@ -13,7 +13,9 @@ from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.exchange.operation_names import folder_name
 from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from approver_gui.flows.receipts.receipt_file import dump
+from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
+from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.approver.inbox_dialogs import OperationDialog, ReplyCodeDialog
 from approver_gui.ui.approver.inbox_view import MAX_ROWS
@@ -186,8 +188,60 @@ def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
     rows = inbox.page.blank.requests.rows
     assert [row.name.text() for row in rows] == ["b.txt", "c.txt", "a.txt"]
     inbox.clock.move(minutes=10)
+    poll(inbox)
+    assert [row.needs_approver for row in inbox.page.finder.inbox.rows] == [True, False, False]
+    inbox.clock.move(days=1)
     assert states(inbox) == ["To review", "Done"]
     assert inbox.page.blank.requests.more_done.text() == "1 more done"
+
+
+def test_signed_bare_token_is_finished_but_its_receipt_is_still_checked(inbox, tmp_path):
+    path = write_request(tmp_path / "coordinator")
+    inbox.lay(path.read_bytes(), "token.json")
+    assert states(inbox) == ["To review"]
+    inbox.click(first(inbox).open)
+    token = inbox.approve().signed.token
+    inbox.click(inbox.page.done.next)
+
+    assert (states(inbox), first(inbox).row.needs_approver) == (["Signed"], False)
+    assert "receipt" not in first(inbox).detail.text()
+    assert not records_of(inbox.book).pending(only_expected=True)
+
+    sheet = parse_operation(path.with_name("request.sheet.json").read_bytes())
+    inbox.lay(dump(a_receipt(token, sheet)), "token.receipt.json")
+    assert states(inbox) == ["To review"]
+    assert "does not prove how your approval was used" in first(inbox).detail.text()
+
+
+@pytest.mark.parametrize("is_accepted", [True, False], ids=["accepted", "bare"])
+def test_fresh_token_is_offered_and_can_be_approved_if_the_clock_is_fast(inbox, is_accepted):
+    if is_accepted:
+        send_request(inbox, "march")
+    (elsewhere := inbox.folder / "coordinator").mkdir()
+    token = send_token(inbox, "march", folder=elsewhere)
+    inbox.clock.move(minutes=20)
+    if is_accepted:
+        poll(inbox)
+        inbox.click(first(inbox).open)
+        inbox.approve()
+        inbox.click(inbox.page.done.next)
+        shutil.copy(elsewhere / "march.sheet.json", inbox.stick)
+    shutil.copy(token, inbox.stick)
+
+    assert states(inbox) == ["To confirm" if is_accepted else "To review"]
+    assert "by this computer's clock, the token expired" in first(inbox).detail.text()
+    assert first(inbox).withdraw.isVisible() is is_accepted
+    inbox.click(first(inbox).open)
+    findings = inbox.page.state.findings
+    warnings = [it for it in findings if it.verdict is not Verdict.GOOD]
+    assert [it.check_id for it in warnings] == (["T6", "S4"] if is_accepted else ["T6"])
+    assert all("By this computer's clock" in str(it.words) for it in warnings)
+    dialog = inbox.ask_to_approve()
+    dialog.reason.setText("This computer's clock is fast")
+    dialog.passphrase.setText(PASSPHRASE)
+    inbox.click(dialog.primary)
+    inbox.click(inbox.page.done.next)
+    assert states(inbox) == ["Waiting for receipt" if is_accepted else "Signed"]
 
 
 def test_registration_is_listed_but_never_queued_with_other_files(inbox):

@@ -82,3 +82,13 @@ def test_sha384_receipt_is_recorded_only_after_comparison_with_the_payload(appro
     approver.choose(approver.lay(PAYLOAD, "copy.csv"))
     approver.click(approver.page.receipt.compare)
     assert approver.page.match.recorded_at
+
+
+def test_journal_tab_counts_only_approvals_that_expect_a_receipt(approver):
+    approve(approver)
+    approver.click(approver.page.done.next)
+    approver.open()
+    approver.approve()
+    approver.turn_to(2)
+    assert len(approver.book.find("token_signed")) == 2
+    assert "Approvals without a receipt: 1" in told(approver.controller.journal.receipts)
