@@ -255,7 +255,7 @@ class SetupJourney:
         if approver.controls(QComboBox, "HSM user role"):
             approver.select("HSM user role", "admin" if name in self.admins else "crypto-user")
         approver.click("Approve with (warning using )?key")
-        approver.read("Approval saved")
+        approver.read(r"Approval saved|^Signed\. Send")
         words = words_in(approver)
         approver.click("Done")
         computer.drives = []

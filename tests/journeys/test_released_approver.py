@@ -43,9 +43,9 @@ CLUSTER = "cluster-embedded-executor"
 _, IN_BASELINE, IN_HISTORY = SUPPLIERS
 
 
-def unpack(part: str, folder: Path) -> Path:
-    """Extract one folder of the archive, with the modes of its files."""
-    with tarfile.open(RELEASED) as archive:
+def unpack(part: str, folder: Path, file: Path = RELEASED) -> Path:
+    """Extract one folder of an archive, with the modes of its files."""
+    with tarfile.open(file) as archive:
         for member in archive:
             if member.isfile() and member.name.startswith(f"{part}/"):
                 path = folder / member.name.removeprefix(f"{part}/")

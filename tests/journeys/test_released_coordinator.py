@@ -32,7 +32,7 @@ from tests.hsm.harness import password
 from tests.journeys.setup_computers import CoordinatorComputer
 from tests.journeys.setup_driver import journey
 from tests.journeys.test_executor_commands import WatchedStream
-from tests.journeys.test_released_approver import NEXT_DAY, next_day, unpack
+from tests.journeys.test_released_approver import NEXT_DAY, RELEASED, next_day, unpack
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import QUICK, no_box
 
@@ -46,13 +46,19 @@ REJECTED = [
 ]
 
 
-def moved(part: str, folder: Path) -> Path:
+def moved(part: str, folder: Path, archive: Path = RELEASED) -> Path:
     """Extract a folder and correct the paths in its settings. Journals keep the old paths."""
-    unpack(part, folder)
+    unpack(part, folder, archive)
     for name in ("settings.json", "clusters.json", "executor.json"):
         for path in folder.rglob(name):
             path.write_text(path.read_text().replace(f"{WRITTEN_IN}/{part}", str(folder)))
     return folder
+
+
+def rename_plan(folder: Path) -> None:
+    """Rename a cluster's own copy of the plan, which is named after the cluster's path."""
+    (plan,), (cluster,) = folder.rglob("embedded-*.toml"), folder.rglob("*.cluster")
+    plan.rename(plan.with_stem(f"embedded-{hashlib.sha256(bytes(cluster)).hexdigest()[:16]}"))
 
 
 class Site:
@@ -232,10 +238,7 @@ def test_open_request_is_confirmed_without_its_payload_and_executed(team, window
 
 def test_paused_setup_continues_to_its_end(journey):
     """It was paused after user2, the first crypto user, got a registration token."""
-    folder = moved("setup/coordinator", journey.coordinator.folder)
-    # A cluster's own copy of the plan is named after the cluster's path.
-    (plan,), (cluster,) = folder.rglob("embedded-*.toml"), folder.rglob("*.cluster")
-    plan.rename(plan.with_stem(f"embedded-{hashlib.sha256(bytes(cluster)).hexdigest()[:16]}"))
+    rename_plan(moved("setup/coordinator", journey.coordinator.folder))
     journey.clock.now = NEXT_DAY
     journey.users = ["user1", "user2", "user3"]
     journey.known_passwords = dict.fromkeys(["admin", *journey.users], "lamp-Orbit-9 cactus")
