@@ -157,6 +157,16 @@ def test_first_key_is_created_backed_up_and_exported(bare, boot):
     assert not bare.window.isVisible()
 
 
+def test_key_in_memory_is_backed_up_to_another_drive_than_the_home(bare, boot):
+    machine = boot(keys_in_memory=True)
+    bare.drives += [bare.folder / "home", bare.stick]
+    key_steps.create_key(machine, USER)
+    assert bare.context.keys_at_risk == (USER,)
+    key_steps.back_up_key(machine)
+    assert (bare.stick / f"{USER}.key-backup.json").exists()
+    assert bare.context.keys_at_risk == ()
+
+
 def test_quitting_asks_for_confirmation_before_discarding_a_key_stored_only_in_memory(
     bare, boot
 ):

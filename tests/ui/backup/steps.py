@@ -67,6 +67,9 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     folder = stage.stick / "backups-of-the-records-of-the-treasury-department"
     folder.mkdir()
     yield "backups: welcome", window
+    stage.page.other_key_asked.emit()
+    yield "backups: existing key", user.front
+    stage.click(user.front.cancel)
     stage.book.record(Act.TOKEN_REJECTED)
     stage.drives.append(folder)
     context.change_settings(context.settings.changed(ca_folders=[str(stage.stick / "ca")]))
