@@ -30,7 +30,7 @@ BRIEF = (
 """The short selection of tests that fits within the gate's time limit."""
 _COMMANDS = (
     *("answers", "card_sign", "code_command", "command_line", "inspect_command"),
-    *("backup_command", "keys_command", "sheets"),
+    *("backup_command", "keys_command", "merge_without_roster", "sheets"),
 )
 CORE = (
     *(path for path in BRIEF if not path.startswith("tests/coins/")),
@@ -43,7 +43,8 @@ CORE = (
         "tests/payloads",
     ),
     *("tests/flows/test_files.py", "tests/flows/approving/test_key_management.py"),
-    *(f"tests/test_{name}.py" for name in ("airgap", "app", "no_network", "text")),
+    "tests/ui/approver/test_combine_page.py",
+    *(f"tests/test_{name}.py" for name in ("airgap", "app", "no_network", "system", "text")),
     *(f"tests/headless/test_{name}.py" for name in _COMMANDS),
 )
 """The tests for everything that an approver depends on."""

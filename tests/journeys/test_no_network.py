@@ -50,7 +50,7 @@ class Journey:
 
 
 _SIGN = (
-    *("--key", "mine", "--as", "user1", "--role", "crypto-user"),
+    *("--key", "mine", "--as", "user1", "--role", "admin"),
     *("--out", "{home}/out.json", "--acknowledge", "a published sample"),
 )
 HEADLESS = Journey(
@@ -60,6 +60,7 @@ HEADLESS = Journey(
         ("inspect", str(SAMPLE)),
         ("sign", str(SAMPLE), *_SIGN, "--passphrase-fd", "0"),
         ("keys", "export-public", "mine", "--out", "{home}/mine.pem"),
+        ("tally", str(SAMPLE), "{home}/out.json", "user1={home}/mine.pem", "--need", "1"),
         ("journal", "verify"),
     ),
     frozenset(NETWORK | WINDOW | TRANSACTIONS),
@@ -77,6 +78,7 @@ rehearsal = Rehearsal(app, home, lambda: datetime.now(UTC))
 rehearsal.make_key()
 saved = rehearsal.approve(pathlib.Path(shutil.copy(sample, home)))
 rehearsal.look_back()
+rehearsal.window.controller.at_combine()
 rehearsal.window.close()
 shutil.copy(saved.path, home / "out.json")
 with open(sys.argv[1], "a") as file:

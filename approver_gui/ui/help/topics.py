@@ -10,6 +10,8 @@ TOPICS: dict[str, str] = {
     "RestoreRecordsDialog": "approver-reference#back-up-and-restore-your-records",
     "RecordsRestoredDialog": "approver-reference#back-up-and-restore-your-records",
     # --- Approver ---
+    "_ExistingKeyDialog": "approver#use-a-key-that-you-already-have",
+    "ImportKeyDialog": "approver#use-a-key-that-you-already-have",
     "NewKeyDialog": "approver#create-and-back-up-your-key",
     "BackupDialog": "approver#create-and-back-up-your-key",
     "NewKeyStepsDialog": "approver#register-your-key",

@@ -1,0 +1,186 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that any one member of a team can adopt the program while the others change nothing.
+
+The limits on clicks and words count a file choice as two clicks besides its button.
+"""
+
+import base64
+import json
+import shutil
+from datetime import UTC, datetime
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
+
+from tests.journeys.manual_team import APPROVERS, PASSWORD, ManualTeam
+from tests.journeys.setup_computers import CoordinatorComputer
+from tests.journeys.test_first_path import start_cli
+from tests.journeys.window_user import Effort, WindowUser, plain
+from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.stage import Stage
+
+pytestmark = [
+    pytest.mark.linux_only("the embedded console needs a terminal"),
+    pytest.mark.skipif(not shutil.which("openssl"), reason="needs openssl"),
+]
+VERIFIED = b"Verified OK\n"
+
+
+def now():
+    """Return the system time, which the embedded console also uses."""
+    return datetime.now(UTC)
+
+
+class CountingUser(WindowUser):
+    """A user who also counts the words on every screen, and each unchanged text only once."""
+
+    def __init__(self, driver):
+        self.effort, self._texts, self._file_choices = Effort(), set(), 0
+        super().__init__(driver, self.effort, by_keyboard=False)
+
+    @property
+    def clicks(self):
+        return len(self.effort.clicks) + self._file_choices
+
+    @property
+    def words(self):
+        self._look()
+        return sum(any(map(str.isalnum, word)) for text in self._texts for word in text.split())
+
+    def _look(self):
+        widgets = (*self.front.findChildren(QLabel), *self.front.findChildren(QAbstractButton))
+        self._texts.update(plain(widget.text()) for widget in widgets if widget.isVisible())
+
+    def click(self, label, index=0):
+        self.find(QAbstractButton, label, index)
+        self._look()
+        super().click(label, index)
+
+    def click_and_choose(self, label, *paths, index=0):
+        self._file_choices += 1
+        super().click_and_choose(label, *paths, index=index)
+
+
+@pytest.fixture
+def team(tmp_path):
+    team = ManualTeam(tmp_path)
+    yield team
+    team.close()
+
+
+@pytest.fixture
+def new_computer(qtbot, tmp_path):
+    """Return a function that opens the approver's window on a computer without keys."""
+    computers = []
+
+    def open_window(name):
+        (tmp_path / name).mkdir()
+        computers.append(Stage(qtbot, tmp_path / name, clock=now).open_window())
+        return CountingUser(computers[-1])
+
+    yield open_window
+    for computer in computers:
+        computer.close()
+
+
+def import_key_and_sign(user, key, token):
+    user.click_and_choose("Open a file", token)
+    user.click("Use a key I already have")
+    user.click_and_choose("PEM file or backup", key)
+    user.type("New passphrase", PASSPHRASE)
+    user.type("Repeat to confirm", PASSPHRASE)
+    user.click("Import key")
+    user.click("Approve")
+    user.type("Passphrase", PASSPHRASE)
+    user.click("Approve with key")
+    user.read("^(Signed|Approval saved)")
+
+
+def combine(user, files, out, save="Save"):
+    user.click("Combine signatures")
+    user.click_and_choose("Add files", *files)
+    user.click_and_choose(save, out)
+    user.read(f"^--approval .*{out.name}$")
+
+
+def test_only_one_approver_uses_the_program(team, new_computer):
+    token, ann = team.request_token(), new_computer("ann")
+
+    import_key_and_sign(ann, team.private / "ann.key", token)
+
+    ann.read("Send this file to cus")
+    assert ann.clicks <= 10
+    assert ann.words <= 500
+    ann.click("If the token file is edited")
+    ann.click("Copy this entry")
+    from_ben = team.sign_with_openssl("ben", token, as_base64=True).read_text()
+    edited = json.loads(token.read_text())
+    edited["signatures"] = [
+        json.loads(QApplication.clipboard().text()),
+        {"username": "ben", "role": "crypto-user", "signature": from_ben.replace("\n", "")},
+    ]
+    token.write_text(json.dumps(edited))
+    assert team.verify(team.execute(token)) == VERIFIED
+
+
+def test_only_the_custodian_uses_the_program_with_public_keys(team, new_computer):
+    token, cus, out = team.request_token(), new_computer("cus"), team.folder / "approved.json"
+    signatures = (
+        team.sign_with_openssl("ann", token),
+        team.sign_with_openssl("ben", token, as_base64=True),
+    )
+    keys = (team.folder / f"{name}.pub" for name in APPROVERS)
+
+    combine(cus, (token, *signatures, *keys), out, r"Save\.\.\.")
+
+    assert {"Matches ann.pub", "Matches ben.pub"} <= set(cus.text.splitlines())
+    assert cus.clicks <= 7
+    assert team.verify(team.execute(out)) == VERIFIED
+
+
+def test_only_the_custodian_uses_the_program_without_public_keys(team, new_computer):
+    token, cus, out = team.request_token(), new_computer("cus"), team.folder / "approved.json"
+    signatures = (team.sign_with_openssl(name, token) for name in APPROVERS)
+
+    combine(cus, (token, *signatures), out, "Save with 2 not verified")
+
+    assert cus.text.count("Not verified: no public key") == 2
+    assert cus.clicks <= 7
+    assert cus.words <= 200
+    assert team.verify(team.execute(out)) == VERIFIED
+
+
+def test_everybody_uses_the_program(qtbot, tmp_path, team, new_computer):
+    team.close()
+    (drive := tmp_path / "drive").mkdir()
+    signature = tmp_path / "release.sig"
+    computer = CoordinatorComputer(qtbot, tmp_path / "cus", now)
+    computer.open_hsm = start_cli
+    computer.open_window()
+    try:
+        cus = CountingUser(computer)
+        cus.click("Connect to a cluster")
+        cus.click_and_choose("Choose", team.cluster)
+        cus.click("Connect$")
+        cus.select("User", "cus")
+        cus.type("Password", PASSWORD, enter=True)
+        before = cus.clicks
+        cus.click("No, this is the first time")
+        cus.click("Continue")
+        cus.click_and_choose("Add files", *(team.folder / f"{name}.pub" for name in APPROVERS))
+        cus.click("I compared")
+        cus.click("Add 2 keys")
+        assert cus.clicks - before <= 7
+        cus.select("Key", "release")
+        cus.click_and_choose("Choose files", team.payload)
+        cus.click("Request token")
+        cus.click_and_choose("Copy to USB drive", drive)
+        (token,) = (it for it in drive.rglob("*.json") if not it.match("*.sheet.json"))
+        for name in APPROVERS:
+            import_key_and_sign(new_computer(name), team.private / f"{name}.key", token)
+        cus.click("Sign with release")
+        cus.read("Signed and verified")
+        cus.click_and_choose("Save the signature", signature)
+    finally:
+        computer.close()
+    assert team.verify(base64.b64decode(signature.read_bytes())) == VERIFIED
