@@ -8,6 +8,9 @@
 
 3. A reply that cannot be read is named. Other files in a folder, such as approvals of earlier
    tokens and the settings of other programs, are only listed as unrelated.
+
+4. A bare signature or a JSON entry belongs to the token that a roster key signed. If its key is
+   unknown, it is kept in case the key is added.
 """
 
 from collections import defaultdict
@@ -18,6 +21,11 @@ from functools import cached_property
 from typing import NamedTuple
 
 from approver_gui.errors import TokenFileError
+from approver_gui.flows.ceremony._loose_signatures import (
+    ceremony_signed,
+    has_known_key,
+    names_user,
+)
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.final_check import is_named_like_rejection
@@ -30,6 +38,7 @@ from approver_gui.flows.ceremony.request_replies import (
 )
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import AddedReplies, NamedFile, ReviewRequests
+from approver_gui.keys._loose_files import read_signatures
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -124,7 +133,7 @@ class _FileRouter:
 
     def __init__(self, flow: CoordinateFlow, reviews: ReviewRequests | None) -> None:
         self._rejections, self._reviews = flow.rejections, reviews
-        self._state = flow.require_login()
+        self._state, self._unmatched = flow.require_login(), flow._unmatched  # noqa: SLF001
         self._live = self._state.live()
         self._ceremonies = {ceremony.id: ceremony for ceremony in self._state.ceremonies}
         self._reviewed = {c.review.request.digest: c for c in self._live if c.review}
@@ -140,6 +149,9 @@ class _FileRouter:
     def route(self, file: ReturnedFile) -> None:
         delivery, roster = self.delivery, self._state.roster
         reply, target = parse_reply(file.data), self._ceremonies.get(file.target)
+        if read_signatures(file.data) and not is_named_like_rejection(file.name):
+            self._route_signature(file, target)
+            return
         if reply and self._reviews and (stored := self._requests.get(replied_digest(reply))):
             delivery.replies.append(_add_reply(self._reviews, stored, file, roster))
             return
@@ -167,6 +179,23 @@ class _FileRouter:
             delivery.notices.append(FileNotice(file, Verdict.DOUBT, DAMAGED_REPLY))
         elif not (file.is_found and isinstance(reply, ReviewRequest)):
             delivery.unrelated.append(file)
+
+    def _route_signature(self, file: ReturnedFile, target: Ceremony | None) -> None:
+        roster, live = self._state.roster, self._live
+        if ceremony := ceremony_signed(file.data, live, roster):
+            self.signed[ceremony.id].append(file)
+            return
+        is_known = bool(live) and has_known_key(file.data, live[0].token, roster)
+        is_named = names_user(file[:2], roster)
+        if not is_known:
+            self._unmatched.keep(file[:2])
+        if target and not file.is_found and (is_known or is_named):
+            self.signed[target.id].append(file)  # The count explains the problem.
+        elif live and not is_known and (is_named or not file.is_found):
+            self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, _UNKNOWN_KEY))
+        elif is_known or not file.is_found or is_token_like(file.name, file.data):
+            # Any other file may be a signature that the cluster made, or random data.
+            self.delivery.unrelated.append(file)
 
 
 def _add_reply(
@@ -234,6 +263,10 @@ def _rejection_notice(
 
 
 DAMAGED_REPLY = say("The reply is damaged and was ignored. It may be a rejection.")
+_UNKNOWN_KEY = say(
+    "This signature does not count, because no key in the roster made it. Add the signer's"
+    " public key, or ask them to sign again with their registered key."
+)
 
 
 # --- Without an active ceremony ---

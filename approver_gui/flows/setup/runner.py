@@ -86,6 +86,7 @@ from approver_gui.flows.setup.stops import (
 )
 from approver_gui.flows.setup.tool_setup import quorum_cautions, require_enough_proved
 from approver_gui.hsm.types import Role
+from approver_gui.keys._loose_files import read_signatures
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
@@ -591,7 +592,9 @@ class SetupRunner(ClusterStage):
                 if isinstance(pending, PolicyRenewal):
                     is_reply |= any(token_of(data) == pending.digest for _name, data in files)
                 else:
+                    loose = {name for name, data in files if read_signatures(data)}
                     is_reply |= bool(approvals_of(pending.ceremony.original, files))
+                    is_reply |= any(name in loose for name, _file in pending.ceremony.files)
                 if not is_reply:
                     raise wrong_state_error(
                         say("These files do not approve the open token."),

@@ -62,6 +62,7 @@ class CoordinatorContext(WindowContext):
 
     state_changed = Signal(object)  # the current state; also emitted after a failed step
     said = Signal(str)  # a message for the status bar
+    keys_dropped = Signal(list)  # public key files, as paths or as (name, content)
     waiting_changed = Signal(bool)  # waiting for the cluster; emitted in the background thread
 
     def __init__(
@@ -100,9 +101,11 @@ class CoordinatorContext(WindowContext):
         """The flow that runs the session. It is created in the window's thread."""
         from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 
-        return CoordinateFlow(
+        flow = CoordinateFlow(
             self._connect, self.journal, self.clock, self.keeper, self.meeting, made=self.made
         )
+        flow._excuses_sheets = True  # noqa: SLF001
+        return flow
 
     @cached_property
     def reviews(self) -> "ReviewRequests":

@@ -19,6 +19,7 @@ from PySide6.QtWidgets import (
 
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.ceremony._missing_sheets import excused, excused_words, unexcused
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -420,10 +421,14 @@ class ObjectionPanels(QWidget):
             if ceremony.override_reason is not None:
                 sentences.append(override_words(ceremony.override_reason))
             panels += [("stop", title, translate(message)) for message in sentences]
-        if names := sorted({name for ceremony in ceremonies for name in ceremony.token_only}):
-            titles = (translate(c.operation.title()) for c in ceremonies if c.token_only)
+        if names := sorted({name for ceremony in ceremonies for name in unexcused(ceremony)}):
+            titles = (translate(c.operation.title()) for c in ceremonies if unexcused(c))
             title = ", ".join(titles) if with_titles else ""
             panels.append(("doubt", title, translate(token_only_words(names))))
+        noted = sorted({name for ceremony in ceremonies for name in excused(ceremony)})
+        note = ("note", "", translate(excused_words(noted)))
+        if noted:
+            panels.append(note)
         # The outcome of a single ceremony already says how to continue.
         if vetoed := [c for c in ceremonies if is_vetoed(c) and (c.is_live or with_titles)]:
             has_token = all(ceremony.is_live for ceremony in vetoed)
@@ -435,6 +440,7 @@ class ObjectionPanels(QWidget):
             clear(self._layout)
             for panel in panels:
                 check_id = {"stop": "M28", "doubt": "M24"}.get(panel[0], "")
+                check_id = "M24" if panel == note else check_id
                 self._layout.addWidget(MessagePanel(*panel).link_checks([check_id]))
         self.setVisible(bool(panels))
 

@@ -31,6 +31,7 @@ from approver_gui.flows.ceremony.page_state import (
     receiving_id,
 )
 from approver_gui.flows.cluster.cluster_state import Drill
+from approver_gui.flows.people._public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
 from approver_gui.text import Sentence
@@ -156,7 +157,13 @@ class ReplyIntake(PagePart):
         return self._watch.new_reader(is_importing=self.importer.has_queued)
 
     def take_files(self, files: Sequence[Path | File]) -> None:
-        """Add signed files, or the contents of folders, to the selection."""
+        """Add signed files, or the contents of folders, to the selection.
+
+        Public keys are offered for the roster instead.
+        """
+        if keys := public_keys_among(files):
+            self._context.keys_dropped.emit(keys)
+            files = [file for file in files if file not in keys]
         if not files:
             return
         if target_id := collecting_id(self._state, self._requests.groups):
@@ -208,7 +215,7 @@ class ReplyIntake(PagePart):
             self.take_files([(tr("Pasted text"), text.encode("utf-8", "replace"))])
 
     def ask_files(self) -> None:
-        kinds = tr("Token files (*.json *.token);;All files (*)")
+        kinds = tr("All files (*);;Token files (*.json *.token)")
         self.take_files(
             ask_files(self._page, tr("Add signed files"), self._watch.folder, kinds)
         )

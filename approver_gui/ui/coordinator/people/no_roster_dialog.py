@@ -42,7 +42,7 @@ class NoRosterDialog(TaskDialog):
         self.note(
             tr(
                 "A backup of the records restores all three. A roster has the keys and the"
-                " policy, but no rejections. If your team has never had a roster, continue."
+                " policy, but no rejections. Continue without them only if both are lost."
                 " The journal records that, and you are not asked again for this cluster."
             )
         )

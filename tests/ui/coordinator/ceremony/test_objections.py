@@ -17,6 +17,7 @@ from approver_gui.flows.evidence.history import entries_about
 from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.requests import Sign
+from approver_gui.journal import Act
 from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.retired import ceremonies_in_journal
 from approver_gui.tokens import rejection
@@ -39,6 +40,10 @@ def rejected(token, name="user1", signer=None):
     return f"{name}.rejected.json", rejection.dump(body, signature)
 
 
+def have_returned_sheets(stage):
+    stage.journal.record(Act.FILES_ADDED, sheet_signers=("user2", "user3"))
+
+
 def ask(window, button):
     button.click()
     window.settle()
@@ -59,6 +64,7 @@ def window(coordinator_ui):
 def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_sheet(
     window, coordinator_ui
 ):
+    have_returned_sheets(coordinator_ui)
     window.ready()
     assert "approved the token but not the sheet: user2, user3" in told(
         window.page.view.objections
@@ -143,6 +149,7 @@ def test_rejection_added_after_its_ceremony_ended_applies_to_the_next_token(wind
 def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmation(
     coordinator_ui,
 ):
+    have_returned_sheets(coordinator_ui)
     batch = BatchPageDriver(coordinator_ui)
     ceremonies = batch.begin_all()
     batch.approve(*ceremonies, with_sheets=False)

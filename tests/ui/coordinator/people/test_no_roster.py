@@ -11,6 +11,7 @@ from approver_gui.headless import request_command
 from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.journal import Act
 from approver_gui.keys.roster import dump
+from approver_gui.ui.coordinator.people._first_login import FirstLoginDialog
 from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import ReviewDialog
 from tests.flows.cluster_harness import a_roster
@@ -26,7 +27,13 @@ def stage(qtbot, tmp_path):
 
 
 def is_asked(stage):
-    return any(it.isVisible() for it in stage.window.findChildren(NoRosterDialog))
+    return bool(stage.dialogs(NoRosterDialog) or stage.dialogs(FirstLoginDialog))
+
+
+def answer_yes(stage):
+    stage.dialog(FirstLoginDialog).yes.click()
+    stage.press(stage.dialog(FirstLoginDialog).primary)
+    return stage.dialog(NoRosterDialog)
 
 
 def log_in(stage):
@@ -36,12 +43,12 @@ def log_in(stage):
 
 def test_escape_logs_out_and_only_continuing_is_remembered(stage):
     assert log_in(stage)
-    stage.bot.keyClick(stage.dialog(NoRosterDialog), Qt.Key.Key_Escape)
+    stage.bot.keyClick(answer_yes(stage), Qt.Key.Key_Escape)
     stage.settle()
     assert isinstance(stage.context.state, SignedOut)
     stage.journal.record(Act.ROSTER_WAIVED, cluster="another")
     stage.log_in()
-    stage.press(stage.dialog(NoRosterDialog).primary)
+    stage.press(answer_yes(stage).primary)
     assert not is_asked(stage)
     assert stage.state.who.username == "user1"
     assert not log_in(stage)
@@ -50,7 +57,7 @@ def test_escape_logs_out_and_only_continuing_is_remembered(stage):
 def test_dialog_stays_until_a_roster_is_imported(stage):
     stage.context.has_backups = True
     stage.open_window().log_in()
-    dialog = stage.dialog(NoRosterDialog)
+    dialog = answer_yes(stage)
     assert dialog.restore.isVisible()
     stage.choose(stage.lay(b"{", "damaged.json"))
     stage.press(dialog.load)
@@ -89,5 +96,5 @@ def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
     assert create() == [True, True]
     assert create("--roster", stage.lay(dump(a_roster()), "given.json")) == [False]
     assert log_in(stage)
-    stage.press(stage.dialog(NoRosterDialog).primary)
+    stage.press(answer_yes(stage).primary)
     assert create() == [False]

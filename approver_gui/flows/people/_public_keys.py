@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Adding the public keys of several users to the roster in one reviewed change."""
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError
+from approver_gui.flows.ceremony.ceremony import CoordinateState
+from approver_gui.flows.files import read_file
+from approver_gui.flows.people.roster import RosterReview, _reviewed, _shared_keys, shown
+from approver_gui.keys._loose_files import name_in
+from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.signing.rsa_key import PublicKey
+from approver_gui.text import Sentence, say
+
+FINGERPRINT_COMMAND = "openssl pkey -in KEY -pubout -outform DER | openssl sha256"
+MAX_EXAMINED = 64
+"""The number of dropped files that are checked for being a public key."""
+File = Path | tuple[str, bytes]
+
+
+@dataclass(frozen=True, slots=True)
+class KeyFile:
+    """A public key that was read from a file, and the user that it is meant for."""
+
+    name: str
+    key: PublicKey
+    user_id: str = ""  # ``role/username``; empty until a user has been chosen
+
+
+@dataclass(frozen=True, slots=True)
+class KeysReview:
+    """The effect of adding key files. They can be added only if there is no ``obstacle``."""
+
+    files: tuple[KeyFile, ...]
+    users: tuple[RosterUser, ...]  # with their current keys
+    review: RosterReview
+    obstacle: Sentence | None
+
+    def user_of(self, file: KeyFile) -> RosterUser | None:
+        return next((user for user in self.users if user.ident == file.user_id), None)
+
+    @property
+    def waiting(self) -> tuple[RosterUser, ...]:
+        """The users who have registered a key that neither the roster nor a file has."""
+        chosen = {file.user_id for file in self.files}
+        return tuple(
+            user
+            for user in self.users
+            if user.is_registered and not user.key and user.ident not in chosen
+        )
+
+
+def _read(file: File) -> KeyFile:
+    name, data = (file.name, read_file(file, MAX_PEM_BYTES)) if isinstance(file, Path) else file
+    return KeyFile(name, parse_public_pem(data))
+
+
+def public_keys_among(files: Sequence[File]) -> list[File]:
+    keys = []
+    for file in files[:MAX_EXAMINED]:
+        with suppress(FileAccessError, KeyStoreError):
+            _read(file)
+            keys.append(file)
+    return keys
+
+
+def read_keys(
+    files: Iterable[File], users: Sequence[RosterUser]
+) -> tuple[list[KeyFile], list[tuple[str, ApproverError]]]:
+    """Return the keys with the users in their file names, and each other file's error."""
+    keys, errors = [], list[tuple[str, ApproverError]]()
+    for file in files:
+        try:
+            key_file = _read(file)
+        except (FileAccessError, KeyStoreError) as error:
+            errors.append((file.name if isinstance(file, Path) else file[0], error))
+            continue
+        names = (Path(key_file.name).stem.lower(), name_in(key_file.name))
+        name = next((it for it in names if any(user.username == it for user in users)), "")
+        named = [user for user in users if user.username == name]
+        named = [user for user in named if user.is_registered] or named
+        keys.append(replace(key_file, user_id=named[0].ident if len(named) == 1 else ""))
+    return keys, errors
+
+
+def review_keys(files: Iterable[KeyFile], state: CoordinateState, old: Roster) -> KeysReview:
+    """Return the changes that trusting the files would cause in the stored roster ``old``."""
+    unique = tuple({(it.key, it.user_id or it.name): it for it in files}.values())
+    users, members = shown(state, old).members, {user.ident: user for user in old.members}
+    by_id, obstacle = {user.ident: user for user in users}, None
+    new, chosen = old, set[str]()
+    for file in unique:
+        if (user := by_id.get(file.user_id)) is None:
+            obstacle = say("Choose the user that {file} belongs to.").put(file=file.name)
+        elif user.ident in chosen:
+            message = say("There are two keys for {user}. Remove one, or choose another user.")
+            obstacle = message.put(user=user.username)
+        else:
+            chosen.add(user.ident)
+            if user.ident not in members:
+                new = replace(new, members=(*new.members, RosterUser(user.username, user.role)))
+            new = new.with_key(user.ident, file.key)
+    review = _reviewed(old, new, state)
+    shared = [warning for warning in _shared_keys(new) if warning not in _shared_keys(old)]
+    unregistered = [
+        by_id[it].username for it in sorted(chosen) if by_id[it].is_registered is False
+    ]
+    if unregistered:
+        message = say("The cluster reports that {user} has no registered key.")
+        shared += [message.put(user=name) for name in unregistered]
+    if not (obstacle or review.proposed.to_be_named):
+        obstacle = say("Add a public key that is not in the roster yet.")
+    review = replace(review, warnings=(*shared, *review.warnings))
+    return KeysReview(unique, users, review, obstacle)

@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The question at a login to a cluster whose roster is not on this computer."""
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony._first_login import may_be_first_use, record_answer
+from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.fields import RadioButton
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import Label
+from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog, _needs_roster
+from approver_gui.ui.coordinator.people.people_page import PeoplePage
+
+
+class FirstLoginDialog(TaskDialog):
+    """A dialog that asks whether the team has had a roster. No answer is preselected."""
+
+    def __init__(self, parent: QWidget) -> None:
+        question = tr("Has your team used Approver GUI with this cluster before?")
+        super().__init__(question, tr("Continue"), parent)
+        self.no = self._answer(
+            tr("No, this is the first time"), tr("Next, add the approvers' public keys.")
+        )
+        self.yes = self._answer(
+            tr("Yes, on this or another computer"),
+            tr(
+                "Next, restore the records, so that your approval policy and earlier rejections"
+                " still apply."
+            ),
+        )
+        self.cancel.setText(tr("Log out"))
+
+    def _answer(self, text: str, next_step: str) -> RadioButton:
+        answer = RadioButton(text)
+        answer.setAccessibleDescription(next_step)
+        answer.toggled.connect(lambda _on: self.refresh())
+        remark = Label(next_step, role="muted", wrap=True)
+        remark.setContentsMargins(answer.sizeHint().height(), 0, 0, 0)
+        self.put_above(vbox(None, answer, remark, spacing=2))
+        return answer
+
+    def lacks(self) -> str:
+        return "" if self.no.isChecked() or self.yes.isChecked() else tr("Choose an answer.")
+
+    def entered_values(self) -> bool:
+        return self.yes.isChecked()
+
+
+class FirstLogin(QObject):
+    """Asks until there is a roster, it is waived, or the user logs out."""
+
+    def __init__(
+        self,
+        context: CoordinatorContext,
+        page: Callable[[], PeoplePage],
+        add_keys: Callable[[], None],
+        window: QWidget,
+    ) -> None:
+        super().__init__(window)
+        self._context, self._page, self._add_keys = context, page, add_keys
+        self._window, self._is_asking = window, False
+
+    def ask(self) -> None:
+        def is_open_question(flow: CoordinateFlow) -> bool:
+            state = flow.state
+            return isinstance(state, LoggedIn) and may_be_first_use(flow.journal, state)
+
+        def failed(error: ApproverError) -> None:
+            self._context.trouble.emit(error)
+            self._open(False)
+
+        restoring = self._window.findChildren(NoRosterDialog)
+        if not (self._is_asking or any(dialog.is_asking for dialog in restoring)):
+            self._is_asking = True
+            self._context.do(is_open_question, self._open, failed)
+
+    def _open(self, is_open_question: bool) -> None:
+        is_needed = _needs_roster(self._context.state) and self._window.isVisible()
+        self._is_asking = is_needed and is_open_question
+        if self._is_asking:
+            dialog = FirstLoginDialog(self._window)
+            dialog.rejected.connect(self._log_out)
+            dialog.open_for(lambda used_before: self._answer(dialog, used_before=used_before))
+        elif is_needed:
+            NoRosterDialog(self._context, self._page, self._window).open()
+
+    def _log_out(self) -> None:
+        """Log out, unless the session has ended. If that fails, the window asks again."""
+        self._is_asking = False
+        self._context.do(lambda flow: isinstance(flow.state, LoggedIn) and flow.log_out())
+
+    def _answer(self, dialog: FirstLoginDialog, *, used_before: bool) -> None:
+        def record(flow: CoordinateFlow) -> None:
+            flow.hold(
+                record_answer(flow.journal, flow.require_login(), used_before=used_before)
+            )
+
+        def done(_none: None) -> None:
+            dialog.succeed()
+            self._open(False)
+            if not used_before:
+                self._add_keys()
+
+        self._context.do(record, done, dialog.fail)

@@ -1,0 +1,186 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for ceremonies with colleagues who return what OpenSSL wrote, and no sheet."""
+
+import json
+from base64 import b64encode, encodebytes
+from dataclasses import replace
+from hashlib import sha256, shake_128
+
+import pytest
+from PySide6.QtGui import QGuiApplication
+
+from approver_gui.flows.ceremony.ceremony import Executed
+from approver_gui.journal import Act
+from approver_gui.tokens.voters import Policy
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
+from tests.flows.cluster_harness import a_roster
+from tests.headless.test_execute_command import Counter
+from tests.hsm.approvers import approved_sheet, key_of, public_pem
+from tests.journeys.coordinator.table import Table
+from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
+from tests.ui.findings import told
+from tests.ui.onlooker import drop_on
+
+NOISE = shake_128(b"noise").digest(256)
+
+
+def entry(signature, name="user2", role="crypto-user"):
+    fields = {"username": name, "role": role, "signature": b64encode(signature).decode()}
+    return json.dumps(fields).encode() + b",\n"
+
+
+def signature_of(name, ceremony):
+    return key_of(name).sign(ceremony.token.digest)
+
+
+def approvers(ceremony):
+    return [approval.username for approval in ceremony.tally.approvals]
+
+
+def checks(ceremony):
+    return [finding.check_id for finding in ceremony.tally.findings]
+
+
+def alarms(table):
+    events = table.page.board.event_log(table.ceremony.id).entries
+    return [str(it.words) for it in events if it.verdict and it.verdict.value != "good"]
+
+
+@pytest.fixture
+def table(seated):
+    table = Table(seated)
+    table.ask_to_sign()
+    return table
+
+
+@pytest.mark.parametrize("form", [bytes, encodebytes, entry])
+@pytest.mark.parametrize("way", ["added", "watched"])
+def test_signature_counts_for_its_key_whatever_the_file_name(table, form, way):
+    data = form(signature_of("user2", table.ceremony))
+    if way == "added":
+        table.add(table.stage.lay(data, "user3.dat"))
+    else:
+        table.hand_out().with_name("user3.dat").write_bytes(data)
+        table.look()
+    assert (approvers(table.ceremony), alarms(table)) == (["user2"], [])
+    (added,) = table.stage.journal.find(Act.FILES_ADDED)
+    assert added.texts("sha256") == (sha256(data).hexdigest(),)
+
+
+def test_pasted_signature_counts(table):
+    QGuiApplication.clipboard().setText(
+        b64encode(signature_of("user2", table.ceremony)).decode()
+    )
+    table.page.replies.paste()
+    table.settle()
+    assert approvers(table.ceremony) == ["user2"]
+
+
+def test_wrong_signatures_are_explained_and_not_counted(table):
+    good = signature_of("user2", table.ceremony)
+    table.add(("a.json", entry(good, name="user3")))
+    assert checks(table.ceremony) == ["M11"]
+    table.add(
+        ("b.json", entry(signature_of("user3", table.ceremony), "user3", "admin")),
+        ("c.bin", key_of("user1").sign(bytes(32))),
+        ("d.bin", NOISE),
+        ("user1.sig", signature_of("stranger", table.ceremony)),
+    )
+    assert (approvers(table.ceremony), checks(table.ceremony)) == (
+        [],
+        ["M11", "M10", "M12", "M14"],
+    )
+    assert any("d.bin: This signature does not count" in it for it in alarms(table))
+
+
+def test_watched_folder_warns_only_about_signatures_meant_for_this_token(table):
+    folder, earlier = table.hand_out().parent, key_of("user2").sign(bytes(32))
+    unrelated = {"a.bin": NOISE, "payment.sig": b64encode(NOISE), "user2.sig": earlier}
+    for name, data in {**unrelated, "old.json": entry(earlier)}.items():
+        (folder / name).write_bytes(data)
+    table.look()
+    assert (checks(table.ceremony), alarms(table)) == ([], [])
+    assert "Not for this token: old.json, user2.sig" in table.happened
+    hashed_twice = key_of("user3").sign(sha256(table.ceremony.token.digest).digest())
+    (folder / "x.bin").write_bytes(hashed_twice)
+    (folder / "user1.sig").write_bytes(signature_of("stranger", table.ceremony))
+    table.look()
+    assert (checks(table.ceremony), len(alarms(table))) == (["M13"], 2)
+
+
+@pytest.mark.parametrize("name", ["user2.sig", "user3.sig", "signature.bin"])
+@pytest.mark.parametrize("way", ["added", "watched"])
+def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
+    seated.keeper.save(seated.keeper.load().with_key("crypto-user/user2", None))
+    table = Table(seated)
+    data = signature_of("user2", table.ask_to_sign())
+    if way == "added":
+        table.add((name, data))
+    else:
+        table.hand_out().with_name(name).write_bytes(data)
+        table.look()
+    assert approvers(table.ceremony) == []
+    drop_on(table.page, seated.lay(public_pem("user2"), "user2.pub"))
+    table.settle()
+    dialog = seated.dialog(PublicKeysDialog)
+    dialog.compared.click()
+    seated.press(dialog.primary)
+    assert (approvers(table.ceremony), checks(table.ceremony)) == (["user2"], ["M1"])
+    assert seated.journal.find(Act.FILES_ADDED)[-1].texts("approvers") == ("user2",)
+
+
+def test_batch_assigns_each_signature_to_its_token_and_signs_without_a_question(coordinator_ui):
+    batch = BatchPageDriver(coordinator_ui)
+    signed = [signature_of(name, c) for c in batch.begin_all() for name in ("user2", "user3")]
+    batch.add(*(("signature.bin", data) for data in reversed(signed)))
+    batch.bar.act.click()
+    batch.settle()
+    assert batch.statuses == ["signed"] * 3
+
+
+def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path):
+    command = Counter(tmp_path)
+
+    def hand_in():
+        first, second = (key_of(it).sign(command.asked().digest) for it in ("user2", "user3"))
+        for name, data in {"a": first, "b.b64": encodebytes(second), "c.sig": NOISE}.items():
+            (command.stick / name).write_bytes(data)
+
+    result = command.sign("--json", meanwhile=[hand_in])
+    assert (result.code, result.json["token_only"]) == (0, ["user2", "user3"])
+    assert "WARNING: These users approved the token but not the sheet" in result.err
+    assert "c.sig" not in result.err
+
+
+def approve_without_sheets(table):
+    table.add(*((name, signature_of(name, table.ceremony)) for name in ("user2", "user3")))
+
+
+def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
+    approve_without_sheets(table)
+    assert "have never returned a sheet: user2, user3" in told(table.page.view.objections)
+    table.add(("user2.sheet.json", approved_sheet(table.ceremony.sheet, "user2")))
+    table.stage.press(table.page.view.act)
+    table.settle()
+    assert isinstance(table.ceremony.stage, Executed)
+    table.ask_to_sign("second.json", b"{}")
+    approve_without_sheets(table)
+    table.stage.press(table.page.view.act)
+    dialog = table.stage.dialog(ConfirmExecutionDialog)
+    assert "but not the sheet: user2." in told(dialog)
+    assert "never returned a sheet: user3." in told(dialog)
+
+
+def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
+    table.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
+    approve_without_sheets(table)
+    assert "but not the sheet: user3." in told(table.page.view.objections)
+
+
+def test_signature_does_not_count_if_the_policy_requires_sheets(seated):
+    seated.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
+    table = Table(seated)
+    table.ask_to_sign()
+    approve_without_sheets(table)
+    assert (approvers(table.ceremony), checks(table.ceremony)) == ([], ["M24", "M24"])

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the question at the first login, and the dialog for all public keys."""
+
+import pytest
+
+from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.journal import Act
+from approver_gui.ui.coordinator.controller import PEOPLE
+from approver_gui.ui.coordinator.people._first_login import FirstLoginDialog
+from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
+from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
+from tests.flows.harness import pem_of
+from tests.hsm.approvers import key_of, public_pem
+from tests.journeys.window_user import Effort, WindowUser
+from tests.ui.coordinator.people.test_no_roster import log_in, stage
+from tests.ui.findings import told
+from tests.ui.onlooker import drop_on
+
+__all__ = ["stage"]
+
+USERS = ("admin", "officer1", "officer2", "user1", "user2", "user3")
+
+
+def answer_no(stage):
+    assert log_in(stage)
+    stage.dialog(FirstLoginDialog).no.click()
+    stage.press(stage.dialog(FirstLoginDialog).primary)
+    stage.settle()
+    return stage.dialog(PublicKeysDialog)
+
+
+def add(stage, dialog, *files):
+    dialog.take_files(files)
+    stage.settle()
+
+
+def confirm(stage, dialog):
+    dialog.compared.click()
+    stage.press(dialog.primary)
+
+
+def keys_of(stage):
+    return {user.username: user.key for user in stage.context.keeper.load().members}
+
+
+def answers(stage):
+    return [it.facts["used_before"] for it in stage.journal.find(Act.FIRST_LOGIN_ANSWERED)]
+
+
+@pytest.mark.parametrize("names", [USERS[4:], USERS])
+def test_first_login_takes_seven_clicks_for_any_number_of_keys(stage, names):
+    files = [stage.lay(public_pem(name), f"{name}.pub") for name in names]
+    assert log_in(stage)
+    user = WindowUser(stage, effort := Effort(), by_keyboard=False)
+    assert not user.controls(type(user.front.primary), "Continue")
+    user.click("No, this is the first time")
+    user.click("Continue")
+    user.click_and_choose("Add files", *files)
+    assert not user.front.primary.isEnabled()
+    user.click("I compared these fingerprints")
+    user.click(f"Add {len(names)} keys")
+    assert len(effort.clicks) + 1 <= 7  # A file choice counts as two clicks.
+    assert user.front is stage.window
+    assert keys_of(stage) == {name: key_of(name).public for name in names}
+    assert answers(stage) == [False]
+    assert not log_in(stage)
+
+
+def test_question_is_repeated_after_yes_or_logging_out_but_not_after_no(stage):
+    assert log_in(stage)
+    dialog = stage.dialog(FirstLoginDialog)
+    assert (dialog.no.isChecked(), dialog.yes.isChecked()) == (False, False)
+    stage.press(dialog.cancel)
+    assert isinstance(stage.context.state, SignedOut)
+    stage.log_in()
+    stage.dialog(FirstLoginDialog).yes.click()
+    stage.press(stage.dialog(FirstLoginDialog).primary)
+    assert "only if both are lost" in told(stage.dialog(NoRosterDialog))
+    stage.press(answer_no(stage).cancel)
+    assert answers(stage) == [True, False]
+    assert not log_in(stage)
+
+
+def test_question_is_skipped_if_the_journal_records_a_roster_that_is_now_lost(stage):
+    dialog = answer_no(stage)
+    add(stage, dialog, ("user2.pub", public_pem("user2")))
+    confirm(stage, dialog)
+    stage.context.keeper.path.unlink()
+    assert log_in(stage)
+    assert stage.dialogs(NoRosterDialog)
+    assert not stage.dialogs(FirstLoginDialog)
+
+
+def test_roster_of_another_cluster_does_not_skip_the_question(stage):
+    stage.journal.record(Act.KEY_CHANGED, cluster="another", user="crypto-user/user2")
+    assert log_in(stage)
+    assert stage.dialogs(FirstLoginDialog)
+
+
+def test_owner_can_be_corrected_and_a_change_needs_a_new_confirmation(stage):
+    dialog, user = answer_no(stage), WindowUser(stage, Effort(), by_keyboard=False)
+    add(stage, dialog, ("user2.pub", public_pem("user3")), ("public.pem", public_pem("user2")))
+    user.click("I compared")
+    user.read("Choose the user that public.pem belongs to")
+    user.select("Owner of public.pem", "user2")
+    user.read("There are two keys for user2")
+    user.select("Owner of user2.pub", "user3")
+    assert not dialog.primary.isEnabled()
+    confirm(stage, dialog)
+    assert keys_of(stage) == {name: key_of(name).public for name in ("user2", "user3")}
+
+
+def test_private_key_is_refused_and_a_shared_key_causes_a_warning(stage):
+    dialog, user = answer_no(stage), WindowUser(stage, Effort(), by_keyboard=False)
+    shared = [(f"{name}.pub", public_pem("user2")) for name in ("user2", "user3")]
+    add(stage, dialog, ("user1.pem", pem_of(key_of("user1"))), *shared)
+    assert "user1.pem" in told(dialog.refused)
+    assert "private key" in told(dialog.refused)
+    assert "have the same key" in told(dialog.warnings)
+    user.click("Remove user3.pub")
+    assert "have the same key" not in user.text
+    confirm(stage, dialog)
+    assert keys_of(stage) == {"user2": key_of("user2").public}
+
+
+def test_dropped_key_replaces_another_only_after_the_name_is_typed(seated):
+    seated.turn_to(PEOPLE)
+    assert drop_on(seated.controller.people, seated.lay(public_pem("user3"), "user3.pub"))
+    seated.settle()
+    dialog = seated.dialog(PublicKeysDialog)
+    assert "user3.pub is already in the roster" in told(dialog)
+    assert not dialog.primary.isEnabled()
+    add(seated, dialog, ("user2.pub", public_pem("new")))
+    assert dialog.compared.isHidden()
+    assert not dialog.primary.isEnabled()
+    dialog.replaced[0].typed.setText("user2")
+    seated.press(dialog.primary)
+    assert keys_of(seated)["user2"] == key_of("new").public
+
+
+def test_keys_are_refused_if_the_roster_changed_during_the_review(seated):
+    seated.context.keys_dropped.emit([("user2.pub", public_pem("new"))])
+    seated.settle()
+    dialog = seated.dialog(PublicKeysDialog)
+    seated.keeper.save(seated.keeper.load().with_key("crypto-user/user3", None))
+    dialog.replaced[0].typed.setText("user2")
+    seated.press(dialog.primary)
+    assert "changed in the meantime" in told(dialog.trouble)
+    assert keys_of(seated)["user2"] == key_of("user2").public
