@@ -34,7 +34,7 @@ GUIDE_GROUPS: Sequence[tuple[Sentence, Sequence[str]]] = (
     ),
 )
 GUIDES_WITH_CHECKLIST = ("approver", "coordinator")
-"""The guides whose first section after the introduction is a checklist."""
+"""The guides with a section whose title contains "checklist", also in German."""
 EXCERPT_BEFORE, EXCERPT_LENGTH = 24, 90
 """The characters that an excerpt shows before the first match, and in total."""
 MIN_INFIX = 4

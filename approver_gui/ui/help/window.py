@@ -391,7 +391,8 @@ class HelpWindow(PlainDialog):
                 introduction, *sections = self._manual.guides[name].sections
                 top = [introduction]
                 if name in GUIDES_WITH_CHECKLIST:
-                    top.insert(0, sections.pop(0))
+                    top[:0] = [it for it in sections if "checklist" in it.title.lower()]
+                    sections = [it for it in sections if it not in top]
                 for section in (*top, *(sections if name == current.location.guide else ())):
                     colour, style = scheme.text, ""
                     if section not in top:

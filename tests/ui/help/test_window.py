@@ -12,7 +12,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from approver_gui import ui
-from approver_gui.flows.manual import GUIDES_WITH_CHECKLIST, HelpLocation, Manual
+from approver_gui.flows.manual import GUIDES_WITH_CHECKLIST, Manual
 from approver_gui.ui.approver.review import WarningBanner
 from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.controls.theme import LIGHT
@@ -172,8 +172,9 @@ def test_picture_outside_the_resources_is_replaced_by_its_description(tmp_path):
 @pytest.mark.parametrize("paper", [QPageSize.PageSizeId.A4, QPageSize.PageSizeId.Letter])
 def test_checklist_prints_on_one_page(language, guide, paper):
     manual = Manual(language)
-    checklist = manual.section(HelpLocation(guide, 1))
-    assert "checklist" in checklist.title.lower()
+    (checklist,) = (
+        it for it in manual.guides[guide].sections if "checklist" in it.title.lower()
+    )
     long_section = manual.section(manual.locate("S10"))
     pages = [
         len(re.findall(rb"/Type /Page\b", section_as_pdf(section, QPageSize(paper))))
