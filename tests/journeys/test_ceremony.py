@@ -57,9 +57,13 @@ def test_new_approver_generates_key_and_signs_first_token(bare):
     saved, done = bare.approve(), bare.page.done
     assert saved.path == bare.stick / "request.officer1.signed.json"
     done.details.set_open(True)
-    for shown in ("Signed. Send this file to user9", f"{saved.path}", saved.file_digest.hex()[:4]):
+    for shown in (
+        "Signed. Send this file to user9",
+        f"{saved.path}",
+        saved.file_digest.hex()[:4],
+    ):
         assert shown in told(done)
-    assert (path.read_bytes(), bare.page._clock.isActive()) == (before, False)
+    assert (path.read_bytes(), done.countdown.isVisible()) == (before, True)
     remembered = bare.saved_settings().user_of(key_info.fingerprint.hex())
     assert (remembered.username, remembered.role) == ("officer1", "crypto-user")
     assert bare.window.focusWidget() is done.headline

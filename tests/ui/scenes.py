@@ -320,6 +320,10 @@ def _sitting(stage: Stage) -> Iterator[Scene]:
     asked.passphrase.setText(PASSPHRASE)
     stage.click(asked.primary)
     yield "sitting: saved", stage.window
+    stage.page.done.manual.link.click()
+    yield "saved: JSON entry", stage.window
+    stage.page.done.show_code.click()
+    yield "saved: QR code", stage.window
 
 
 def _requests(stage: Stage) -> Iterator[Scene]:

@@ -7,7 +7,7 @@ from datetime import datetime
 from pathlib import Path
 
 from PySide6.QtCore import Signal
-from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtGui import QKeyEvent, QResizeEvent, QTextOption
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
@@ -51,7 +51,7 @@ from approver_gui.ui.shell.welcome import CONTENT_WIDTH, centred
 Result = TokenSigned | TokenSaved
 _SMALLEST_CODE, _AROUND_CODE = 220, 90  # in pixels
 _MOST_NAMED = 3  # a transaction with more tokens is described by its first and last file
-_ENTRY_LINES = 7
+_ENTRY_LINES = 10
 _PLAIN_WIDTH = 680  # in pixels at the default font size
 
 
@@ -94,8 +94,8 @@ class _ManualEntry(Disclosure):
     def __init__(self) -> None:
         entry = text_view(tr("JSON entry"))
         entry.setProperty("fixed", True)
-        entry.setLineWrapMode(entry.LineWrapMode.NoWrap)
-        entry.setFixedHeight((_ENTRY_LINES + 1) * entry.fontMetrics().lineSpacing())
+        entry.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
+        entry.setFixedHeight(_ENTRY_LINES * entry.fontMetrics().lineSpacing())
         copy = button(tr("Copy this entry"), lambda: copy_text(entry.toPlainText(), copy))
         save = button(tr("Save only the signature..."))
         text = tr("This does not include your signature on the sheet.")

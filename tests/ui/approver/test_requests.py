@@ -85,7 +85,7 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
     approver.take(approver.stick)
     assert isinstance(page.state, NoToken)
     assert listed(page) == [("march.txt", "Waiting for receipt")]
-    assert "All of these requests have expired or have already been decided" in told(page)
+    assert "already been decided, or have expired by this computer's clock" in told(page)
 
 
 def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_given(approver):
