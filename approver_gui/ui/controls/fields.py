@@ -57,7 +57,7 @@ class _InLines(_Button):
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
         self._wrapped_cache: dict[tuple[str, str, int], str] = {}
-        self._is_painting = False
+        self._painted: str | None = None  # the wrapped label, during painting
 
     def minimumSizeHint(self) -> QSize:
         whole, metrics = self.sizeHint(), self.fontMetrics()
@@ -72,15 +72,16 @@ class _InLines(_Button):
         return self.rect().contains(pos)
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        self._is_painting = True
+        # Wrap first, because measuring the label also calls ``initStyleOption``.
+        self._painted = self._lines(self.width())
         super().paintEvent(event)
-        self._is_painting = False
+        self._painted = None
 
     def initStyleOption(self, option: QStyleOptionButton) -> None:
         """Use the wrapped label for painting and the unwrapped label for sizing."""
         super().initStyleOption(option)
-        if self._is_painting:
-            option.text = self._lines(self.width())
+        if self._painted is not None:
+            option.text = self._painted
 
     def _non_text_width(self) -> int:
         shown = self.fontMetrics().size(Qt.TextFlag.TextShowMnemonic.value, self.text())

@@ -152,3 +152,10 @@ def test_drop_area_copies_local_files_and_refuses_other_urls(show, qtbot):
         area.dropEvent(dropping)
     assert dropped.args == [[Path("/media/a.json"), Path("/c")]]
     assert (dropping.dropAction(), area.property("hot")) == (COPY, False)
+
+
+def test_check_box_can_be_painted_before_its_new_label_was_measured(show):
+    check_box = show(CheckBox("Short"))
+    before = check_box.grab().toImage()
+    check_box.setText(WORDS)
+    assert check_box.grab().toImage() != before
