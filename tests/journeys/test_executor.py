@@ -15,6 +15,7 @@ from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
 )
 from tests.flows.executor.conftest import executor, make_executor
 from tests.flows.executor.harness import LABEL
+from tests.hsm.approvers import approved_sheet, key_of
 from tests.journeys.coordinator.conftest import approver
 from tests.journeys.test_review_first import Approver, ByDrive
 from tests.journeys.window_user import Effort, WindowUser
@@ -90,6 +91,20 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
     coordinator.press(outcome.report)
     report = stage.controller.evidence.done.report.paper.toPlainText()
     assert str(REHEARSAL) in report
+
+
+@pytest.mark.long
+def test_executor_accepts_bare_signatures_and_a_missing_sheet_stays_a_warning(coordinator):
+    review(coordinator)
+    (ceremony,) = coordinator.stage.state.live()
+    names = [person.name for person in coordinator.people]
+    coordinator.page.take_files([(n, key_of(n).sign(ceremony.token.digest)) for n in names])
+    coordinator.settle()
+    assert "but not the sheet: user1, user2" in told(coordinator.view.objections)
+    coordinator.page.take_files([("a.sheet.json", approved_sheet(ceremony.sheet, *names))])
+    coordinator.settle()
+    coordinator.press(coordinator.view.act)
+    assert coordinator.page.outcome.headline.text() == "Signed and verified"
 
 
 @pytest.mark.long

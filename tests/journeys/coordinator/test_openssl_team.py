@@ -39,8 +39,9 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         user.click("No, this is the first time")
         user.click("Continue")
         user.click_and_choose("Add files", *(team.folder / f"{it}.pub" for it in APPROVERS))
+        user.read("ben.pub")
         for name in APPROVERS:
-            command = user.read("^openssl .*")[0].replace("KEY", f"{name}.key")
+            command = user.front.command.text().replace("KEY", f"{name}.key")
             printed = subprocess.check_output(
                 ["sh", "-c", command], cwd=team.private, text=True
             )

@@ -13,11 +13,14 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import RadioButton
 from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog, _needs_roster
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
+
+INDENT = 26  # the width of a radio button's indicator, in pixels
 
 
 class FirstLoginDialog(TaskDialog):
@@ -43,7 +46,7 @@ class FirstLoginDialog(TaskDialog):
         answer.setAccessibleDescription(next_step)
         answer.toggled.connect(lambda _on: self.refresh())
         remark = Label(next_step, role="muted", wrap=True)
-        remark.setContentsMargins(answer.sizeHint().height(), 0, 0, 0)
+        remark.setContentsMargins(scaled(INDENT), 0, 0, 0)
         self.put_above(vbox(None, answer, remark, spacing=2))
         return answer
 

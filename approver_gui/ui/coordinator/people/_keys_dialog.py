@@ -59,7 +59,7 @@ class PublicKeysDialog(TaskDialog):
         self._is_reading = False
         self.users: list[ComboBox] = []
         self.replaced: list[TrustedKeyPanel] = []
-        self._list = Panel("read")
+        self._list = Panel("read", tr("Public keys"))
         self._grid = QGridLayout(self._list)
         self._grid.setContentsMargins(16, 12, 16, 12)
         self._grid.setHorizontalSpacing(12)
@@ -82,6 +82,7 @@ class PublicKeysDialog(TaskDialog):
         self.show_below(self.compared)  # It must not scroll out of view below many keys.
         self.compared.hide()
         self.cancel.setText(tr("Later"))
+        self.add.setFocus()
         self.take_files(files)
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
@@ -196,7 +197,7 @@ class PublicKeysDialog(TaskDialog):
         text, owner = file.name, keys.user_of(file)
         if owner and owner.key == file.key:
             text = tr("{file} is already in the roster").format(file=file.name)
-        fingerprint = Label(grouped_hex(file.key.fingerprint()), fixed=True)
+        fingerprint = Label(grouped_hex(file.key.fingerprint()), fixed=True, focus=True)
         fingerprint.setToolTip(first_words(file.key.fingerprint()))
         remove = button(tr("Remove"), partial(self._remove, file))
         remove.setAccessibleName(f"{remove.text()} {file.name}")

@@ -51,7 +51,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     asked = (view.act, view.give_up, view.hand_out, view.read_aloud)
     for button in (*asked, outcome.again, outcome.save):
         button.clicked.emit()  # does nothing without a ceremony
-    at.page.take_files(["nothing"])
+    at.page.take_files([("nothing", b"")])
     at.settle()
     assert at.stage.state.ceremonies == ()
     ceremony = at.begin()
@@ -288,8 +288,7 @@ def test_buttons_are_disabled_while_waiting_for_cluster(at):
     at.stage.hold(Sign)
     view = at.page.view
     view.act.click()
-    at.settle()
-    at.confirm()
+    at.stage.bot.waitUntil(at.stage.reached.is_set, timeout=60_000)
     assert not any(button.isEnabled() for button in (view.act, view.give_up, view.hand_out))
     assert view.missing.text() == "Waiting for a response..."
     assert view.bar.waiting.isVisible()

@@ -8,6 +8,7 @@ import pytest
 
 from approver_gui.flows.ceremony.ceremony import Ceremony, TokenUnusable, VoidReason
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
+from approver_gui.journal import Act
 from approver_gui.text import say
 from approver_gui.tokens.approval_count import Approver, Policy, count
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import MAX_SEATS, ApproverCards
@@ -52,6 +53,7 @@ def test_approvers_are_shown_as_waiting_until_ceremony_ends(seats, ceremony):
 
 
 def test_approval_card_shows_time_and_whether_sheet_was_signed(seats, coordinator_ui, ceremony):
+    coordinator_ui.journal.record(Act.FILES_ADDED, sheet_signers=("user2",))
     ceremony = coordinator_ui.hand_in(ceremony, "user2", "user3")
     sheet = replace(ceremony.tally.sheet, names=frozenset({"user3"}))
     ceremony = replace(ceremony, tally=replace(ceremony.tally, sheet=sheet))

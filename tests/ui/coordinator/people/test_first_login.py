@@ -1,10 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the question at the first login, and the dialog for all public keys."""
 
+from functools import partial
+
 import pytest
 
 from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.people.roster import RosterChanges
 from approver_gui.journal import Act
+from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.controller import PEOPLE
 from approver_gui.ui.coordinator.people._first_login import FirstLoginDialog
 from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
@@ -124,6 +128,7 @@ def test_private_key_is_refused_and_a_shared_key_causes_a_warning(stage):
 
 
 def test_dropped_key_replaces_another_only_after_the_name_is_typed(seated):
+    seated.do(partial(RosterChanges(seated.keeper).set_policy, Policy(requires_sheet=True)))
     seated.turn_to(PEOPLE)
     assert drop_on(seated.controller.people, seated.lay(public_pem("user3"), "user3.pub"))
     seated.settle()
@@ -136,6 +141,7 @@ def test_dropped_key_replaces_another_only_after_the_name_is_typed(seated):
     dialog.replaced[0].typed.setText("user2")
     seated.press(dialog.primary)
     assert keys_of(seated)["user2"] == key_of("new").public
+    assert seated.state.roster.policy == Policy(requires_sheet=True)
 
 
 def test_keys_are_refused_if_the_roster_changed_during_the_review(seated):
