@@ -214,7 +214,7 @@ def test_missing_display_or_invalid_connection_is_usage_error(console):
 
 def test_coordinator_commands_on_windows_report_that_they_require_linux(console):
     console.is_windows = True
-    for argv in ("--coordinator", "rehearse", "tally a b --roster c"):
+    for argv in ("--coordinator", "rehearse", "roster policy show"):
         ended = console.run(*argv.split())
         assert ended.code == ExitCode.USAGE
         assert "The coordinator's window and commands require Linux." in ended.err

@@ -41,7 +41,7 @@ NEVER_ONE = (
     *("Losing {losses} more", "The IBAN in"),
     *("Only the first {count} of", "The header states"),
     *("For each key, the history", "The validity period for"),
-    "There are {count} different sheets",
+    *("There are {count} different sheets", "It contains {size} bytes, but an"),
     *("Approve {count} requests disguised", "Your approval allows"),
     *("{count} signed tokens", "Batch of"),
     *("Signed: {signed} of", "Enough approvals: ready to sign"),

@@ -43,7 +43,6 @@ CORE = (
         "tests/payloads",
     ),
     *("tests/flows/test_files.py", "tests/flows/approving/test_key_management.py"),
-    "tests/ui/approver/test_combine_page.py",
     *(f"tests/test_{name}.py" for name in ("airgap", "app", "no_network", "system", "text")),
     *(f"tests/headless/test_{name}.py" for name in _COMMANDS),
 )

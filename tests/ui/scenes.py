@@ -34,6 +34,7 @@ from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
 from tests.flows.approving.operation import SALARIES, lay, lay_payload
 from tests.flows.approving.receipts import a_receipt, write_request
+from tests.hsm.approvers import key_of, public_pem
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.approver.requests import (
@@ -176,6 +177,7 @@ def _scenes(bare: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     yield from _sitting(bare)
     yield from _requests(bare)
     yield from _journal(bare)
+    yield from _combining(bare)
     yield from _others(bare)
 
 
@@ -369,6 +371,27 @@ def _journal(stage: Stage) -> Iterator[Scene]:
     yield "set aside", aside
     _close(stage, aside)
     stage.places.journal_file.write_bytes(whole)
+
+
+def _combining(stage: Stage) -> Iterator[Scene]:
+    page, token = stage.controller.at_combine(), a_service_token(service="key-usage")
+    yield "combine: empty", stage.window
+    files = {
+        LONG_NAME: token,
+        "user1.pub": public_pem("user1"),
+        "user1.sig": key_of("user1").sign(token.digest),
+        "user2.sig": key_of("user2").sign(token.digest),
+    }
+    page.add_files([stage.lay(content, name) for name, content in files.items()])
+    stage.settle()
+    stage.choose(stage.stick / f"approved-{LONG_NAME}")
+    stage.click(page.save)
+    stage.activate()
+    yield "combine: saved", stage.window
+    page.add_files([stage.lay(a_service_token(), "another.json")])
+    stage.settle()
+    yield "combine: stop", stage.window
+    stage.click(page.back)
 
 
 def _others(stage: Stage) -> Iterator[Scene]:

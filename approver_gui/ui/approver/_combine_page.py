@@ -200,7 +200,7 @@ class CombinePage(FileDropPage):
         vbox(self, ScrollArea(page), self._build_footer(), spacing=0, grows=0)
         QShortcut(QKeySequence.StandardKey.Paste, self, self.paste)
         self._ticking = Timer(self, _TICK_MS, self._show_time)
-        self.setFocusProxy(self.add)
+        self.setFocusProxy(self.back)  # Tab enters the page here and skips earlier widgets.
         self._render()
 
     def _build_footer(self) -> EdgeFrame:

@@ -89,6 +89,8 @@ TOPICS: dict[str, str] = {
     "PeoplePage": "coordinator-reference#managing-approvers",
     "ClusterPage": "coordinator-reference#managing-keys",
     "ReceiptDialog": "sheets#verify-a-receipt",
+    "FirstLoginDialog": "coordinator-reference#a-computer-without-a-roster",
+    "PublicKeysDialog": "coordinator#connect-and-log-in",
     "NoRosterDialog": "coordinator-reference#a-computer-without-a-roster",
     "ExportPeriodDialog": "coordinator-reference#export-for-an-auditor",
     "RecordOutcomeDialog": "coordinator-reference#unknown-outcomes",
