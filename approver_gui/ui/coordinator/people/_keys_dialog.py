@@ -25,7 +25,7 @@ from approver_gui.flows.people.roster import RosterChanges, shown
 from approver_gui.text import first_words, grouped_hex, say
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_files
 from approver_gui.ui.controls.fields import CheckBox, ComboBox
-from approver_gui.ui.controls.layouts import clear, hbox, vbox
+from approver_gui.ui.controls.layouts import clear, hbox, vbox, widget_of
 from approver_gui.ui.controls.panels import (
     DropArea,
     MessagePanel,
@@ -42,6 +42,7 @@ from approver_gui.ui.coordinator.setup.change_page import first_lines
 
 T = TypeVar("T")
 MAX_WAITING_ROWS = 6
+NAME_CHARACTERS = 10
 
 
 class PublicKeysDialog(TaskDialog):
@@ -62,7 +63,7 @@ class PublicKeysDialog(TaskDialog):
         self._list = Panel("read", tr("Public keys"))
         self._grid = QGridLayout(self._list)
         self._grid.setContentsMargins(16, 12, 16, 12)
-        self._grid.setHorizontalSpacing(12)
+        self._grid.setSpacing(12)
         self._grid.setColumnStretch(2, 1)
         self._replacements = vbox()
         words = tr("Drop public key files here.")
@@ -171,7 +172,7 @@ class PublicKeysDialog(TaskDialog):
         for row, name in enumerate(waiting, len(keys.files)):
             self._grid.addWidget(Icon("waiting"), row, 0)
             self._grid.addWidget(Label(name, role="strong", wrap=True), row, 1)
-            self._grid.addWidget(Label(tr("No key yet"), role="muted"), row, 2, 1, 3)
+            self._grid.addWidget(Label(tr("No key yet"), role="muted"), row, 2, 1, 2)
         self._list.setVisible(bool(keys.files or waiting))
         self.warnings.tell(first_lines(keys.review.warnings))
         text = tr("I compared these fingerprints with {users}")
@@ -192,6 +193,7 @@ class PublicKeysDialog(TaskDialog):
             is_unique = names.count(user.username) == 1
             choice.addItem(user.username if is_unique else user.ident, user.ident)
         choice.setCurrentIndex(choice.findData(file.user_id))
+        choice.set_width_in_characters(NAME_CHARACTERS)
         choice.activated.connect(partial(self._assign, file, choice))
         self.users.append(choice)
         text, owner = file.name, keys.user_of(file)
@@ -201,7 +203,8 @@ class PublicKeysDialog(TaskDialog):
         fingerprint.setToolTip(first_words(file.key.fingerprint()))
         remove = button(tr("Remove"), partial(self._remove, file))
         remove.setAccessibleName(f"{remove.text()} {file.name}")
-        cells = (Icon("key"), choice, Label(text, role="muted", wrap=True), fingerprint, remove)
+        about = vbox(None, Label(text, role="muted", wrap=True), fingerprint, spacing=2)
+        cells = (Icon("key"), choice, widget_of(about), remove)
         for column, cell in enumerate(cells):
             self._grid.addWidget(cell, row, column, Qt.AlignmentFlag.AlignVCenter)
 
