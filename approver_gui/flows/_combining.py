@@ -138,8 +138,8 @@ class InputFile:
 def _is_key_list(untrusted: bytes, path: Path | None) -> bool:
     with suppress(ApproverError):
         listed = parse_roster(untrusted)
-        if path and not isinstance(listed, Roster):
-            return any(os.path.lexists(path.parent / file) for file in listed.values())
+        if path and not isinstance(listed, Roster) and "signature" not in listed:
+            return any(os.path.isfile(path.parent / file) for file in listed.values())  # noqa: PTH113
     return False
 
 
@@ -171,6 +171,41 @@ def arrange(
     roster = next((file for file in files if file.kind is InputKind.ROSTER and file.path), None)
     others = [file for file in files if file is not original and file is not roster]
     return original, roster.path if roster else None, others
+
+
+def require_one_roster(files: Sequence[InputFile]) -> None:
+    rosters = {file.data: file.name for file in files if file.kind is InputKind.ROSTER}
+    if len(rosters) > 1:
+        names = tuple(PurePath(name).name for name in rosters.values())
+        raise RefusedError(
+            say("Only one roster can be used"),
+            say("These rosters differ: {files}.").put(files=names),
+            say("Remove all but your team's current roster."),
+        )
+
+
+def starts_over(
+    listed: Sequence[InputFile], new: Sequence[InputFile], *, is_saved: bool
+) -> bool:
+    """Return whether new files are for the next token, so that the listed ones are outdated.
+
+    A signed file of another token is more likely a mistake, unless the work is finished.
+    """
+    current, following = arrange(listed)[0], arrange(new)[0]
+    if not (current and current.token and following and following.token):
+        return False
+    is_other = following.token.digest != current.token.digest
+    return is_other and (is_saved or not following.token.approvals)
+
+
+def problem_of(file: InputFile) -> Sentence | None:
+    """Return why a file is of no known kind, or None if it is of one or can be parsed."""
+    if file.kind is not InputKind.OTHER:
+        return None
+    if isinstance(file.untrusted, FileAccessError):
+        return file.untrusted.detail
+    errors = (content for _name, content in sort_returned([(file.name, file.untrusted)])[0])
+    return next((error.detail for error in errors if isinstance(error, ApproverError)), None)
 
 
 def _original(file: InputFile) -> ServiceToken:
@@ -293,7 +328,9 @@ def _require_no_policy(
             say("{why} Only the roster shows which approvals your team requires.").put(
                 why=reason
             ),
-            say("Specify --roster. The coordinator can export the roster on the People tab."),
+            say(
+                "Specify --roster: your team's roster or, if it has none, a JSON list of key files."
+            ),
         )
 
 
@@ -317,12 +354,18 @@ def _public_keys(
             continue
         name, short = file.username, PurePath(file.name).name
         if not name:
-            raise UnclearKeyError(say("It is unclear whose key {file} is.").put(file=short))
+            raise UnclearKeyError(_UNCLEAR_OWNER.put(file=short))
         if keys.setdefault(name, key) != key:
             message = say("{first} and {second} are different keys for {name}.")
             raise UnclearKeyError(message.put(first=key_files[name], second=short, name=name))
         key_files.setdefault(name, short)
     return keys, key_files, unusable
+
+
+_UNCLEAR_OWNER = say(
+    "It is unclear whose key {file} is. An HSM user name has only letters, digits and"
+    " underscores."
+)
 
 
 class UnclearKeyError(UsageError):
@@ -410,7 +453,6 @@ class Combiner:
             for file in others
             if isinstance(file.untrusted, FileAccessError)
         ]
-        handed_in = _with_sizes_explained(handed_in, others)
         own = _own_sheet(original, token, sheets)
         key_files: dict[str, str] = {}
         if roster_file:
@@ -435,11 +477,12 @@ class Combiner:
         _own, sheet_count = count_returned(
             token, own, sheets, rejected, roster.signers(service), requests=requests
         )
+        needed = _needed(roster.needed(need) or default_need, has_roster=bool(roster_file))
         tally = approval_count.count(
             token,
             handed_in,
             roster.voters(service, token.key_reference),
-            replace(roster.policy, needed=_needed(roster.needed(need) or default_need)),
+            replace(roster.policy, needed=needed),
             roster.diagnose,
             sheet=sheet_count,
         )
@@ -464,29 +507,13 @@ _UNKNOWN_SIGNER = say(
 )
 
 
-def _with_sizes_explained(
-    handed_in: Iterable[HandedIn], files: Iterable[InputFile]
-) -> list[HandedIn]:
-    """Replace the JSON error of each file that looks like a signature of the wrong size."""
-    sizes = {
-        file.name: size
-        for file in files
-        if file.kind is InputKind.OTHER and (size := _loose_files.wrong_size(file.data))
-    }
-    detail = say("It contains {size} bytes, but an approver's signature has exactly 256.")
-    return [
-        (name, TokenFileError(content.title, detail.put(size=sizes[name]), content.hint))
-        if isinstance(content, TokenFileError) and name in sizes
-        else (name, content)
-        for name, content in handed_in
-    ]
-
-
-def _needed(needed: int | None) -> int:
+def _needed(needed: int | None, *, has_roster: bool) -> int:
     if needed is None:
         raise UsageError(
             say("The number of required approvals is unknown"),
-            say("Neither the token nor a roster specifies how many approvals are required."),
+            say("The roster does not specify how many approvals are required.")
+            if has_roster
+            else say("A token does not specify how many approvals are required."),
             say("Specify --need M, using the cluster's quorum value."),
         )
     return needed
@@ -520,6 +547,10 @@ _ENTRY_ROLE = say(
     "The file gives {name} the role {claimed}, but this token needs the role {role}. Correct"
     " the role in the file."
 )
+_OTHER_KEY = say(
+    "This signature is listed under {name} but was made with the key in {file}. If that is the"
+    " key of {name}, correct its user name. Otherwise, ask the signer to use their own name."
+)
 _TWO_SIGNATURES = say(
     "There are different signatures from {name}, and at most one can be correct. Add their"
     " public key."
@@ -538,7 +569,7 @@ def _judged_by_key_files(
         for approval in file.content.approvals
     }
     rulings = {
-        name: _without_key(name, listed, token, roster)
+        name: _without_key(name, listed, token, roster, key_files)
         for name in sorted({name for name, _role, _signature in listed} - key_files.keys())
     }
 
@@ -549,6 +580,9 @@ def _judged_by_key_files(
             unproven = "M8", _NO_PUBLIC_KEY.put(name=name)
             check_id, message = unproven if isinstance(ruling, Approval) else ruling
             return replace(finding, check_id=check_id, words=message)
+        if finding.check_id == "M11":
+            holder = str(dict(finding.words.values)["holder"])
+            return replace(finding, words=_OTHER_KEY.put(name=name, file=key_files[holder]))
         if template := _WITH_KEY_FILE.get(finding.check_id):
             return replace(finding, words=template.put(name=name, file=key_files.get(name, "")))
         return finding
@@ -568,7 +602,11 @@ def _judged_by_key_files(
 
 
 def _without_key(
-    name: str, listed: set[tuple[str, str | None, bytes]], token: ServiceToken, roster: Roster
+    name: str,
+    listed: set[tuple[str, str | None, bytes]],
+    token: ServiceToken,
+    roster: Roster,
+    key_files: Mapping[str, str],
 ) -> Approval | tuple[str, Sentence]:
     """Return the approval of a user without a public key, or why it must not be written."""
     wanted = role_for(service_of(token))
@@ -581,8 +619,7 @@ def _without_key(
     if any(other != name and same == signature for other, _role, same in listed):
         return "M15", _WITH_KEY_FILE["M15"]
     if signer := _loose_files.signer_of(signature, token, roster):
-        message = say("This signature is listed under {name} but was made with {holder}'s key.")
-        return "M11", message.put(name=name, holder=signer.username)
+        return "M11", _OTHER_KEY.put(name=name, file=key_files[signer.name])
     if wanted and roles and wanted not in roles:
         return "M10", _ENTRY_ROLE.put(name=name, claimed=min(roles), role=wanted)
     return _loose_files.plain_approval(name, wanted or min(roles, default=None), signature)

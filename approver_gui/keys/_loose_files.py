@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import PurePath
+from string import hexdigits, whitespace
 
 from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.json_text import strict_json
@@ -28,12 +29,12 @@ from approver_gui.tokens.voters import Approver, MistakeKind, role_for
 
 MAX_BYTES = 64 * 1024
 _USUAL_WORDS = (
-    "pub|public|pubkey|publickey|key|pem|rsa|sig|signed|signature|token|entry|bin|b64|base64"
-    "|txt|json|eml|copy|kopie"
+    "pub|public|pubkey|publickey|private|key|pem|id|rsa|sig|signed|signature|token|entry|sha256"
+    "|bin|dat|b64|base64|txt|json|eml|copy|kopie"
 )
-_ADDITIONS = re.compile(
-    rf"^(?:(?:{_USUAL_WORDS})(?:[ _-]+|$))+|(?:[ _-]+(?:{_USUAL_WORDS})| ?\(\d+\))+$"
-)
+_ADDITIONS = re.compile(rf"(?:(?:^|[ _-]+)(?:{_USUAL_WORDS})| ?\(\d+\))+$")
+_SIGNER = re.compile(r"\.(\w+)\.sig(?:ned)?(?:\.|$)")  # as in request.ann.sig.b64
+_COMMA_AT_END = re.compile(r",(?=\s*(?:[]}]|\Z))")
 # certutil -encode, which Windows offers instead of base64, labels any data as a certificate.
 _ARMOUR = re.compile(r"-----(?:BEGIN|END) [A-Z ]+-----")
 _WITHOUT_ROLE = '{"username":null,"signature":null}'
@@ -49,10 +50,12 @@ class LooseSignature:
 
 
 def name_in(file: str) -> str:
-    """Return the user name in a file name such as ``ann.pub``, or "" if there is none."""
-    parts = (_ADDITIONS.sub("", part) for part in PurePath(file).name.lower().split("."))
-    name = next((part for part in reversed(list(parts)) if part), "")
-    return name if is_hsm_name(name) else ""
+    """Return the user name in a file name such as ``ann.pub``, or "" if it is unclear."""
+    file_name = PurePath(file).name.lower()
+    names = [name for part in file_name.split(".") if (name := _ADDITIONS.sub("", part))]
+    if len(names) > 1:
+        names = [name for name in _SIGNER.findall(file_name) if name in names]
+    return names[0] if len(names) == 1 and is_hsm_name(names[0]) else ""
 
 
 def read_signatures(untrusted: bytes) -> tuple[LooseSignature, ...]:
@@ -77,9 +80,10 @@ def wrong_size(untrusted: bytes) -> int | None:
 
     Returns None for any other content.
     """
-    data = b""
+    data = b"" if _is_text(untrusted) else untrusted
     with suppress(ValueError):
-        data = base64_bytes(decode_text(untrusted)) if _is_text(untrusted) else untrusted
+        if not data and (text := decode_text(untrusted)).strip(hexdigits + whitespace):
+            data = base64_bytes(text)
     is_short = DIGEST_BYTES <= len(data) <= 4 * SIGNATURE_BYTES
     return len(data) if is_short and not identify_file(untrusted) else None
 
@@ -101,8 +105,8 @@ def _signature(text: object) -> bytes:
 
 def _entries(untrusted: bytes) -> tuple[LooseSignature, ...]:
     """Parse any part of a ``signatures`` list that was copied from a token file."""
-    text = decode_text(untrusted).strip().rstrip(",")
-    for data in (untrusted, f"[{text}]".encode(), f"{{{text}}}".encode()):
+    text = _COMMA_AT_END.sub("", decode_text(untrusted))
+    for data in (untrusted, text.encode(), f"[{text}]".encode(), f"{{{text}}}".encode()):
         with suppress(ValueError):
             value = strict_json(data, {"signature"})
             if isinstance(value, dict) and value.keys() == {"signatures"}:
@@ -112,7 +116,9 @@ def _entries(untrusted: bytes) -> tuple[LooseSignature, ...]:
 
 
 def _entry(fields: object) -> LooseSignature:
-    if not isinstance(fields, dict) or not fields.keys() <= {"username", "role", "signature"}:
+    if not isinstance(fields, dict) or "format" in fields:
+        raise ValueError("not a JSON entry")
+    if "username" not in fields and not fields.keys() <= {"role", "signature"}:
         raise ValueError("not a JSON entry")
     username, role = fields.get("username"), fields.get("role")
     for text in (username, role):

@@ -192,6 +192,20 @@ def test_truncated_signature_is_reported_with_its_size(custodian, encode):
     assert (finding["id"], "240 bytes" in finding["words"]) == ("M4", True)
 
 
+def test_checksum_file_is_not_described_as_a_signature(custodian):
+    ended = merge(custodian, put("token.sha256", TOKEN.digest.hex().encode()))
+
+    assert "bytes" not in ended.json["findings"][0]["words"]
+
+
+def test_entry_that_matches_misnamed_key_names_the_key_file(custodian):
+    key = put("ann_quorum.pub", key_of("ann").public.pem())
+
+    (finding,) = merge(custodian, put("e.json", entry("ann")), key).json["findings"]
+
+    assert (finding["id"], f"the key in {key}" in finding["words"]) == ("M11", True)
+
+
 def test_unverified_does_not_get_past_a_stop(custodian):
     other = put("other.json", a_file(a_service_token()))
 

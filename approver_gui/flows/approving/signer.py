@@ -142,5 +142,8 @@ def require_any_key(token: Token, cards: Sequence[KeyInfo]) -> None:
         return
     lack, step = missing_key_kind(token), say("Generate a key: approver-gui keys create NAME")
     if lack is MissingKey.KNOWN_KEY:
-        step = say("Restore your key from its backup: approver-gui keys restore FILE")
+        step = say(
+            "Import your key with approver-gui keys import NAME FILE, or restore its backup"
+            " with approver-gui keys restore FILE."
+        )
     raise KeyStoreError(say("No key found on this computer"), lack.value, step)

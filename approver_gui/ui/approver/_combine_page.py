@@ -23,7 +23,10 @@ from approver_gui.flows._combining import (
     UnclearKeyError,
     arrange,
     has_recorded_policy,
+    problem_of,
     read_input,
+    require_one_roster,
+    starts_over,
     too_many_files,
 )
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
@@ -84,6 +87,7 @@ class _PageState:
     need: int | None = None  # None until the user sets the quorum value
     result: Combination | ApproverError | None = None  # None while there is no token
     saved: Path | None = None
+    is_next_token: bool = False  # whether the last change removed an earlier token's files
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,6 +118,8 @@ def _lines(state: _PageState) -> Iterator[_Line]:
             yield from (_finding_line(file, finding, result) for finding in findings)
         elif is_key and not roster_file:
             yield _Line(file, file.username, "key", tr("Public key"), may_rename=True)
+        elif problem := problem_of(file):
+            yield _Line(file, "", "doubt", translate(problem))
         else:
             yield _Line(file, "", "file", descriptions.get(file.kind, tr("Not checked yet")))
 
@@ -126,6 +132,8 @@ def _finding_line(file: InputFile, finding: FileFinding, result: Combination) ->
         approval.username for approval in result.unverified
     ):
         mark, status = "waiting", tr("Not verified: no public key")
+        if all(username.lower() != it.username for it in result.needed_unverified):
+            status = tr("Not verified, and will not be saved")
     # The signer of a bare signature is only a guess if no known key has made it.
     is_bare = any(signature.username is None for signature in file.signatures)
     is_guess = is_bare and finding.check_id in ("M8", "M14", "M15") and not result.has_roster
@@ -187,14 +195,9 @@ class CombinePage(FileDropPage):
         self.bar, self.note = MessageBar(), MessagePanel("note")
         self.copy = button(tr("Copy"), lambda: copy_text(self.argument, self.copy))
         self.saved = MessagePanel("good", acts=(self.copy,))
-        parts = (
-            TurningRow(title, self.words),
-            self.bar,
-            self.saved,
-            self._list,
-            area,
-            self.note,
-        )
+        self.restarted = MessagePanel("note")
+        messages = (self.bar, self.saved, self.restarted, self.note)
+        parts = (TurningRow(title, self.words), *messages, self._list, area)
         self._content = vbox(None, hbox(self.back, None), *parts, None, spacing=12)
         page = vbox(None, centred(widget_of(self._content), _WIDTH), margin=PAGE_MARGIN)
         vbox(self, ScrollArea(page), self._build_footer(), spacing=0, grows=0)
@@ -209,7 +212,9 @@ class CombinePage(FileDropPage):
         caption = Label(tr("Approvals needed"))
         caption.setBuddy(self.need)
         self.need.setAccessibleName(caption.text())
-        self.need.valueChanged.connect(lambda need: self._count(need=need))
+        self.need.valueChanged.connect(
+            lambda need: self._count(_PageState(self._state.files, need))
+        )
         self.save: QPushButton = button("", self._save, role="primary")
         quorum = widget_of(hbox(self.missing, caption, self.need, spacing=12))
         footer = EdgeFrame("footer")
@@ -251,15 +256,25 @@ class CombinePage(FileDropPage):
         self.add_files(ask_files(self, tr("Add files"), start))
 
     def _add(self, new: Sequence[InputFile]) -> None:
-        files = {file.name: file for file in (*self._state.files, *new)}
+        listed = self._state.files
+        if is_next_token := starts_over(listed, new, is_saved=bool(self._state.saved)):
+            lasting = (InputKind.PUBLIC_KEY, InputKind.ROSTER)
+            listed = tuple(file for file in listed if file.kind in lasting)
+        files = {file.name: file for file in listed}
+        for file in new:
+            if file.name not in files or files[file.name].untrusted != file.untrusted:
+                files[file.name] = file  # An unchanged file keeps its corrected user name.
         if len(files) > MAX_FILES:
             self.bar.fail(too_many_files())
-        else:
-            self._count(tuple(files.values()))
+            return
+        has_roster = any(file.kind is InputKind.ROSTER for file in new)
+        need = None if has_roster else self._state.need
+        self._count(_PageState(tuple(files.values()), need, is_next_token=is_next_token))
 
     def _remove(self, name: str) -> None:
         self.add.setFocus()
-        self._count(tuple(file for file in self._state.files if file.name != name))
+        files = tuple(file for file in self._state.files if file.name != name)
+        self._count(_PageState(files, self._state.need))
 
     def _rename(self, name: str, username: str) -> None:
         files = tuple(
@@ -269,17 +284,11 @@ class CombinePage(FileDropPage):
             for file in self._state.files
         )
         if files != self._state.files:
-            self._count(files)
+            self._count(_PageState(files, self._state.need))
 
-    def _count(
-        self, files: tuple[InputFile, ...] | None = None, need: int | None = None
-    ) -> None:
+    def _count(self, state: _PageState) -> None:
         """Change the files or the quorum value, and count again in the worker."""
-        old = self._state
-        self._state = state = _PageState(
-            old.files if files is None else files, need or old.need
-        )
-        self._is_counted = False
+        self._state, self._is_counted = state, False
         self.save.setEnabled(False)
 
         def take(result: Combination | ApproverError | None) -> None:
@@ -290,6 +299,7 @@ class CombinePage(FileDropPage):
         self._context.worker.run(partial(self._combine, state), take, take)
 
     def _combine(self, state: _PageState) -> Combination | None:
+        require_one_roster(state.files)
         original, roster_file, others = arrange(state.files)
         if original is None:
             return None
@@ -399,7 +409,8 @@ class CombinePage(FileDropPage):
             step = tr("Correct the user name in the list, or remove the file.")
             if isinstance(error, RosterRequiredError):
                 step = tr(
-                    "Add the roster file. The coordinator can export it on the People tab."
+                    "Add your team's roster or, if it has none, a JSON list of key files. Press"
+                    " F1 for details."
                 )
             mark, caption = "doubt", translate(error.title)
             note = f"{translate(error.detail)} {step}"
@@ -417,8 +428,14 @@ class CombinePage(FileDropPage):
                 " wrong. To verify them now, add the public keys of: {names}."
             ).format(names=", ".join(approval.username for approval in result.unverified))
         elif not result.has_roster:
-            note = tr("Only the cluster knows the registered keys and the quorum value.")
+            note = tr(
+                "Only the cluster can check these user names, their keys and the quorum value."
+            )
         self.note.tell(note, mark, caption)
+        restarted = tr(
+            "This is a new token, so the earlier token and its signatures were removed."
+        )
+        self.restarted.tell(restarted if state.is_next_token else "")
         saved = tr("Saved. Add this to the cloudhsm-cli command:")
         self.saved.tell(self.argument if state.saved else "", caption=saved)
 

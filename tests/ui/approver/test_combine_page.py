@@ -162,7 +162,7 @@ def test_rejection_requires_roster_whose_policy_then_applies(custodian):
     stage.lay(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
     stage.lay(json.dumps({"payloadType": REJECTION_TYPE}).encode(), "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig", "cat.pub", "no.json")
-    assert ("Add the roster file" in custodian.note, page.save.isEnabled()) == (True, False)
+    assert ("Add your team's roster" in custodian.note, page.save.isEnabled()) == (True, False)
 
     custodian.add("roster.json")
 
@@ -172,6 +172,46 @@ def test_rejection_requires_roster_whose_policy_then_applies(custodian):
         False,
     )
     assert "ignored" in custodian.status("cat.pub")[1]
+
+
+def test_next_token_removes_earlier_signatures_but_not_keys(custodian):
+    custodian.add("token.json", "ann.sig", "ben.sig", "cat.pub")
+    custodian.stage.lay(a_service_token(service="key-usage", requester="dan"), "token.json")
+
+    custodian.add("token.json")
+
+    names = [row.line.file.path.name for row in custodian.page.rows]
+    assert (names, custodian.page.save.isEnabled()) == (["cat.pub", "token.json"], False)
+    assert custodian.page.restarted.isVisible()
+
+
+def test_roster_sets_quorum_value_and_second_roster_is_refused(custodian):
+    stage, page = custodian.stage, custodian.page
+    users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
+    stage.lay(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
+    stage.lay(json.dumps({"ann": "ann.pub", "ben": "ben.pub"}).encode(), "keys.json")
+    page.need.setValue(1)
+    custodian.add("token.json", "ann.sig", "ben.sig", "keys.json", "roster.json")
+    assert (page.bar.isVisible(), page.save.isEnabled()) == (True, False)
+
+    stage.click(custodian.row("keys.json").remove)
+
+    assert (page.need.value(), page.save.isEnabled()) == (3, False)
+
+
+def test_unreadable_token_shows_its_error(custodian):
+    custodian.stage.lay(a_file(TOKEN).replace(b'"2.0",', b'"2.0",,'), "edited.json")
+
+    custodian.add("edited.json")
+
+    assert "line 2" in custodian.status("edited.json")[1]
+
+
+def test_surplus_unverified_signature_is_marked(custodian):
+    custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig")
+
+    assert custodian.status("cat.sig")[1] == "Not verified, and will not be saved"
+    assert [name for name, _signature in custodian.save()] == ["ann", "ben"]
 
 
 def test_existing_file_is_not_overwritten(custodian):
