@@ -7,10 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, files_in
+from approver_gui.keys.smart_cards import SmartCardKey, SmartCardKeys
+from tests.flows.backup.homes import CODE, NOW, OTHER_CODE, RecordsHome, files_in
 from tests.headless.codes import DONE, FILE, LOCKED, REFUSED, USAGE
 from tests.headless.console import Console, child, everything_below, piped
-from tests.keys.stand_ins import PASSPHRASE
+from tests.keys.stand_ins import PASSPHRASE, a_key
 
 
 @pytest.fixture
@@ -177,4 +178,12 @@ def test_wrong_secret_writes_nothing(create, keyed, tmp_path):
     Path(create("--json").json["file"]).unlink()
     assert with_key(create, code=OTHER_CODE.reveal().decode()).code == LOCKED
     assert create("--passphrase-fd", 0).code == USAGE
+    assert not list((tmp_path / "drive").iterdir())
+
+
+def test_smart_card_key_is_refused(create, keyed, tmp_path):
+    key = SmartCardKey("card", NOW, "card.so", "S1", "Card", "01", a_key().public)
+    SmartCardKeys(keyed.places.keys_folder).put_in(key)
+    result = create("--with-key", "card")
+    assert (result.code == DONE, "never leaves its smart card" in result.err) == (False, True)
     assert not list((tmp_path / "drive").iterdir())

@@ -9,12 +9,18 @@ from datetime import datetime
 from enum import Enum, auto
 from pathlib import Path
 
-from approver_gui.errors import FileAccessError, JournalError, KeyStoreError, RefusedError
+from approver_gui.errors import (
+    FileAccessError,
+    JournalError,
+    KeyStoreError,
+    RefusedError,
+    WrongPassphraseError,
+)
 from approver_gui.flows import files
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import records_of
 from approver_gui.incoming.file_types import FileKind, identify_file
-from approver_gui.journal import Act, Fact, Journal, Task, TaskOutcome, act_of, log_task
+from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of, log_task
 from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
 from approver_gui.keys.pem import private_block
@@ -24,6 +30,7 @@ from approver_gui.keys.sealed import (
     MAX_NAME_CHARACTERS,
     check_name,
     is_last_group,
+    parse_code,
     read_backup,
 )
 from approver_gui.keys.smart_cards import SmartCardKey
@@ -93,6 +100,18 @@ def _inspect_own_key(path: Path) -> GivenKey | GivenBackup | None:
     return inspect_backup(path) if is_backup else inspect_key(path)
 
 
+def _other_backup(path: Path) -> Path | None:
+    """Return the newest other backup of the same key in a backup's folder, or None."""
+    fingerprint, others = inspect_backup(path).fingerprint, []
+    for other in path.parent.glob("*.json"):
+        with suppress(OSError, FileAccessError, KeyStoreError):
+            if other != path and inspect_backup(other).fingerprint == fingerprint:
+                others.append((other.stat().st_mtime, other))
+    return max(others)[1] if others else None
+
+
+_BEGUN, _FAILED = (act_of(Task.BACKUP, it) for it in (TaskOutcome.BEGUN, TaskOutcome.FAILED))
+_OF_RECORDS = (Act.RECORDS_BACKED_UP, Act.RECORDS_RESTORED)
 _NEW_KEY = (Act.KEY_CREATED, Act.KEY_IMPORTED, Act.KEY_DELETED)
 _ACTS = (*_NEW_KEY, Act.KEY_BACKED_UP, Act.KEY_RESTORED, Act.PASSPHRASE_CHANGED)
 
@@ -103,7 +122,8 @@ class LastBackup:
 
     at: datetime  # when the backup was created or restored, in UTC
     was_used: bool = False  # whether the key was restored from this backup
-    opens_as_now: bool = True  # whether the backup has the key's current passphrase
+    opens_as_now: bool = True  # whether it has the current passphrase and recovery code
+    _has_earlier_code: bool = False
 
     @property
     def words(self) -> Sentence:
@@ -114,15 +134,35 @@ class LastBackup:
         message = what.put(when=self.at)
         if self.opens_as_now:
             return message
+        if self._has_earlier_code:
+            return say("{backup}, with an earlier recovery code").put(backup=message)
         return say("{backup}, with an earlier passphrase").put(backup=message)
 
 
 def last_backups(journal: Journal) -> Mapping[str, LastBackup]:
-    """Return the last backup of every key that has one, by the key's name."""
+    """Return the last backup of every key that has one, by the key's name.
+
+    Records that were saved with a key end before that backup's last entry. If they are
+    restored, the time in the backup's first entry identifies it.
+    """
     backups: dict[str, LastBackup] = {}
-    for entry in journal.find(*_ACTS):
+    begun: dict[str, Entry] = {}
+    code_id = ""
+    for entry in journal.find(*_ACTS, *_OF_RECORDS, _BEGUN, _FAILED):
         name = str(entry.facts.get("key"))
-        if entry.act in _NEW_KEY:
+        if entry.act in _OF_RECORDS:
+            earlier, code_id = code_id, entry.text("fingerprint") or code_id
+            for key, last in backups.items() if earlier not in ("", code_id) else ():
+                backups[key] = replace(last, opens_as_now=False, _has_earlier_code=True)
+            for key, start in begun.items() if entry.act == Act.RECORDS_RESTORED else ():
+                if start.text("made_at") == entry.text("made_at"):
+                    backups[key] = LastBackup(start.at)
+            begun.clear()
+        elif entry.act == _BEGUN:
+            begun[name] = entry
+        elif entry.act == _FAILED:
+            begun.pop(name, None)
+        elif entry.act in _NEW_KEY:
             backups.pop(name, None)
         elif entry.act != Act.PASSPHRASE_CHANGED:
             backups[name] = LastBackup(entry.at, was_used=entry.act == Act.KEY_RESTORED)
@@ -262,8 +302,14 @@ class KeyManager:
         return None
 
     def deletion_warning(self, name: str) -> Sentence | None:
-        """Return a warning if deleting a key would destroy its only known copy."""
+        """Return a warning if deleting a key would destroy its only usable copy."""
         if name not in self.keys_without_backup():
+            with suppress(JournalError):
+                if (last := self.last_backups().get(name)) and last._has_earlier_code:  # noqa: SLF001
+                    return say(
+                        "The current recovery code does not open the backup of {key}. Back up"
+                        " the key again, unless you still have the earlier code."
+                    ).put(key=name)
             return None
         return say(
             "This computer has no record of a backup of {key}. If too few other approvers"
@@ -382,7 +428,7 @@ class KeyManager:
     def discard_backup(self, name: str, path: Path) -> None:
         """Delete a backup whose recovery code was not written down, as it is unusable."""
         why = str(NOT_WRITTEN_DOWN)
-        self._journal.record(act_of(Task.BACKUP, TaskOutcome.FAILED), key=name, why=why)
+        self._journal.record(_FAILED, key=name, why=why)
         with files.writing(path):
             path.unlink(missing_ok=True)
 
@@ -400,9 +446,19 @@ class KeyManager:
             refuse_secret_in(secret, (KEY_NAME, name or ""))
         untrusted = files.read_file(path, MAX_KEY_FILE_BYTES)
         with journalled_task(self._journal, Task.KEY_RESTORE, key=name or path.name):
-            key_info = self._store.restore(
-                untrusted, passphrase, recovery_code, name, protection
-            )
+            parse_code(recovery_code)  # A mistyped code keeps its own hint.
+            try:
+                key_info = self._store.restore(
+                    untrusted, passphrase, recovery_code, name, protection
+                )
+            except WrongPassphraseError as error:
+                if not (other := _other_backup(path)):
+                    raise
+                hint = say(
+                    "Type the passphrase again. If you have changed it or the recovery code,"
+                    " restore this key's other backup: {path}"
+                ).put(path=str(other))
+                raise WrongPassphraseError(error.title, error.detail, hint) from error
         return self._done(Act.KEY_RESTORED, key_info)
 
     def delete(self, name: str, typed_name: str) -> Sentence | None:

@@ -8,7 +8,7 @@ computer stores only a key derived from the code, which cannot open or create a 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 
 from approver_gui.errors import (
@@ -39,12 +39,14 @@ from approver_gui.flows.backup.contents import JOURNAL
 from approver_gui.flows.backup.creating import create_backup, require_backup_folder
 from approver_gui.flows.backup.restoring import RestoredRecords, restore_backup
 from approver_gui.flows.backup.status import BackupConfig
-from approver_gui.journal import Act, Journal, Task
+from approver_gui.journal import Act, Journal, JournalCheck, Task
 from approver_gui.keys import records_cipher, sealed
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
+
+_ONE_BACKUP_SECONDS = 60  # the most that the key files of one backup differ in age
 
 
 class KeyPassphraseError(WrongPassphraseError):
@@ -104,14 +106,22 @@ def back_up_with_keys(
     """Write the records, and each key named in ``passphrases``, to a folder.
 
     An error before ``show`` has returned leaves no file, and does not replace the saved code.
+    A broken journal does not prevent the backup, but may be unable to record it.
     """
     require_backup_folder(places, folder)
     if not is_new_code:
         require_current_code(places, code)
     key_files: dict[str, Path] = {}
+    made_at, journalled = f"{now.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}", []
     with ExitStack() as tasks, ExitStack() as undo:
         for name, passphrase in passphrases.items():
-            tasks.enter_context(journalled_task(journal, Task.BACKUP, key=name))
+            try:
+                task = journalled_task(journal, Task.BACKUP, key=name, made_at=made_at)
+                tasks.enter_context(task)
+                journalled.append(name)
+            except JournalError:
+                if JournalCheck(journal.path).first_break() is None:
+                    raise
             content = _encrypted(store, name, passphrase, code)
             key_files[name] = files.free_name(folder.absolute(), name, ".key-backup.json")
             files.write_private_file(key_files[name], content)
@@ -127,8 +137,8 @@ def back_up_with_keys(
         records = create_backup(
             places, journal, now, folder, new_code, remember=remember, show=show_all
         )
-    for name, path in key_files.items():
-        journal.record(Act.KEY_BACKED_UP, key=name, file=str(path))
+    for name in journalled:
+        journal.record(Act.KEY_BACKED_UP, key=name, file=str(key_files[name]))
     return CompleteBackup(records, key_files)
 
 
@@ -180,13 +190,34 @@ def no_backup_error(folder: Path) -> FileAccessError:
 
 
 def missing_keys(place: Path, store: KeyStore) -> list[tuple[GivenBackup, ...]]:
-    """Return the backups, in a folder or next to a file, of each key that is not here."""
-    own = {key_info.fingerprint for key_info in store.cards()}
+    """Return the backups, in a folder or next to a file, of each key that is not here.
+
+    A key whose secret is missing from the keyring counts as not here.
+    """
     backups: dict[bytes, list[GivenBackup]] = {}
+    for backup in _key_backups(place):
+        backups.setdefault(backup.fingerprint, []).append(backup)
+    for key in store.cards():
+        if key.fingerprint in backups and store._has_secret(key.name):  # noqa: SLF001
+            del backups[key.fingerprint]
+    return [*map(tuple, backups.values())]
+
+
+def preselected_keys(place: Path, chosen: Path | None) -> set[bytes]:
+    """Return the fingerprint of the chosen key file, or else those of the newest backup."""
+    backups, times = _key_backups(place), {}
+    if wanted := {backup.fingerprint for backup in backups if backup.path == chosen}:
+        return wanted
+    for backup in reversed(backups):
+        with suppress(OSError):
+            times[backup.fingerprint] = backup.path.stat().st_mtime
+    return {key for key, at in times.items() if max(times.values()) - at <= _ONE_BACKUP_SECONDS}
+
+
+def _key_backups(place: Path) -> tuple[GivenBackup, ...]:
     with suppress(FileAccessError):  # The restore reports an unreadable folder.
-        for backup in find_backups(place if place.is_dir() else place.parent).keys:
-            backups.setdefault(backup.fingerprint, []).append(backup)
-    return [tuple(same) for fingerprint, same in backups.items() if fingerprint not in own]
+        return find_backups(place if place.is_dir() else place.parent).keys
+    return ()
 
 
 @dataclass(frozen=True, slots=True)

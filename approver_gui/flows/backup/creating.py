@@ -14,6 +14,7 @@ from typing import BinaryIO
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.files import open_regular, write_atomically
+from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup.archive import (
     CHUNK_BYTES,
     RecordsBackup,
@@ -91,7 +92,7 @@ def create_backup(
         write_atomically(places.backup_config_file, config.dump(), replace=True)
         if backup.holds:
             facts = {"file": str(backup.file), "last_seal": backup.last_seal}
-            journal.record(Act.RECORDS_BACKED_UP, **facts)
+            journal.record(Act.RECORDS_BACKED_UP, **facts, fingerprint=code_id(key))
     return backup
 
 

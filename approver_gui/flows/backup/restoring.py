@@ -21,6 +21,7 @@ from pathlib import Path
 
 from approver_gui import files
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError
+from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup.archive import (
     BROKEN_JOURNAL,
     CHUNK_BYTES,
@@ -216,6 +217,7 @@ class _Restore:
             with journal.open("rb") as file:
                 config = config.covering(backup.made_at, *last_seal_in(file))
             facts = {"made_at": f"{backup.made_at:%Y-%m-%dT%H:%M:%SZ}", **link}
+            facts["fingerprint"] = code_id(self._opened.key)
             Journal(journal, lambda: self._now).record(Act.RECORDS_RESTORED, **facts)
         self._add(_CONFIG, [config.dump()])
 

@@ -170,7 +170,7 @@ class BackupBanner(QWidget):
                 message = tr("Records and key {keys} backed up to {path}").format(
                     keys=", ".join(backup.key_files), path=backup.records.file.parent
                 )
-                self.keys_backed_up.emit()
+            self.keys_backed_up.emit()  # A new code also affects the keys that were left out.
             self._controller.say(message)
             self.look()
             if key in backup.key_files:
@@ -179,7 +179,14 @@ class BackupBanner(QWidget):
         def ask(found: tuple[BackupStatus, dict[str, bool]]) -> None:
             (status, keys), owner = found, parent or self._controller.window
             dialog = RecordsBackupDialog(
-                context, self._journal, status, self._drives, owner, store=store, keys=keys
+                context,
+                self._journal,
+                status,
+                self._drives,
+                owner,
+                store=store,
+                keys=keys,
+                keeps_folder=bool(key),
             )
             dialog.made.connect(made)
             dialog.open()
@@ -252,6 +259,7 @@ class BackupBanner(QWidget):
             parent,
             store=keys.store,
             keyring=keys.keyring,
+            key_file=key_file,
         )
         dialog.only_key_asked.connect(lambda folder: self._restore_key(key_file or folder))
 

@@ -17,6 +17,7 @@ from approver_gui.flows.backup._with_keys import (
     KeyToRestore,
     back_up_with_keys,
     missing_keys,
+    preselected_keys,
     restore_with_keys,
 )
 from approver_gui.flows.backup.archive import BROKEN_JOURNAL
@@ -65,6 +66,7 @@ class RecordsBackupDialog(TaskDialog):
     """The dialog that makes a backup, and chooses the folder and code for later ones.
 
     ``keys`` maps each key in ``store`` that can be included to whether it is preselected.
+    With ``keeps_folder``, only a new code moves the automatic backups, to the key it opens.
     """
 
     made = Signal(object)  # CompleteBackup
@@ -80,9 +82,10 @@ class RecordsBackupDialog(TaskDialog):
         *,
         store: KeyStore | None = None,
         keys: Mapping[str, bool] | None = None,
+        keeps_folder: bool = False,
     ) -> None:
         super().__init__(tr("Back up your records"), tr("Back up now"), parent)
-        self._store = store
+        self._store, self._kept = store, status.folder if keeps_folder else None
         self._context, self._journal, self._drives = context, journal, drives
         self._chosen, self._is_made = status.folder, False
         self._made_at, self._intro = status.made_at, Label(wrap=True)
@@ -98,6 +101,8 @@ class RecordsBackupDialog(TaskDialog):
             KeyFields(self, name, is_checked=is_due or not status.has_code)
             for name, is_due in (keys or {}).items()
         ]
+        self._left_out = MessagePanel("doubt")
+        self.form.addRow(self._left_out)
         self.code = _code_field(self, tr("Current recovery code"))
         self.renew = self.check_box(tr("Use a new recovery code"), on=not status.has_code)
         self.form.setRowVisible(self.renew, status.has_code)
@@ -105,8 +110,6 @@ class RecordsBackupDialog(TaskDialog):
             "Write down this recovery code and store it separately from the backups. It is not"
             " shown again."
         )
-        if keys:
-            text += " " + tr("To restore a key, you also need its passphrase.")
         if status.has_code:
             text += " " + tr("Earlier backups still need the earlier code.")
         self._recovery = RecoveryCodeField(text)
@@ -130,6 +133,9 @@ class RecordsBackupDialog(TaskDialog):
     def _included(self) -> list[KeyFields]:
         return [key for key in self.keys if key.is_checked]
 
+    def _moves_folder(self) -> bool:
+        return self._kept in (None, self.folder.thing()) or self.renew.isChecked()
+
     def _on_renew(self, is_new: bool) -> None:
         for key in self.keys if is_new else ():  # so that one code opens everything
             key.box.setChecked(True)
@@ -150,6 +156,14 @@ class RecordsBackupDialog(TaskDialog):
                 " folder with one recovery code. After this, the records are backed up there"
                 " automatically."
             )
+        if not self._moves_folder():
+            text = tr("This is an additional backup. Automatic backups still go to {folder}.")
+            text = text.format(folder=self._kept)
+        if has_key and is_new:
+            text += " " + tr("To restore a key, you also need its passphrase.")
+        left_out = ", ".join(key.name for key in self.keys if is_new and not key.is_checked)
+        warning = tr("The new recovery code will not restore key {keys}.")
+        self._left_out.tell(warning.format(keys=left_out) if left_out else "")
         if self._made_at:
             text += " " + tr("Last backup: {when}").format(when=local_time(self._made_at))
         self.setWindowTitle(title)
@@ -180,7 +194,7 @@ class RecordsBackupDialog(TaskDialog):
         )
         is_same = isinstance(folder, Path) and is_on_home_drive(self._context.places, folder)
         self._same_drive.tell(warning if is_same else "")
-        self.refresh()
+        self._render()
 
     def lacks(self) -> str:
         if not (self.folder.count() or is_live()):
@@ -200,11 +214,12 @@ class RecordsBackupDialog(TaskDialog):
         is_new, store, typed = self.renew.isChecked(), self._store, Secret(self.code.text())
         passphrases = {key.name: key.passphrase.secret() for key in self._included()}
         target = (context.places, self._journal, context.clock(), folder)
+        remember = self._moves_folder()
 
         def write() -> CompleteBackup:
             if store is None or not passphrases:
                 new_code = self._code if is_new else None
-                return CompleteBackup(create_backup(*target, new_code, remember=True))
+                return CompleteBackup(create_backup(*target, new_code, remember=remember))
             code = self._code if is_new else typed
             return back_up_with_keys(
                 *target,
@@ -212,7 +227,7 @@ class RecordsBackupDialog(TaskDialog):
                 passphrases=passphrases,
                 code=code,
                 is_new_code=is_new,
-                remember=True,
+                remember=remember,
             )
 
         context.worker.run(write, self._on_made, self.fail, (typed, *passphrases.values()))
@@ -246,7 +261,7 @@ class RestoreRecordsDialog(TaskDialog):
     """The dialog that restores the records from a file or a folder.
 
     Without a path, it repeats an unfinished restore. With a store, it also offers the keys
-    whose backups are in the same folder.
+    whose backups are in the same folder. ``key_file`` is the one that the user chose.
     """
 
     only_key_asked = Signal(object)  # carries the folder
@@ -263,6 +278,7 @@ class RestoreRecordsDialog(TaskDialog):
         *,
         store: KeyStore | None = None,
         keyring: KeyringStatus | None = None,
+        key_file: Path | None = None,
     ) -> None:
         title = tr("Restore your records") if path else tr("A restore is unfinished")
         super().__init__(title, tr("Restore records"), parent)
@@ -289,7 +305,7 @@ class RestoreRecordsDialog(TaskDialog):
         self.code = _code_field(self, tr("Recovery code"))
         self.unsaved_fields = (self.code,)
         (self.code if path else browse).setFocus()
-        self._store, self._title = store, title
+        self._store, self._title, self._key_file = store, title, key_file
         self._keys: list[tuple[KeyFields, Sequence[GivenBackup]]] = []
         self.protection: ProtectionField | None = None
         self.only_key = button(tr("Restore only a key..."), self._ask_only_key, role="link")
@@ -313,20 +329,27 @@ class RestoreRecordsDialog(TaskDialog):
     def _find_keys(self) -> None:
         if self._store and self._searched != self.file.text():
             self._searched = self.file.text()
-            search = partial(missing_keys, Path(self._searched), self._store)
-            self._worker.run(search, self._show_keys, ignore)
+            place, store, chosen = Path(self._searched), self._store, self._key_file
+            self._worker.run(
+                lambda: (missing_keys(place, store), preselected_keys(place, chosen)),
+                lambda result: self._show_keys(*result),
+                ignore,
+            )
 
     def done(self, result: int) -> None:
         """Close the dialog and ignore the result of a search that is still running."""
         self._store = None
         super().done(result)
 
-    def _show_keys(self, found: Sequence[Sequence[GivenBackup]]) -> None:
+    def _show_keys(self, found: Sequence[Sequence[GivenBackup]], wanted: set[bytes]) -> None:
         if self._store is None or list(found) == [backups for _key, backups in self._keys]:
             return
         for key, _backups in self._keys:
             key.remove()
-        self._keys = [(KeyFields(self, it[0].name, is_checked=True), it) for it in found]
+        self._keys = [
+            (KeyFields(self, it[0].name, is_checked=it[0].fingerprint in wanted), it)
+            for it in found
+        ]
         for key, _backups in self._keys:
             key.box.toggled.connect(lambda _on: self._render())
         self.only_key.setVisible(bool(found))

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
+from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup.archive import CHUNK_BYTES, RecordsBackup
 from approver_gui.flows.backup.contents import JOURNAL
 from approver_gui.flows.backup.restoring import _count_lost_requests
@@ -72,7 +73,10 @@ def test_restore_into_an_empty_home_is_recorded_and_covers_the_journal(old, new)
     assert not list(new.folder.rglob("*.part"))
     entry = new.journal.find()[-1]
     assert (entry.act, entry.at) == (Act.RECORDS_RESTORED, NOW)
-    assert dict(entry.facts) == {"made_at": "2026-01-02T03:04:05Z"}
+    assert dict(entry.facts) == {
+        "made_at": "2026-01-02T03:04:05Z",
+        "fingerprint": code_id(key_of(CODE)),
+    }
     assert BackupConfig.load(new.places) == BackupConfig(
         key_of(CODE).hex(), made_at=MADE_AT.isoformat(), length=len(journal) - 1, seal=seal
     )
@@ -117,6 +121,7 @@ def test_only_changed_and_obsolete_files_and_the_journal_are_set_aside(new):
         [b"local"] * 5 + [b"backup"] * 2 + [None] * 2
     )
     assert dict(new.journal.find()[-1].facts) == {
+        "fingerprint": code_id(key_of(CODE)),
         "made_at": "2026-01-02T03:04:05Z",
         "archived": f"{KEPT}/state/journal.jsonl",
         "sha256": hashlib.sha256(journal).hexdigest(),

@@ -13,6 +13,7 @@ from approver_gui.flows.backup._with_keys import (
     back_up_with_keys,
     keys_to_offer,
     missing_keys,
+    preselected_keys,
     restore_with_keys,
 )
 from approver_gui.flows.backup.archive import open_backup
@@ -167,3 +168,63 @@ def test_keys_without_a_current_backup_are_preselected(keyed):
         "ann", secret(), secret(OTHER_PASSPHRASE)
     )
     assert keys_to_offer(store, keyed.journal) == {"ann": True, "bob": True}
+
+
+def test_new_code_outdates_the_backups_of_keys_that_are_left_out(keyed, new):
+    back_up(keyed)
+    records = back_up(keyed, OTHER_CODE, typed={"ann": PASSPHRASE}).records
+    restore_with_keys(new.places, lambda: new.now, records.file, OTHER_CODE)
+    for journal in (keyed.journal, new.journal):
+        assert keys_to_offer(store_of(keyed), journal) == {"ann": False, "bob": True}
+        assert "earlier recovery code" in str(last_backups(journal)["bob"].words)
+        key_manager = KeyManager(store_of(keyed), journal)
+        assert key_manager.deletion_warning("ann") is None
+        assert "does not open the backup of bob" in str(key_manager.deletion_warning("bob"))
+
+
+def test_first_code_does_not_outdate_a_backup_with_its_own_code(keyed):
+    KeyManager(store_of(keyed), keyed.journal).back_up("ann", secret(), keyed.drive / "a.json")
+    keyed.back_up()
+    keyed.back_up(None)
+    assert last_backups(keyed.journal)["ann"].opens_as_now
+
+
+def test_restored_records_have_the_backups_of_their_keys(keyed, new):
+    new.restore(back_up(keyed).records.file)
+    assert last_backups(new.journal) == last_backups(keyed.journal) != {}
+
+
+def test_restored_records_do_not_count_an_interrupted_backup(keyed, new):
+    with pytest.raises(KeyboardInterrupt):
+        back_up(keyed, show=interrupt)
+    keyed.now += timedelta(seconds=1)
+    new.restore(keyed.back_up().file)
+    assert not last_backups(new.journal)
+
+
+def test_wrong_code_names_the_other_backup_of_the_key(keyed, new):
+    first, second = back_up(keyed).key_files, back_up(keyed, OTHER_CODE).key_files
+    restore_key = KeyManager(store_of(new), new.journal).restore
+    arguments = (first["ann"], secret(), OTHER_CODE, None, Protection.PASSPHRASE_ONLY)
+    assert str(second["ann"]) in error_of(WrongPassphraseError, restore_key, *arguments)
+    second["ann"].unlink()
+    assert "other backup:" not in error_of(WrongPassphraseError, restore_key, *arguments)
+
+
+def test_chosen_key_or_else_the_newest_backup_is_preselected(keyed):
+    key_files = back_up(keyed).key_files
+    ann, bob = (key.fingerprint for key in store_of(keyed).cards())
+    assert preselected_keys(keyed.drive, None) == {ann, bob}
+    os.utime(key_files["ann"], (0, 0))
+    assert preselected_keys(keyed.drive, None) == {bob}
+    assert preselected_keys(keyed.drive, key_files["ann"]) == {ann}
+
+
+def test_keys_are_backed_up_if_the_last_line_of_the_journal_is_damaged(keyed, new):
+    with keyed.places.journal_file.open("ab") as file:
+        file.write(b"garbage\n")
+    backup = back_up(keyed)
+    assert not backup.records.holds
+    key_manager, protection = KeyManager(store_of(new), new.journal), Protection.PASSPHRASE_ONLY
+    key_info = key_manager.restore(backup.key_files["ann"], secret(), CODE, None, protection)
+    assert key_info == store_of(keyed).card("ann")

@@ -4,6 +4,7 @@
 import os
 import subprocess
 import sys
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -15,12 +16,14 @@ from approver_gui.flows.backup.creating import create_backup
 from approver_gui.flows.backup.status import backup_status
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.sealed import new_recovery_code
+from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.backup.banner import repeat_restore
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
-from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, secret
+from tests.flows.backup.homes import NOW
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_key, secret
 from tests.ui.backup.steps import back_up, banner_of, restore, user_of, with_backups, write_down
 from tests.ui.stage import Stage
 
@@ -358,3 +361,68 @@ def test_folder_with_only_a_key_restores_it(stage):
     stage.choose(stage.stick)
     user.choose_from_menu(r"Restore\.\.\.")
     user.read("Restore a key from a backup")
+
+
+def test_new_code_without_the_key_is_flagged(computer):
+    user = computer.user
+    computer.stage.turn_to(1)
+    user.choose_from_menu("Back up")
+    user.click("Use a new recovery code")
+    assert "will not restore" not in user.text
+    user.click("Include key")
+    user.read("will not restore key user1")
+    assert "also need its passphrase" not in user.text
+    back_up(user, computer.folder)
+    user.read("with an earlier recovery code")
+
+
+def test_backup_of_a_key_keeps_the_folder_for_automatic_backups(computer):
+    user = computer.user
+    computer.away.mkdir()
+    computer.stage.turn_to(1)
+    user.click(r"Back up\.\.\.")
+    user.click_and_choose("Choose", computer.away)
+    user.read("Automatic backups still go to")
+    user.type("Passphrase", PASSPHRASE)
+    user.type("Current recovery code", computer.code)
+    user.click("Back up now")
+    assert (computer.away / "user1.key-backup.json").exists()
+    assert backup_status(computer.stage.places).folder == computer.folder
+
+
+def test_key_whose_keyring_secret_is_lost_is_restored(computer):
+    stage, user = computer.stage, computer.user
+    stage.box.secrets.clear()
+    stage.choose(computer.folder)
+    user.choose_from_menu(r"Restore\.\.\.")
+    assert user.controls(QAbstractButton, "Restore only a key")
+    user.type("Passphrase for key user1", PASSPHRASE)
+    restore(user, computer.code)
+    stage.store.unlock("user1-2", secret()).close()
+
+
+def test_only_the_chosen_key_file_is_preselected(computer, tmp_path):
+    stage = computer.stage
+    stage.lay_keys("user2")
+    (computer.folder / "user2.json").write_bytes(stage.store.backup("user2", secret()).data)
+    (tmp_path / "new").mkdir()
+    with closing(Stage(stage.bot, tmp_path / "new")) as new:
+        user = user_of(with_backups(new))
+        user.click("Use a key I already have")
+        user.click_and_choose("PEM file or backup", computer.folder / "user1.key-backup.json")
+        user.find(QAbstractButton, "Include key", 1)
+        boxes = user.controls(QAbstractButton, "Include key")
+        assert {box.text()[-5:]: box.isChecked() for box in boxes} == {
+            "user1": True,
+            "user2": False,
+        }
+        user.click("Cancel")
+
+
+def test_smart_card_key_is_not_offered(stage):
+    key = SmartCardKey("card", NOW, "card.so", "S1", "Card", "01", a_key().public)
+    stage.store.on_cards.put_in(key)
+    user = user_of(with_backups(stage))
+    user.choose_from_menu("Back up")
+    boxes = user.controls(QAbstractButton, "Include key")
+    assert [box.text() for box in boxes] == ["Include key user1"]
