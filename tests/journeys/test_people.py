@@ -133,3 +133,27 @@ def test_paused_replacement_continues_after_a_restart(team):
     (key,) = (key for key in status.keys if key.key_class == "private-key")
     assert sorted(key.shared_with) == ["alex", "dana"]
     assert "robin" not in {account.username for account in status.accounts}
+
+
+class DamagedSignatureJourney(SetupJourney):
+    """A set-up in which a truncated signature is returned before each approval."""
+
+    warnings = 0
+
+    def _approve(self, name: str) -> tuple[str, ...]:
+        if "Approvals:" in self.user.text:
+            (damaged := self.tokens / "signature.bin").write_bytes(b"\xff" * 200)
+            self.user.read("signature.bin: This file looks like a damaged signature")
+            self.warnings += 1
+            damaged.unlink()
+        return super()._approve(name)
+
+
+@pytest.mark.long
+def test_setup_warns_about_a_damaged_signature_in_its_folder(qtbot, tmp_path):
+    with closing(DamagedSignatureJourney(qtbot, tmp_path)) as journey:
+        journey.open()
+        journey.plan()
+        journey.start()
+        journey.finish()
+        assert journey.warnings

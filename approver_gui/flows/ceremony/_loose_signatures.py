@@ -5,24 +5,31 @@ Such a file does not name its token, so the ceremony is found from the data that
 signed. The signature is then counted by the same rules as one in a token file.
 """
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from hashlib import sha256
 
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.keys._loose_files import (
+    LooseSignature,
     approval_of,
     name_in,
     read_signatures,
     signed_with,
     signer_of,
+    wrong_size,
 )
 from approver_gui.keys.roster import Roster
-from approver_gui.signing.token_file import ServiceToken
+from approver_gui.signing.token_file import DIGEST_BYTES, SIGNATURE_BYTES, ServiceToken
 from approver_gui.tokens.approval_count import HandedIn
 from approver_gui.tokens.voters import MistakeKind
 
 File = tuple[str, bytes]  # name and untrusted content
-MAX_UNMATCHED = 500
+MAX_REMEMBERED = 500
+_GENERIC_NAME = re.compile(
+    r"(?:(?:approval|token|my)[._ -])?sig(?:ned|nature)?(?:[._ -]\w{1,9}){0,2}", re.IGNORECASE
+)
 _OTHER_DATA = (
     MistakeKind.OTHER_DIGEST,
     MistakeKind.OTHER_CONTENT,
@@ -32,19 +39,37 @@ _OTHER_DATA = (
 """The mistakes that do not show that the signer meant this token."""
 
 
-def ceremony_signed(data: bytes, live: Sequence[Ceremony], roster: Roster) -> Ceremony | None:
-    """Return the ceremony whose token a roster key signed, even if wrongly, or else None."""
-    for loose in read_signatures(data) if live else ():
-        first, signature = live[0].token, loose.signature
-        if (signer := signer_of(signature, first, roster)) is None:
-            continue
-        mistake = roster.diagnose(signer, first.digest, signature)
-        digest = mistake.signed_digest if mistake else first.digest
-        for ceremony in sorted(live, key=lambda it: it.token.digest != digest):
-            mistake = roster.diagnose(signer, ceremony.token.digest, signature)
-            if mistake is None or mistake.kind not in _OTHER_DATA:
-                return ceremony
+def ceremonies_signed(data: bytes, live: Sequence[Ceremony], roster: Roster) -> list[Ceremony]:
+    """Return the ceremonies whose tokens a roster key signed, even if wrongly."""
+    found = (_ceremony_of(loose, live, roster) for loose in read_signatures(data) if live)
+    return list({ceremony.id: ceremony for ceremony in found if ceremony}.values())
+
+
+def _ceremony_of(
+    loose: LooseSignature, live: Sequence[Ceremony], roster: Roster
+) -> Ceremony | None:
+    first, signature = live[0].token, loose.signature
+    if (signer := signer_of(signature, first, roster)) is None:
+        return None
+    mistake = roster.diagnose(signer, first.digest, signature)
+    digest = mistake.signed_digest if mistake else first.digest
+    for ceremony in sorted(live, key=lambda it: it.token.digest != digest):
+        mistake = roster.diagnose(signer, ceremony.token.digest, signature)
+        if mistake is None or mistake.kind not in _OTHER_DATA:
+            return ceremony
+        if mistake.signed_digest == sha256(ceremony.original).digest():
+            return ceremony
     return None
+
+
+def covers_token_file(data: bytes, ceremony: Ceremony, roster: Roster) -> bool:
+    """Return whether the whole file was signed, as with ``openssl dgst -sign``."""
+    digest = sha256(ceremony.original).digest()
+    keys = [member.key for member in roster.members if member.key]
+    signatures = read_signatures(data)
+    return len(signatures) == 1 and any(
+        key.verify(digest, signatures[0].signature) for key in keys
+    )
 
 
 def has_known_key(data: bytes, token: ServiceToken, roster: Roster) -> bool:
@@ -57,13 +82,42 @@ def names_user(file: File, roster: Roster) -> bool:
     return any(member.username in names for member in roster.members)
 
 
+def is_meant_as_approval(file: File, live: Sequence[Ceremony], roster: Roster) -> bool:
+    """Return whether an unusable signature that was found in a folder deserves a warning.
+
+    The folder may also contain a digest, the payload and signatures that the cluster made.
+    """
+    name, data = file
+    size, digest = wrong_size(data), sha256(data).digest()
+    if size == DIGEST_BYTES or (
+        size and size <= 2 * DIGEST_BYTES and "sig" not in name.lower()
+    ):
+        return False
+    payloads = (it.sheet.sheet.payload for it in live if it.sheet)
+    if any(payload and payload.sha256 == digest for payload in payloads):
+        return False
+    return (
+        any(member.username == name_in(name) for member in roster.members)
+        or b'"username"' in data
+        or bool(_GENERIC_NAME.fullmatch(name))
+        or bool(size and ceremonies_signed(data[:SIGNATURE_BYTES], live, roster))
+    )
+
+
 def split_loose(
-    files: Iterable[File], token: ServiceToken, roster: Roster
+    files: Iterable[File], ceremony: Ceremony, live: Sequence[Ceremony], roster: Roster
 ) -> tuple[list[File], list[HandedIn]]:
     """Return the other files, and each file of loose signatures as a signed token."""
-    others, signed = list[File](), list[HandedIn]()
+    others, signed, token = list[File](), list[HandedIn](), ceremony.token
     for name, data in files:
-        found = (approval_of(it, token, roster, name_in(name)) for it in read_signatures(data))
+        own = read_signatures(data)
+        if len(own) > 1 and len(live) > 1:  # the entries may be for several tokens of a batch
+            own = tuple(
+                it
+                for it in own
+                if (_ceremony_of(it, live, roster) or ceremony).id == ceremony.id
+            )
+        found = (approval_of(it, token, roster, name_in(name)) for it in own)
         if approvals := [approval for approval in found if approval]:
             signed.append((name, signed_with(token, approvals)))
         else:
@@ -71,34 +125,42 @@ def split_loose(
     return others, signed
 
 
-class UnmatchedSignatures:
-    """The latest files whose key was not in the roster. They count once it has been added."""
+class RecentSignatures:
+    """The latest files of loose signatures. Their signers depend on the keys in the roster."""
 
     def __init__(self) -> None:
         self._files: list[File] = []
 
     def keep(self, file: File) -> None:
         if file not in self._files:
-            self._files = [*self._files, file][-MAX_UNMATCHED:]
+            self._files = [*self._files, file][-MAX_REMEMBERED:]
 
-    def take(self, live: Sequence[Ceremony], roster: Roster) -> dict[str, list[File]]:
-        """Remove the files that now belong to a ceremony, and return them by its ID."""
+    def reassigned(
+        self, live: Sequence[Ceremony], old: Roster, roster: Roster
+    ) -> dict[str, list[File]]:
+        """Return the files whose signers are new or differ from ``old``, by ceremony ID."""
         matched: dict[str, list[File]] = {}
-        for file in tuple(self._files):
-            if ceremony := ceremony_signed(file[1], live, roster):
-                matched.setdefault(ceremony.id, []).append(file)
-                self._files.remove(file)
+        for file in self._files:
+            for ceremony in ceremonies_signed(file[1], live, roster):
+                _others, signed = split_loose([file], ceremony, live, roster)
+                was_known = has_known_key(file[1], ceremony.token, old)
+                if not was_known or ceremony.with_files(signed) is not ceremony:
+                    matched.setdefault(ceremony.id, []).append(file)
         return matched
 
 
 def without_guesses(ceremony: Ceremony, files: Iterable[File]) -> Ceremony:
-    """Remove these files from a ceremony, in which only their names identified the signers."""
-    guessed = {(name, *(it.signature for it in read_signatures(data))) for name, data in files}
+    """Remove these files from a ceremony, because their signers were not known correctly."""
+    guessed: dict[str, set[bytes]] = {}
+    for name, data in files:
+        guessed.setdefault(name, set()).update(it.signature for it in read_signatures(data))
     if not guessed:
         return ceremony
     kept = (
         (name, content)
         for name, content in ceremony.files
-        if (name, *(it.signature for it in getattr(content, "approvals", ()))) not in guessed
+        if name not in guessed
+        or not isinstance(content, ServiceToken)
+        or not guessed[name] >= {approval.signature for approval in content.approvals}
     )
     return replace(ceremony, files=tuple(kept))

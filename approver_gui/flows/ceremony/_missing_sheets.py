@@ -2,7 +2,8 @@
 """Whether an approval without a signed sheet (M24) is a warning or only a note.
 
 A colleague who signs with OpenSSL never returns a sheet, so a warning would appear in every
-ceremony. If the user has signed a sheet before, the missing one may have been withheld.
+ceremony. If the user has signed a sheet before, the missing one may have been withheld. If
+this journal lacks earlier history, the first execution without the sheet must be confirmed.
 """
 
 from collections.abc import Collection
@@ -10,6 +11,7 @@ from dataclasses import replace
 from typing import ClassVar
 
 from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.flows.exchange._returned import DamagedSheetError
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.text import Sentence, say
 
@@ -17,17 +19,38 @@ from approver_gui.text import Sentence, say
 class SheetSigners:
     """A journal summary of the users who have returned a sheet, also that of a request."""
 
-    ACTS: ClassVar[Collection[str]] = (Act.FILES_ADDED, Act.REVIEW_REPLY_ADDED)
+    ACTS: ClassVar[Collection[str]] = (
+        Act.JOURNAL_BEGUN,
+        Act.FIRST_LOGIN_ANSWERED,
+        Act.FILES_ADDED,
+        Act.REVIEW_REPLY_ADDED,
+        Act.EXECUTION_BEGUN,
+    )
 
     def __init__(self) -> None:
         self._signers: set[tuple[str, str]] = set()  # cluster ID or "", and user name
+        self._executed_without: set[tuple[str, str]] = set()
+        self._incomplete: set[str] = set()  # the clusters with earlier history; "" means all
 
     def add(self, entry: Entry) -> None:
-        names = (*entry.texts("sheet_signers"), *entry.texts("accepted_by"))
-        self._signers.update((entry.text("cluster"), name.lower()) for name in names)
+        cluster_id = entry.text("cluster")
+        if entry.text("continues"):
+            self._incomplete.add("")
+        elif entry.holds({"used_before": True}):
+            self._incomplete.add(cluster_id)
+        elif entry.act == Act.EXECUTION_BEGUN:
+            names = entry.texts("token_only")
+            self._executed_without.update((cluster_id, name.lower()) for name in names)
+        else:
+            names = (*entry.texts("sheet_signers"), *entry.texts("accepted_by"))
+            self._signers.update((cluster_id, name.lower()) for name in names)
 
-    def includes(self, username: str, cluster_ids: Collection[str]) -> bool:
-        return any((it, username.lower()) in self._signers for it in ("", *cluster_ids))
+    def excuses(self, username: str, cluster_ids: Collection[str]) -> bool:
+        keys = [(it, username.lower()) for it in ("", *cluster_ids)]
+        if any(key in self._signers for key in keys):
+            return False
+        is_incomplete = any(it in self._incomplete for it, _name in keys)
+        return not is_incomplete or any(key in self._executed_without for key in keys)
 
 
 def with_excuses(ceremony: Ceremony, journal: Journal) -> Ceremony:
@@ -41,9 +64,19 @@ def with_excuses(ceremony: Ceremony, journal: Journal) -> Ceremony:
     names = tuple(
         name
         for name in ceremony.token_only
-        if not journal.summary(SheetSigners).includes(name, cluster_ids)
+        if journal.summary(SheetSigners).excuses(name, cluster_ids)
+        and not _has_damaged_sheet(ceremony)
     )
     return ceremony if names == excused(ceremony) else replace(ceremony, _excused=names)
+
+
+def _has_damaged_sheet(ceremony: Ceremony) -> bool:
+    """Return whether a sheet was returned whose signer is unknown. It may be anyone's."""
+    signed = {name for name, file in ceremony.sheet_files if file.signatures}
+    return any(isinstance(file, DamagedSheetError) for _name, file in ceremony.files) or any(
+        finding.check_id in ("M23", "M26") and finding.file in signed
+        for finding in ceremony.tally.findings
+    )
 
 
 def excused(ceremony: Ceremony) -> tuple[str, ...]:
@@ -57,7 +90,7 @@ def unexcused(ceremony: Ceremony) -> tuple[str, ...]:
 
 def excused_words(names: Collection[str]) -> Sentence:
     message = say(
-        "These users signed only the token, as OpenSSL does, and have never returned a sheet:"
-        " {names}. Make sure that they know what the token is for."
+        "This computer has no record of a sheet from {names}. They signed only the token, as"
+        " OpenSSL does. Make sure that they know what the token is for."
     )
     return message.put(names=", ".join(names))

@@ -10,7 +10,8 @@
    tokens and the settings of other programs, are only listed as unrelated.
 
 4. A bare signature or a JSON entry belongs to the token that a roster key signed. If its key is
-   unknown, it is kept in case the key is added.
+   unknown, it is kept in case the key is added. In a folder, an unusable one is reported only
+   if it is evidently meant as an approval.
 """
 
 from collections import defaultdict
@@ -22,8 +23,10 @@ from typing import NamedTuple
 
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony._loose_signatures import (
-    ceremony_signed,
+    ceremonies_signed,
+    covers_token_file,
     has_known_key,
+    is_meant_as_approval,
     names_user,
 )
 from approver_gui.flows.ceremony.ceremony import Ceremony
@@ -38,6 +41,7 @@ from approver_gui.flows.ceremony.request_replies import (
 )
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import AddedReplies, NamedFile, ReviewRequests
+from approver_gui.flows.exchange._returned import signature_damage
 from approver_gui.keys._loose_files import read_signatures
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
@@ -133,7 +137,7 @@ class _FileRouter:
 
     def __init__(self, flow: CoordinateFlow, reviews: ReviewRequests | None) -> None:
         self._rejections, self._reviews = flow.rejections, reviews
-        self._state, self._unmatched = flow.require_login(), flow._unmatched  # noqa: SLF001
+        self._state, self._signatures = flow.require_login(), flow._signatures  # noqa: SLF001
         self._live = self._state.live()
         self._ceremonies = {ceremony.id: ceremony for ceremony in self._state.ceremonies}
         self._reviewed = {c.review.request.digest: c for c in self._live if c.review}
@@ -151,6 +155,8 @@ class _FileRouter:
         reply, target = parse_reply(file.data), self._ceremonies.get(file.target)
         if read_signatures(file.data) and not is_named_like_rejection(file.name):
             self._route_signature(file, target)
+            return
+        if self._takes_damaged_signature(file):
             return
         if reply and self._reviews and (stored := self._requests.get(replied_digest(reply))):
             delivery.replies.append(_add_reply(self._reviews, stored, file, roster))
@@ -182,20 +188,41 @@ class _FileRouter:
 
     def _route_signature(self, file: ReturnedFile, target: Ceremony | None) -> None:
         roster, live = self._state.roster, self._live
-        if ceremony := ceremony_signed(file.data, live, roster):
-            self.signed[ceremony.id].append(file)
+        if ceremonies := ceremonies_signed(file.data, live, roster):
+            if covers_token_file(file.data, ceremonies[0], roster):
+                self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, _WHOLE_FILE))
+                return
+            self._signatures.keep(file[:2])
+            for ceremony in ceremonies:
+                self.signed[ceremony.id].append(file)
             return
         is_known = bool(live) and has_known_key(file.data, live[0].token, roster)
         is_named = names_user(file[:2], roster)
         if not is_known:
-            self._unmatched.keep(file[:2])
+            self._signatures.keep(file[:2])
         if target and not file.is_found and (is_known or is_named):
             self.signed[target.id].append(file)  # The count explains the problem.
-        elif live and not is_known and (is_named or not file.is_found):
+        elif live and not is_known and (is_named or self._is_meant(file)):
             self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, _UNKNOWN_KEY))
         elif is_known or not file.is_found or is_token_like(file.name, file.data):
             # Any other file may be a signature that the cluster made, or random data.
             self.delivery.unrelated.append(file)
+
+    def _takes_damaged_signature(self, file: ReturnedFile) -> bool:
+        """Report or ignore a file that resembles a signature. Returns False for other files."""
+        damage = signature_damage(file.data)
+        if not damage or file.name.lower().endswith((*_REPLY_ENDINGS, ".sheet.json")):
+            return False
+        if not self._is_meant(file):
+            return not is_token_like(file.name, file.data)
+        words = _DAMAGED_SIGNATURE.put(why=damage)
+        self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, words))
+        return True
+
+    def _is_meant(self, file: ReturnedFile) -> bool:
+        return not file.is_found or (
+            bool(self._live) and is_meant_as_approval(file[:2], self._live, self._state.roster)
+        )
 
 
 def _add_reply(
@@ -266,6 +293,14 @@ DAMAGED_REPLY = say("The reply is damaged and was ignored. It may be a rejection
 _UNKNOWN_KEY = say(
     "This signature does not count, because no key in the roster made it. Add the signer's"
     " public key, or ask them to sign again with their registered key."
+)
+_WHOLE_FILE = say(
+    "This signature does not count, because it covers the whole token file. Ask the approver to"
+    " sign the digest in that file with openssl pkeyutl, not openssl dgst."
+)
+_DAMAGED_SIGNATURE = say(
+    "This file looks like a damaged signature and does not count. {why} Ask for the signature"
+    " exactly as OpenSSL wrote it."
 )
 
 

@@ -6,6 +6,7 @@ cluster.
 """
 
 import hashlib
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from contextlib import suppress
@@ -14,6 +15,9 @@ from functools import lru_cache
 from typing import TypeVar
 
 from approver_gui.errors import TokenFileError
+from approver_gui.incoming.file_types import identify_file
+from approver_gui.incoming.mail import is_mail
+from approver_gui.keys._loose_files import read_signatures, wrong_size
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.roster import RosterUser
 from approver_gui.signing.checks import Verdict
@@ -29,6 +33,12 @@ from approver_gui.tokens.sheet import OperationRequest, SignedOperationRequest
 HandedInSheet = tuple[str, SignedOperationRequest]
 HandedInRejection = tuple[str, RejectionFile]
 A = TypeVar("A")
+_MAX_SIGNATURE_TEXT = 2048
+_SIGNATURE_TEXT = re.compile(rb"[A-Za-z0-9+/]{64}")
+
+
+class DamagedSheetError(TokenFileError):
+    """A file is a sheet, judging by its name or content, but cannot be parsed."""
 
 
 def sort_returned(
@@ -45,8 +55,31 @@ def sort_returned(
         try:
             tokens.append((name, parse(untrusted)))
         except TokenFileError as error:
-            tokens.append((name, error))
+            tokens.append((name, _explained(name, untrusted, error)))
     return tokens, signed, rejected
+
+
+def _explained(name: str, untrusted: bytes, error: TokenFileError) -> TokenFileError:
+    if is_sheet(untrusted) or ".sheet." in name.lower():
+        return DamagedSheetError(error.title, error.detail, error.hint)
+    if damage := signature_damage(untrusted):
+        return TokenFileError(error.title, damage, error.hint)
+    return error
+
+
+def signature_damage(untrusted: bytes) -> Sentence | None:
+    """Return what is wrong with a file that resembles a signature, or None for other files."""
+    if len(untrusted) > _MAX_SIGNATURE_TEXT or read_signatures(untrusted):
+        return None
+    if size := wrong_size(untrusted):
+        message = say("It contains {size} bytes, but an approver's signature has exactly 256.")
+        return message.put(size=size)
+    is_other = identify_file(untrusted) or is_mail(untrusted) or b"-----" in untrusted
+    if b"{" in untrusted and (b'"signature"' not in untrusted or b'"signatures"' in untrusted):
+        return None
+    if is_other or not _SIGNATURE_TEXT.search(untrusted):
+        return None
+    return say("It contains an incomplete signature, or other text as well.")
 
 
 def split_by_kind(

@@ -4,7 +4,7 @@
 1. A token file is reported once its size, time and identity are unchanged across two scans and
    while it is read. A file that is not valid JSON may be incomplete, so it waits for a few more
    scans. It is then reported anyway, so that the parser can explain the problem. A bare
-   signature or a JSON entry is reported like a token file, whatever its name.
+   signature or a JSON entry, even a damaged one, is treated like a token file.
 
 2. A reply to a registration is reported immediately, and again whenever it changes. The caller
    verifies it, and an incomplete file does not verify.
@@ -278,7 +278,7 @@ def _read(path: Path, seen: SeenFile, wanted: FileKinds) -> tuple[SeenFile, byte
     if not _is_wanted(wanted, path.name, data):
         return done, None
     may_be_half = wanted is FileKinds.TOKENS and seen.waited < PATIENCE_LOOKS
-    if may_be_half and not (_is_json(data) or _is_signature(data)):
+    if may_be_half and not (_is_json(data) or _is_signature(path.name, data)):
         return replace(seen, waited=seen.waited + 1), None
     return done, data
 
@@ -299,15 +299,19 @@ def _content(path: Path, stamp: _Stamp) -> bytes | None:
 def _is_wanted(wanted: FileKinds, name: str, data: bytes) -> bool:
     from approver_gui.tokens.file_matching import is_token_like
 
-    if is_token_like(name, data) or _is_signature(data):
+    if is_token_like(name, data) or _is_signature(name, data):
         return True
     return wanted is FileKinds.REPLIES and (name.lower().endswith(_REPLY_NAMES) or is_pem(data))
 
 
-def _is_signature(data: bytes) -> bool:
+def _is_signature(name: str, data: bytes) -> bool:
+    """Return whether a file is a signature, or a damaged one that is not named like a token."""
+    from approver_gui.flows.exchange._returned import signature_damage
     from approver_gui.keys._loose_files import read_signatures
+    from approver_gui.tokens.file_matching import is_token_like
 
-    return bool(read_signatures(data))
+    is_damaged = signature_damage(data) and not is_token_like(name, data)
+    return bool(is_damaged or read_signatures(data))
 
 
 def _is_json(data: bytes) -> bool:

@@ -10,13 +10,14 @@ from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError
 from approver_gui.flows.ceremony.ceremony import CoordinateState
 from approver_gui.flows.files import read_file
 from approver_gui.flows.people.roster import RosterReview, _reviewed, _shared_keys, shown
+from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.keys._loose_files import name_in
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterUser, parse
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.text import Sentence, say
 
-FINGERPRINT_COMMAND = "openssl pkey -in KEY -pubout -outform DER | openssl sha256"
+FINGERPRINT_COMMAND = "openssl pkey -in PRIVATE_KEY -pubout -outform DER | openssl sha256"
 MAX_EXAMINED = 64
 """The number of dropped files that are checked for being a public key."""
 File = Path | tuple[str, bytes]
@@ -66,6 +67,15 @@ def public_keys_among(files: Sequence[File]) -> list[File]:
             _read(file)
             keys.append(file)
     return keys
+
+
+def is_roster(path: Path) -> bool:
+    """Return whether a file is a roster or a plain list of keys, even an invalid roster."""
+    with suppress(ApproverError):
+        data = read_file(path, MAX_FILE_BYTES)
+        file_type = identify_file(data)
+        return file_type.kind is FileKind.ROSTER if file_type else bool(parse(data))
+    return False
 
 
 def read_keys(

@@ -536,7 +536,8 @@ class PeopleRunner(SetupRunner):
             tally = SimpleTally(votes.needed, votes.missing, pending.findings)
             stop = ApprovalsStop(SetupStep.USERS, users, approved, tally, token.view())
         elif isinstance(pending, PersonalDrill):
-            tally = SimpleTally(1, pending.missing, pending.ceremony.tally.findings)
+            findings = (*pending.ceremony.tally.findings, *pending._unusable.values())  # noqa: SLF001
+            tally = SimpleTally(1, pending.missing, findings)
             approved = () if pending.missing else (step.user.username,)
             stop = ApprovalsStop(SetupStep.USERS, (step.user,), approved, tally, token.view())
         else:

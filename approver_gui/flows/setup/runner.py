@@ -511,6 +511,7 @@ class SetupRunner(ClusterStage):
         approved = tuple(vote.voter.username for vote in tally.votes)
         findings = self._open_findings(token.final_check(self._ports.drives), pending)
         users, rejections = self.approvers(step), pending.ceremony.verified_rejections
+        tally = replace(tally, findings=(*tally.findings, *pending._unusable.values()))  # noqa: SLF001
         return ApprovalsStop(step, users, approved, tally, token.view(), rejections, findings)
 
     def _open_findings(
@@ -595,6 +596,7 @@ class SetupRunner(ClusterStage):
                     loose = {name for name, data in files if read_signatures(data)}
                     is_reply |= bool(approvals_of(pending.ceremony.original, files))
                     is_reply |= any(name in loose for name, _file in pending.ceremony.files)
+                    is_reply |= any(name in pending._unusable for name, _data in files)  # noqa: SLF001
                 if not is_reply:
                     raise wrong_state_error(
                         say("These files do not approve the open token."),
@@ -625,7 +627,8 @@ class SetupRunner(ClusterStage):
         if not self.options.override_reason:
             pending.require_unblocked()
         rejections = map(rejection_words, pending.ceremony.verified_rejections)
-        messages = (*rejections, *(findings.warnings if findings else ()))
+        unusable = (finding.words for finding in pending._unusable.values())  # noqa: SLF001
+        messages = (*rejections, *unusable, *(findings.warnings if findings else ()))
         return has_quorum and not self._open_findings(findings, pending), messages
 
     def replace_token(self) -> None:

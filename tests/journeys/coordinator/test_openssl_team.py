@@ -41,7 +41,7 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         user.click_and_choose("Add files", *(team.folder / f"{it}.pub" for it in APPROVERS))
         user.read("ben.pub")
         for name in APPROVERS:
-            command = user.front.command.text().replace("KEY", f"{name}.key")
+            command = user.front.command.text().replace("PRIVATE_KEY", f"{name}.key")
             printed = subprocess.check_output(
                 ["sh", "-c", command], cwd=team.private, text=True
             )
@@ -55,7 +55,7 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         team.sign_with_openssl("ann", token)
         team.sign_with_openssl("ben", token, as_base64=True)
         table.look()
-        user.read("have never returned a sheet: ann, ben")
+        user.read("no record of a sheet from ann, ben")
         stage.press(table.page.view.act)
         user.settle()
         assert not stage.dialogs(ConfirmExecutionDialog)

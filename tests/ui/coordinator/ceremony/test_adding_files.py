@@ -65,7 +65,7 @@ def test_readable_files_are_added_and_unreadable_ones_reported(coordinator, tmp_
     assert first.startswith("gone.json: ")
     assert "the limit for this kind of file" in second
     assert "a.json: The approval from user2" in "\n".join(rest)
-    assert "b.json: This is not a token file or a signature." in "\n".join(rest)
+    assert "b.json: This is not a token file." in "\n".join(rest)
     coordinator.flow.forget(ceremony.id)
     with pytest.raises(RefusedError):
         add(coordinator, ceremony.id, ("a.json", b"{}"))
@@ -118,7 +118,7 @@ def test_watched_files_are_checked_only_if_they_relate_to_an_active_token(coordi
     assert [message.partition(":")[0] for message in told(news[first.id])] == ["of first"]
     assert news[second.id].strangers == ("of old.json", "settings.json")
     (cut_off,) = told(news[second.id])
-    assert cut_off.startswith("cut off.json: This is not a token file or a signature.")
+    assert cut_off.startswith("cut off.json: This is not a token file.")
     assert coordinator.state.ceremony(second.id).tally.verdict is Verdict.DOUBT
 
 

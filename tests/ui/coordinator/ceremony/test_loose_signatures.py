@@ -146,11 +146,13 @@ def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path
         first, second = (key_of(it).sign(command.asked().digest) for it in ("user2", "user3"))
         for name, data in {"a": first, "b.b64": encodebytes(second), "c.sig": NOISE}.items():
             (command.stick / name).write_bytes(data)
+        (command.stick / "user1.sig").write_bytes(first[:200])
 
     result = command.sign("--json", meanwhile=[hand_in])
     assert (result.code, result.json["token_only"]) == (0, ["user2", "user3"])
     assert "WARNING: These users approved the token but not the sheet" in result.err
     assert "c.sig" not in result.err
+    assert "user1.sig: This file looks like a damaged signature" in result.err
 
 
 def approve_without_sheets(table):
@@ -159,7 +161,7 @@ def approve_without_sheets(table):
 
 def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
     approve_without_sheets(table)
-    assert "have never returned a sheet: user2, user3" in told(table.page.view.objections)
+    assert "no record of a sheet from user2, user3" in told(table.page.view.objections)
     table.add(("user2.sheet.json", approved_sheet(table.ceremony.sheet, "user2")))
     table.stage.press(table.page.view.act)
     table.settle()
@@ -169,7 +171,7 @@ def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
     table.stage.press(table.page.view.act)
     dialog = table.stage.dialog(ConfirmExecutionDialog)
     assert "but not the sheet: user2." in told(dialog)
-    assert "never returned a sheet: user3." in told(dialog)
+    assert "no record of a sheet from user3." in told(dialog)
 
 
 def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
@@ -184,3 +186,117 @@ def test_signature_does_not_count_if_the_policy_requires_sheets(seated):
     table.ask_to_sign()
     approve_without_sheets(table)
     assert (approvers(table.ceremony), checks(table.ceremony)) == ([], ["M24", "M24"])
+
+
+MISTAKES = {
+    "signature.bin": (lambda _good, c: signature_of("stranger", c), "no key in the roster"),
+    "x.dat": (lambda good, _c: good + b"\n", "257 bytes"),
+    "user2.sig.b64": (lambda good, _c: b64encode(good)[:300], "225 bytes"),
+    "user2.b64": (lambda good, _c: b64encode(good)[:301], "incomplete signature"),
+    "user2.txt": (lambda good, _c: b"Here it is:\n" + b64encode(good), "other text"),
+    "entry.json": (lambda good, _c: entry(good[:200])[:-2], "incomplete signature"),
+    "y.dat": (
+        lambda _good, c: key_of("user2").sign(sha256(c.original).digest()),
+        "whole token",
+    ),
+}
+
+
+@pytest.mark.parametrize("way", ["added", "watched"])
+def test_each_unusable_signature_gets_one_warning_with_the_reason(table, way):
+    folder, good = table.hand_out().parent, signature_of("user2", table.ceremony)
+    for number, (name, (mistake, reason)) in enumerate(MISTAKES.items(), 1):
+        data = mistake(good, table.ceremony)
+        if way == "added":
+            table.add((name, data))
+        else:
+            (folder / name).write_bytes(data)
+            table.look()
+        assert len(alarms(table)) == number
+        assert any(it.startswith(name) and reason in it for it in alarms(table))
+    assert approvers(table.ceremony) == []
+
+
+def test_digest_files_and_payload_cause_no_warning_and_no_delay(seated):
+    table = Table(seated)
+    digest = table.ask_to_sign("user2.bin", NOISE[:200]).token.digest
+    folder = table.hand_out().parent
+    for name, data in {
+        "user2.bin": NOISE[:200],
+        "user3.bin": digest,
+        "user3.b64": b64encode(digest),
+        "user3.txt": digest.hex().encode(),
+        "earlier.txt.sig": NOISE[:71],
+        "user2.sig": signature_of("user2", table.ceremony),
+        "user3.sig": signature_of("user3", table.ceremony),
+    }.items():
+        (folder / name).write_bytes(data)
+    table.look()
+    assert alarms(table) == []
+    seated.press(table.page.view.act)
+    table.settle()
+    assert isinstance(table.ceremony.stage, Executed)
+
+
+def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(seated):
+    right, ids = seated.keeper.load(), ["crypto-user/user2", "crypto-user/user3"]
+    swapped = right.with_key(ids[0], key_of("user3").public)
+    seated.keeper.save(swapped.with_key(ids[1], key_of("user2").public), ids)
+    table = Table(seated)
+    table.ask_to_sign()
+    approve_without_sheets(table)
+    assert "the key in the roster" in told(table.page.view)
+    seated.keeper.save(right, ids)
+    for _ in range(2):
+        seated.do(lambda flow: flow.reload_roster())
+        assert approvers(table.ceremony) == ["user2", "user3"]
+        assert checks(table.ceremony) == ["M1", "M1"]
+        assert len(seated.journal.find(Act.FILES_ADDED)) == 2
+
+
+def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
+    batch = BatchPageDriver(coordinator_ui)
+    ceremonies = batch.begin_all()
+    for name in ("user2", "user3"):
+        batch.add((name, b"".join(entry(signature_of(name, c), name) for c in ceremonies)))
+    live = coordinator_ui.context.state.live()
+    assert [checks(ceremony) for ceremony in live] == [["M1", "M1"]] * 3
+
+
+def test_damaged_sheet_makes_every_missing_sheet_a_warning(table):
+    approve_without_sheets(table)
+    table.add(("user2.signed.sheet.json", approved_sheet(table.ceremony.sheet, "user2")[:-40]))
+    assert "but not the sheet: user2, user3." in told(table.page.view.objections)
+
+
+@pytest.mark.parametrize("gap", ["archived", "used before"])
+def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(seated, gap):
+    if gap == "archived":
+        seated.close()
+        seated.journal.set_aside()
+        seated._start()
+        seated.open_window().log_in()
+    else:
+        seated.journal.record(Act.FIRST_LOGIN_ANSWERED, used_before=True)
+    table = Table(seated)
+    table.ask_to_sign()
+    approve_without_sheets(table)
+    seated.press(table.page.view.act)
+    dialog = seated.dialog(ConfirmExecutionDialog)
+    assert "but not the sheet: user2, user3." in told(dialog)
+    seated.press(dialog.primary)
+    table.settle()
+    table.ask_to_sign("second.json", b"{}")
+    approve_without_sheets(table)
+    assert "no record of a sheet from user2, user3" in told(table.page.view.objections)
+
+
+def test_refusal_of_an_outdated_key_advises_checking_the_roster(seated):
+    outdated = seated.keeper.load().with_key("crypto-user/user2", key_of("outdated").public)
+    seated.keeper.save(outdated, ["crypto-user/user2"])
+    table = Table(seated)
+    table.ask_to_sign()
+    table.add(*((name, signature_of(name, table.ceremony)) for name in ("outdated", "user3")))
+    seated.press(table.page.view.act)
+    table.settle()
+    assert "Check that the roster contains the keys" in told(seated.window)

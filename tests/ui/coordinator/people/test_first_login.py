@@ -8,11 +8,14 @@ import pytest
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.people.roster import RosterChanges
 from approver_gui.journal import Act
+from approver_gui.keys.roster import dump
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.controller import PEOPLE
 from approver_gui.ui.coordinator.people._first_login import FirstLoginDialog
 from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
 from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
+from approver_gui.ui.coordinator.people.people_dialogs import ReviewDialog
+from tests.flows.cluster_harness import a_roster
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of, public_pem
 from tests.journeys.window_user import Effort, WindowUser
@@ -153,3 +156,16 @@ def test_keys_are_refused_if_the_roster_changed_during_the_review(seated):
     seated.press(dialog.primary)
     assert "changed in the meantime" in told(dialog.trouble)
     assert keys_of(seated)["user2"] == key_of("user2").public
+
+
+def test_people_tab_reopens_the_key_dialog_and_imports_a_dropped_roster(stage):
+    stage.press(answer_no(stage).cancel)
+    user = WindowUser(stage, Effort(), by_keyboard=False)
+    stage.turn_to(PEOPLE)
+    stage.settle()
+    user.click("Add public keys")
+    assert "-in PRIVATE_KEY " in stage.dialog(PublicKeysDialog).command.text()
+    user.click("Later")
+    drop_on(stage.controller.people, stage.lay(dump(a_roster()), "team.json"))
+    stage.settle()
+    assert isinstance(user.front, ReviewDialog)
