@@ -34,7 +34,7 @@ HandedInSheet = tuple[str, SignedOperationRequest]
 HandedInRejection = tuple[str, RejectionFile]
 A = TypeVar("A")
 _MAX_SIGNATURE_TEXT = 2048
-_SIGNATURE_TEXT = re.compile(rb"[A-Za-z0-9+/]{64}")
+_SIGNATURE_TEXT = re.compile(rb"(?![0-9A-Fa-f]{64})[A-Za-z0-9+/]{64}")  # not a hex digest
 
 
 class DamagedSheetError(TokenFileError):
