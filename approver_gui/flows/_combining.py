@@ -329,7 +329,8 @@ def _require_no_policy(
                 why=reason
             ),
             say(
-                "Specify --roster: your team's roster or, if it has none, a JSON list of key files."
+                "Specify --roster: your team's roster or, if it has none, a JSON list of key"
+                " files."
             ),
         )
 
