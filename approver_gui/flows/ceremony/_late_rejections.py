@@ -1,0 +1,138 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Rejections that were recorded only after their operation had been executed.
+
+They are derived from the journal, so every window, command and report shows the same ones. A
+rejection is late if it applies to the operation, refers to a request or token that existed at
+the execution, and was recorded after the execution began. One that the operation overrode, or
+that was lifted, is not late. Each is open until someone closes it with a reason.
+"""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from typing import ClassVar
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.record import CoordinatorRecord, RecordedRejection, index_of
+from approver_gui.journal import Act, Entry, Journal
+from approver_gui.text import Sentence, say
+
+LATE_STATUS = say("Executed, then rejected")
+LATE_ADVICE = say("Do not use the result until you have talked to this approver.")
+_MAX_REASON_CHARACTERS = 500
+
+
+@dataclass(frozen=True, slots=True)
+class LateRejection:
+    """A late rejection of one ceremony. Each signature of a transaction has its own."""
+
+    ceremony: str
+    operation_id: str
+    recorded: RecordedRejection
+    closed: Entry | None
+
+    def words(self) -> Sentence:
+        message = say("{name} rejected operation {id}, which has been executed: {reason}")
+        recorded = self.recorded
+        return message.put(name=recorded.username, id=self.operation_id, reason=recorded.reason)
+
+    def advice(self) -> Sentence:
+        """Return the instruction or, if the warning is closed, the recorded reason."""
+        if self.closed is None:
+            return LATE_ADVICE
+        message = say("The warning was closed at {time} with this reason: {reason}")
+        return message.put(time=self.closed.at, reason=self.closed.text("reason"))
+
+    def fields(self) -> dict[str, str | None]:
+        """Return the value for JSON output."""
+        return {
+            "ceremony": self.ceremony,
+            "operation_id": self.operation_id,
+            "username": self.recorded.username,
+            "reason": self.recorded.reason,
+            "closed_reason": self.closed.text("reason") if self.closed else None,
+        }
+
+
+def late_in_record(
+    record: CoordinatorRecord, ceremony_id: str, entries: Sequence[Entry]
+) -> tuple[LateRejection, ...]:
+    """Return a ceremony's late rejections, given the journal entries that name it."""
+    token = record.token(ceremony_id) if record.rejections else None
+    if token is None or token.ended is None or not token.is_executed:
+        return ()
+    begun = next((it for it in entries if it.act == Act.EXECUTION_BEGUN), token.ended).number
+    closed = {it.text("rejection"): it for it in entries if it.act == Act.LATE_REJECTION_CLOSED}
+    digests = {it.digest for it in record.requests if it.created.number < begun}
+    digests |= {it.digest for it in record.tokens if it.issued.number < begun}
+    parts = (it for it in record.tokens if it.operation_id == token.operation_id)
+    overridden = {name for part in parts for name in part.overridden}
+    return tuple(
+        LateRejection(ceremony_id, token.operation_id, rejection, closed.get(rejection.id))
+        for rejection in record.rejections
+        if rejection.added.number > begun
+        and rejection.rejected in digests
+        and rejection.id not in overridden
+        and rejection.approved is None
+    )
+
+
+class ExecutionEntries:
+    """A journal summary with the entries that start executions and close their warnings."""
+
+    ACTS: ClassVar[Collection[str]] = (
+        *(Act.EXECUTION_BEGUN, Act.LATE_REJECTION_CLOSED),
+        # These only outdate the cached result.
+        *(Act.EXECUTION_DONE, Act.REJECTION_ADDED, Act.REJECTION_SYNCED, Act.FILES_ADDED),
+    )
+
+    def __init__(self) -> None:
+        self.entries: dict[str, list[Entry]] = {}  # by ceremony ID, oldest first
+        self.count = 0
+        self.cached: tuple[int, tuple[LateRejection, ...]] = (0, ())  # with its ``count``
+
+    def add(self, entry: Entry) -> None:
+        if entry.act in (Act.EXECUTION_BEGUN, Act.LATE_REJECTION_CLOSED):
+            self.entries.setdefault(entry.text("ceremony"), []).append(entry)
+        self.count += 1
+
+
+def late_rejections(journal: Journal) -> tuple[LateRejection, ...]:
+    """Return all late rejections, open or closed, in the order of the executions.
+
+    Raises JournalError.
+    """
+    summary = journal.summary(ExecutionEntries)
+    count, (cached_count, late) = summary.count, summary.cached
+    if count != cached_count:
+        index = index_of(journal)
+        late = tuple(
+            rejection
+            for ceremony_id, entries in tuple(summary.entries.items())
+            for rejection in late_in_record(index.record_of(ceremony_id), ceremony_id, entries)
+        )
+        summary.cached = count, late
+    return late
+
+
+def close_late_rejections(journal: Journal, late: Iterable[LateRejection], reason: str) -> None:
+    """Record why these rejections need no more attention. Reports still list them.
+
+    Raises RefusedError if the reason is empty, or JournalError.
+    """
+    text = " ".join(reason.split())[:_MAX_REASON_CHARACTERS]
+    if not text:
+        raise RefusedError(
+            say("A reason is required"),
+            say("The journal must show how the rejection was resolved."),
+            say("Describe what you agreed with the approver."),
+        )
+    for rejection in late:
+        if rejection.closed is None:
+            journal.record(
+                Act.LATE_REJECTION_CLOSED,
+                ceremony=rejection.ceremony,
+                operation_id=rejection.operation_id,
+                rejection=rejection.recorded.id,
+                username=rejection.recorded.username,
+                reason=text,
+            )
