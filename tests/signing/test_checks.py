@@ -414,7 +414,7 @@ def signed(token: ClusterToken) -> list[bytes]:
 def counts(request: ServiceToken, signatures: list[bytes]) -> bool:
     """Return whether any of the signatures counts as an approval of the request."""
     for signature in signatures:
-        stolen = request.with_approval(an_approval("user2", "admin", signature=signature))
+        stolen = request.with_approval(an_approval("user2", None, signature=signature))
         tally = a_tally(stolen, original=request, voters=[VOTER], policy=Policy(needed=1))
         if tally.is_complete:
             assert merged(tally, at_most_needed=True).approvals
