@@ -2,8 +2,7 @@
 """The rules for signing an approval, in the order in which they are applied.
 
 1. A stop needs a typed reason, and a warning needs a typed acknowledgement. ``approve`` repeats
-   every token check that does not depend on the clock. The caller's findings can only make the
-   verdict worse.
+   every token check that needs no clock or sheet. The caller's findings can only add to them.
 2. The decision is logged before signing, and the signing is logged before the signature is
    returned. If logging fails, the approval is aborted.
 3. Every signature is verified before use, and again before the signed file is written.
@@ -76,6 +75,8 @@ def approve(
     if not findings:
         raise ValueError("cannot sign a token that has not been checked")
     repeated = checks.check_without_clock(token) if token else ()
+    if statement:  # A key-management token's code is unknown, so the caller judges its sheet.
+        repeated = tuple(it for it in repeated if it.subject != "key-management")
     require_consent(worst_verdict((*findings, *repeated)), decision)
     log(Event.DECIDED)
     wanted = token_file.digests(token) if token else ()

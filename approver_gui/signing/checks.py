@@ -327,7 +327,9 @@ def _service(claim: ServiceToken, record: Record) -> Finding:
             "The file does not state a service; the signed data contains service code"
             " {code}, which is undocumented."
         )
-    return (good if is_same else doubt)("T4", message, **values)
+    finding = (good if is_same else doubt)("T4", message, **values)
+    is_management = named == "key-management" and record.key_handle  # 3 and 5 stopped above
+    return replace(finding, subject="key-management") if is_management else finding
 
 
 def _key(claim: ServiceToken, record: Record) -> Finding:

@@ -123,7 +123,8 @@ def check_recent_approvals(
     """Yield a note if the same request was recently approved with another token.
 
     An approver who is told that the first token failed, and approves a second one, may have
-    allowed the operation twice. ``together`` has the digests of a transaction's tokens.
+    allowed the operation twice. A token with a sheet is compared only with approvals of the
+    same content. ``together`` has the digests of a transaction's tokens.
     """
     asked, this = asked_facts(token), operation or {}
     asked.pop("issued_at", None)
@@ -131,8 +132,9 @@ def check_recent_approvals(
         return
 
     def is_another(entry: Entry) -> bool:
-        pairs = ((entry.facts.get(n), this.get(n)) for n in ("payload_digest", "operation"))
-        return next((before != now_ for before, now_ in pairs if before and now_), False)
+        names = ("content", "payload_digest", "operation")  # Old entries have no content.
+        pairs = ((entry.facts.get(name), this.get(name)) for name in names)
+        return next((before != now_ for before, now_ in pairs if before and now_), bool(this))
 
     known, scope, payload = records_of(journal), _scope(asked), this.get("payload_digest")
     # An approval of another payload is never the same request.
@@ -336,7 +338,7 @@ def check_key(attached: AttachedSheet | None, earlier: Sequence[KeyUse]) -> Iter
         return
     doubts = [
         replace(doubt("S12", message, when=here[-1].at), subject=subject)
-        for subject, message in _changes(sheet, here[-1])
+        for subject, message in _changes(sheet, here)
     ]
     same = say("The key and cluster have the same names as in your last approval.")
     yield from doubts or [good("S12", same)]
@@ -370,8 +372,9 @@ def check_ordinary_signing(
         yield stop("X14", message)
 
 
-def _changes(sheet: OperationRequest, last: KeyUse) -> Iterator[tuple[str, Sentence]]:
+def _changes(sheet: OperationRequest, uses: Sequence[KeyUse]) -> Iterator[tuple[str, Sentence]]:
     """Yield the subject and message of each change to the key or cluster."""
+    last = uses[-1]
     key, (cluster_name, key_name) = sheet.key, last.names
     names = [(say("cluster"), cluster_name, sheet.cluster.name)]
     if key:
@@ -387,15 +390,19 @@ def _changes(sheet: OperationRequest, last: KeyUse) -> Iterator[tuple[str, Sente
                 f"{what} name",
                 message.put(what=what, now=new or nothing, before=old or nothing),
             )
-    fingerprint = key.fingerprint.hex() if key and key.fingerprint else last.fingerprint
-    if last.fingerprint and fingerprint != last.fingerprint:
-        yield (
-            "public key",
-            say(
-                "The public key for this key reference has changed since your last approval at"
-                " {when}."
-            ),
+    # The sheet of a key-management operation has no fingerprint.
+    known = next((use for use in reversed(uses) if use.fingerprint), None)
+    if known and key and key.fingerprint and key.fingerprint.hex() != known.fingerprint:
+        message = say(
+            "The public key for this key reference has changed since your last approval at"
+            " {when}."
         )
+        if known is not last:
+            message = say(
+                "The public key for this key reference has changed since your approval at"
+                " {time}."
+            ).put(time=known.at)
+        yield "public key", message
     if last.hsms and sheet.cluster.hsms and set(sheet.cluster.hsms).isdisjoint(last.hsms):
         yield (
             "HSMs",

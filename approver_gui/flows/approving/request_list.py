@@ -36,6 +36,8 @@ from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, S
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token, digests, parse
 from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.policy import change_of
+from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest
 from approver_gui.tokens.statements import headline, meaning
@@ -139,6 +141,8 @@ def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRe
         expires = issued + TOKEN_LIFE if issued else None
     if isinstance(token, ReviewRequest):
         expires = token.sheet.valid_until
+    elif isinstance(token, PolicyToken):
+        expires = change_of(token).valid_until
     return ListedRequest(
         path,
         registration_name(user)

@@ -496,8 +496,8 @@ def _check_differences(
 ) -> tuple[Finding, ...]:
     """Return the differences between a sheet and the review that it most resembles.
 
-    A difference is a warning if the sheet could be mistaken for the reviewed request. A sheet
-    for a differently named file, or for a request that was already approved, gets a note.
+    Only requests that are waiting for a token, or that have the same payload, are compared.
+    A difference is a warning, unless the sheet is for another file with another name.
     """
     name = sheet.payload.name if sheet.payload else ""
 
@@ -507,13 +507,15 @@ def _check_differences(
 
     def is_similar(review: AcceptedRequest) -> bool:
         has_other_payload, has_other_name, count = distance(review)
-        return not has_other_payload or count == 1 or bool(name and not has_other_name)
+        if not has_other_payload:
+            return True
+        is_alike = count == 1 or bool(name and not has_other_name)
+        return is_alike and records.of(review.content).awaiting_token(now) is not None
 
     review = min(filter(is_similar, reversed(reviews)), key=distance, default=None)
     if review is None:
         return ()
-    is_waiting = review.payload_name == name and records.of(review.content).awaiting_token(now)
-    is_warning = is_waiting or review.has_payload_of(sheet)
+    is_warning = review.payload_name == name or review.has_payload_of(sheet)
     message = say(
         "Differs from the request that you reviewed at {when}. {what}: {now} instead of"
         " {before}."
