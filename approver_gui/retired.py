@@ -43,6 +43,7 @@ from approver_gui.flows.approving.token_queue import (
 )
 from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState
 from approver_gui.flows.ceremony.consequences import consequences, warnings_of
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operations import DeleteUserOperation
 from approver_gui.flows.ceremony.payload import of_data
@@ -72,6 +73,7 @@ from approver_gui.flows.setup.by_hand import (
     _refused,
 )
 from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.registration import OpenCeremony
 from approver_gui.flows.setup.steps import _STEPS, SetupStep, views
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Key, Timeouts
@@ -903,6 +905,36 @@ def purposes_by_serial(folder: Path) -> dict[int, tuple[str, ...]]:
         for _path, certificate in _certificates(folder)
         if root and is_from(certificate, root.certificate)
     }
+
+
+# From flows.setup.people_tokens
+
+
+DRILL_ADVICE = say(
+    "{user} opens the token on their own computer, checks the words and approves it. It is a"
+    " real token, so it warns that it could allow anything and does not mention a test. Nobody"
+    " else may approve it: one approval is below the quorum, and the token is cancelled after"
+    " the test."
+)
+
+
+class PersonalDrill(OpenCeremony):
+    """A drill that waits for one user only."""
+
+    def __init__(self, flow: CoordinateFlow, ident: str, username: str) -> None:
+        super().__init__(flow, ident, flow.journal)
+        self._username = username
+
+    @property
+    def missing(self) -> int:
+        return int(all(vote.voter.name != self._username for vote in self.ceremony.tally.votes))
+
+    def finish(self) -> Sentence:
+        try:
+            self._flow.finish_drill(self._ceremony_id)
+        finally:
+            self._flow.close()
+        return say("The approval key of {user} works.").put(user=self._username)
 
 
 # From settings

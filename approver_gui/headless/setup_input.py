@@ -180,6 +180,7 @@ class SignerCoordinator:
         handed = waiting.hand_out(self._plan.registrations)
         self._digests = (handed.digest, *handed.others)
         self._written = [] if handed.was_there else [(handed.path, handed.file_digest)]
+        self._written += ((path, hashlib.sha256(it).digest()) for path, it in handed.beside)
         try:
             yield handed.path
         except HsmOutcomeUnknownError:

@@ -10,7 +10,6 @@ from contextlib import closing
 import pytest
 
 from approver_gui.flows.ceremony.ceremony import Executed
-from approver_gui.flows.setup.stops import ChangeStep
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.journeys.setup_driver import SetupJourney, words_in
 from tests.journeys.window_user import Effort, WindowUser
@@ -50,9 +49,8 @@ class PeopleJourney(SetupJourney):
         self.user.click("Start")
 
     def _collect_for_change(self, count: str, _title: str) -> None:
-        is_drill = self.page.changing.stop.kind is ChangeStep.DRILL
         before = words_in(self.user), count
-        self._approve("dana" if is_drill else ("alex", "casey")[int(count)])
+        self._approve(("alex", "casey")[int(count)])
 
         def shown() -> tuple[tuple[str, ...], str | None]:
             match = re.search(r"Approvals: (\d)", self.user.text)

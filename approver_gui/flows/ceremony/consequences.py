@@ -13,6 +13,7 @@ from enum import Enum
 from itertools import groupby
 
 from approver_gui.errors import KeyLossError, RefusedError
+from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony.operations import (
     ChangeKeyAttribute,
     CreateUserOperation,
@@ -428,14 +429,20 @@ def _key_effects(change: Change, before: _Team, after: _Team) -> Iterator[Conseq
                 yield about(key, _OWNER.put(user=user))
             elif not key.is_consistent:
                 yield replace(about(key, _UNCERTAIN), is_unknown=True)
-        if at := before.known.covered_at(user, before.cluster):
-            words = _SEEN.put(user=user, date=f"{at:%Y-%m-%d}")
-            yield Consequence(QuorumSubject.KEY_USE, Verdict.DOUBT, words, known_at=at)
-        else:
-            words = _PARTLY_SEEN if before.known.keys else _UNSEEN
-            yield Consequence(
-                QuorumSubject.KEY_USE, Verdict.DOUBT, words.put(user=user), is_unknown=True
-            )
+        yield _coverage(change, before)
+
+
+def _coverage(deletion: DeleteUserOperation, team: _Team) -> Consequence:
+    """Return a note or warning about the keys against which a deletion was checked."""
+    subject, user = QuorumSubject.KEY_USE, deletion.username.lower()
+    at = team.known.covered_at(user, team.cluster)
+    if note := listed_keys_note(deletion, team.known):
+        return Consequence(subject, Verdict.GOOD, note, known_at=at)
+    if at:
+        words = _SEEN.put(user=user, date=f"{at:%Y-%m-%d}")
+        return Consequence(subject, Verdict.DOUBT, words, known_at=at)
+    words = _PARTLY_SEEN if team.known.keys else _UNSEEN
+    return Consequence(subject, Verdict.DOUBT, words.put(user=user), is_unknown=True)
 
 
 # --- The policy ---

@@ -47,7 +47,7 @@ class TokenExchange:
     ) -> None:
         self._removes_replies = removes_replies
         self.pending, self._cluster, self._folder = pending, cluster, folder
-        self.is_expired = self._has_sent_sheet = False
+        self.is_expired = False
         self.reply: VerifiedReply | None = None  # only for a registration
         self._saved: HandedOutToken | None = None
         self._problem: ApproverError | None = None
@@ -71,8 +71,7 @@ class TokenExchange:
         if not isinstance(pending, OpenCeremony):
             digest = comparison_digest(pending.token)
         else:
-            sheet = pending.ceremony.sheet if pending.attached() else None
-            digest = comparison_digest(pending.ceremony.token, sheet)
+            digest = comparison_digest(pending.ceremony.token, pending.ceremony.sheet)
         return OpenToken(
             self._folder, self._saved, digest, self.expires_at, self.is_expired, self._problem
         )
@@ -95,7 +94,6 @@ class TokenExchange:
                 self._problem = error
             return b""
         self._saved, self._problem = saved, None
-        self._has_sent_sheet |= bool(saved.beside)
         self._watched.setdefault(folder, WatchedFolder(folder))
         files = {path: sha256(data).digest() for path, data in saved.beside}
         files[saved.path] = saved.file_digest
@@ -148,12 +146,11 @@ class TokenExchange:
     def save_receipt(self) -> tuple[Sentence, ...]:
         """Write the executed operation's receipt to every folder that received the token.
 
-        A token without a sheet gets no receipt, which would only cause a warning.
         Returns a message for each folder that could not be written.
         """
         ceremony = self.pending.executed if isinstance(self.pending, OpenCeremony) else None
         receipt = receipt_of(ceremony) if ceremony else None
-        if ceremony is None or receipt is None or not self._has_sent_sheet:
+        if ceremony is None or receipt is None:
             return ()
         waiting = WaitingReceipt(ceremony.id, ceremony.operation_id, 0, dump(receipt))
         problems = []

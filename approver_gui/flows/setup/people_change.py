@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from hashlib import shake_256
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony.consequences import (
     Change,
     KeyRegistration,
@@ -230,7 +231,6 @@ _TITLES = {
     ChangeStep.CREATE: say("Create the user {user}"),
     ChangeStep.REGISTER: say("Register the approval key of {user}"),
     ChangeStep.SHARE: say("Share {key} with {user}"),
-    ChangeStep.DRILL: say("Test the approval key of {user}"),
     ChangeStep.POLICY: say("Renew the approval policy"),
     ChangeStep.UNSHARE: say("Stop sharing {key} with {user}"),
     ChangeStep.HOST: say("Run the commands on the executor's host"),
@@ -327,10 +327,13 @@ class PeopleSteps:
                 return PartState.DONE if step.is_done else PartState.SKIPPED
             return PartState.CURRENT if step == self.next else PartState.LATER
 
+        def note_of(step: Step) -> Sentence | None:
+            if step.kind is ChangeStep.DELETE and not (step.note or step.is_done):
+                return listed_keys_note(step.operation(Secret("")), self._known)
+            return step.note
+
         here = filter(self._is_here, self.all)
-        return tuple(
-            ChangeRow(step.kind, step.title, state_of(step), step.note) for step in here
-        )
+        return tuple(ChangeRow(it.kind, it.title, state_of(it), note_of(it)) for it in here)
 
     @property
     def left_undone(self) -> tuple[Sentence, ...]:
@@ -531,16 +534,10 @@ class PeopleSteps:
             if self._registers(new):
                 yield Step(ChangeStep.REGISTER, self._has_key(new.user), new.user, new.user)
         for new in change.joining:
-            keys = [key for key in map(self._key, new.keys) if key]
-            for key in keys:
+            for key in filter(None, map(self._key, new.keys)):
                 is_shared = self._exists(new.user) and new.user.username in key.users
                 yield self._sharing(ChangeStep.SHARE, new.user, key, is_done=is_shared)
-            if self._registers(new):
-                yield from self._drill(new.user, keys)
         yield from self._policy()
-        for user in (lost.user for lost in change.lost):
-            keys = [key for key in self._known.keys if user.username in key.users]
-            yield from (replace(step, actor=user) for step in self._drill(user, keys))
         yield from self._removal_steps()
 
     def _new_key_steps(self, lost: LostKey) -> Iterator[Step]:
@@ -582,16 +579,6 @@ class PeopleSteps:
     ) -> Step:
         is_done = is_done or Step(ChangeStep.HOST, False).ident in self._noted
         return Step(kind, is_done, user, _owner(key), KeyName(key.reference, key.label))
-
-    def _drill(self, user: UserConfig, keys: list[KeyRecord]) -> Iterator[Step]:
-        if user.role is Role.ADMIN:
-            if (self._state.quorum_value(Service.USER) or 0) > 1:
-                yield self._as_noted(Step(ChangeStep.DRILL, False, user, self._admin))
-        elif not self._change.has_executor and (
-            key := next((it for it in keys if it.use > 1), None)
-        ):
-            name = KeyName(key.reference, key.label)
-            yield self._as_noted(Step(ChangeStep.DRILL, False, user, _owner(key), name))
 
     def _policy(self) -> Iterator[Step]:
         roster, change = self._roster, self._change

@@ -27,7 +27,7 @@ from approver_gui.flows.cluster.cluster_connection import (
     ViaExecutor,
     to_text,
 )
-from approver_gui.flows.cluster.cluster_state import ClusterState, Drill
+from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.flows.files import writing
@@ -37,7 +37,7 @@ from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
 from approver_gui.flows.setup.open_token import TokenExchange
 from approver_gui.flows.setup.people_change import ChangeRecord, PeopleChange, PeopleSteps, Step
-from approver_gui.flows.setup.people_tokens import PersonalDrill, PolicyRenewal
+from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.plan import AuthorityConfig, SetupPlan
 from approver_gui.flows.setup.registration import OpenCeremony, Registration
 from approver_gui.flows.setup.run_state import RunOptions
@@ -320,13 +320,7 @@ class PeopleRunner(SetupRunner):
 
     def _ask(self, user: UserConfig) -> PasswordStop | None:
         use = PasswordUse.USERS if user.role is Role.ADMIN else PasswordUse.SHARING
-        if any(lost.user == user for lost in self.change.lost) and self._is_drilling:
-            use = PasswordUse.TEST_SIGNATURE
         return None if user in self._secrets else PasswordStop(user, use)
-
-    @property
-    def _is_drilling(self) -> bool:
-        return self._step is not None and self._step.kind is ChangeStep.DRILL
 
     def _ask_visit(self, step: Step) -> VisitStop | None:
         if step.user in self._secrets:
@@ -386,10 +380,6 @@ class PeopleRunner(SetupRunner):
             self.flow.look()
             if self.steps.next != step or self.steps.preview().stops:
                 return  # the login has shown a change that was made elsewhere
-            if step.kind is ChangeStep.DRILL:
-                ceremony = session.start_drill(Drill(step.key)).ceremonies[-1]
-                self._hand_out(PersonalDrill(session, ceremony.id, step.user.username))
-                return
             password = Secret("")
             if step.kind in (ChangeStep.CREATE, ChangeStep.RESET):
                 password = Secret(
@@ -409,13 +399,11 @@ class PeopleRunner(SetupRunner):
             self.flow.said = (require_done(session.run(operation, reason).runs[-1].stage),)
             return
         ceremony = session.request(operation, reason).ceremonies[-1]
-        pending = OpenCeremony(session, ceremony.id, session.journal)
-        pending.sends_sheet = not self.options.is_scripted
-        self._hand_out(pending)
+        self._hand_out(OpenCeremony(session, ceremony.id, session.journal))
 
     def _executed(self, step: Step) -> None:
-        if step.kind in (ChangeStep.RESET, ChangeStep.DRILL):
-            self._note_done()  # the cluster does not show these
+        if step.kind is ChangeStep.RESET:
+            self._note_done()  # the cluster does not show a reset
         self.flow.look()
 
     def _register(self, user: UserConfig) -> None:
@@ -535,11 +523,6 @@ class PeopleRunner(SetupRunner):
             approved = tuple(person.username for person in votes.approvers)
             tally = SimpleTally(votes.needed, votes.missing, pending.findings)
             stop = ApprovalsStop(SetupStep.USERS, users, approved, tally, token.view())
-        elif isinstance(pending, PersonalDrill):
-            findings = (*pending.ceremony.tally.findings, *pending._unusable.values())  # noqa: SLF001
-            tally = SimpleTally(1, pending.missing, findings)
-            approved = () if pending.missing else (step.user.username,)
-            stop = ApprovalsStop(SetupStep.USERS, (step.user,), approved, tally, token.view())
         else:
             stop = self._approvals_stop(token, pending, SetupStep.USERS)
         return replace(stop, operation=step.title, kind=step.kind)

@@ -1,15 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The tokens of a change of people that execute nothing: a drill and a policy change."""
+"""The policy change within a change of people."""
 
 from collections.abc import Iterable
 from datetime import datetime
 from pathlib import Path
 
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.sheets import HandedOutToken, write_token_files
 from approver_gui.flows.exchange._returned import without_rejections
 from approver_gui.flows.people.policy import PolicyChanging
-from approver_gui.flows.setup.registration import OpenCeremony, token_of
+from approver_gui.flows.setup.registration import token_of
 from approver_gui.journal import Journal
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.approval_count import FileFinding
@@ -18,31 +17,6 @@ from approver_gui.tokens.policy import change_of, dump
 from approver_gui.tokens.policy_token import PolicyToken
 
 _VERIFIED_REJECTION = "M28"
-DRILL_ADVICE = say(
-    "{user} opens the token on their own computer, checks the words and approves it. It is a"
-    " real token, so it warns that it could allow anything and does not mention a test. Nobody"
-    " else may approve it: one approval is below the quorum, and the token is cancelled after"
-    " the test."
-)
-
-
-class PersonalDrill(OpenCeremony):
-    """A drill that waits for one user only."""
-
-    def __init__(self, flow: CoordinateFlow, ident: str, username: str) -> None:
-        super().__init__(flow, ident, flow.journal)
-        self._username = username
-
-    @property
-    def missing(self) -> int:
-        return int(all(vote.voter.name != self._username for vote in self.ceremony.tally.votes))
-
-    def finish(self) -> Sentence:
-        try:
-            self._flow.finish_drill(self._ceremony_id)
-        finally:
-            self._flow.close()
-        return say("The approval key of {user} works.").put(user=self._username)
 
 
 class PolicyRenewal:

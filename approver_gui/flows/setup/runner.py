@@ -446,9 +446,6 @@ class SetupRunner(ClusterStage):
     # --- Tokens ---
 
     def _hand_out(self, pending: Registration | OpenCeremony | PolicyRenewal) -> None:
-        if isinstance(pending, UserQuorumChange):
-            # An approver can match a receipt only with an approval of its sheet.
-            pending.sends_sheet = not self.options.is_scripted
         try:
             self._token = TokenExchange(
                 pending, self.flow, self.folder, removes_replies=not self.options.is_scripted
@@ -562,11 +559,7 @@ class SetupRunner(ClusterStage):
 
     def token_parcel(self) -> bytes:
         """Return the open token and the files that accompany it, packed for QR codes."""
-        pending = self._open_ceremony()
-        ceremony = (
-            pending.ceremony if pending.attached() else replace(pending.ceremony, sheet=None)
-        )
-        return pack_tokens([ceremony]).parcel
+        return pack_tokens([self._open_ceremony().ceremony]).parcel
 
     def add_scanned(self, content: CodeContent) -> None:
         """Accept the signatures or files from an approver's QR code; see :meth:`add_files`."""

@@ -286,7 +286,7 @@ class ChangeStep(Enum):
     CREATE = "create"
     REGISTER = "register"
     SHARE = "share"
-    DRILL = "drill"
+    DRILL = "drill"  # no longer a step
     POLICY = "policy"
     UNSHARE = "unshare"
     HOST = "executor"
@@ -297,7 +297,7 @@ class ChangeStep(Enum):
 
 @dataclass(frozen=True, slots=True)
 class SimpleTally:
-    """The count of a policy change or a drill, neither of which the cluster executes."""
+    """The count of a policy change, which the cluster does not execute."""
 
     needed: int
     missing: int

@@ -408,7 +408,7 @@ def test_change_of_a_key_is_reported_if_it_is_final_or_uncertain(change, fields,
         ),
         (
             (record(),),
-            "ann",
+            "bob",
             "This computer has not seen the keys of dan in full, so other keys may be lost. To"
             " check them all, have dan log in first.",
         ),
@@ -626,6 +626,12 @@ def test_policy_does_not_apply_to_a_service_without_a_quorum():
 def test_user_in_another_role_does_not_stand_in_for_a_deleted_one():
     rows = policy_rows([leave("cy")], state=cluster("cy"), roster=team(needed=3))
     assert rows == [at_risk("ann bob dan", 3)]
+
+
+def test_deletion_names_the_keys_in_a_note_if_every_known_owner_listed_them():
+    (note,) = found_for([leave("Dan")], record(), listings=(KeyListing("ann", LISTED_AT),))
+    assert (note.verdict, note.is_unknown) == (Verdict.GOOD, False)
+    assert f"keys of ann, as listed on 2026-03-01: {record().name}." in str(note.words)
 
 
 def test_key_that_meets_the_policy_does_not_hide_the_later_ones():

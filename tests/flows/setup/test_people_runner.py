@@ -182,7 +182,7 @@ def test_a_replacement_under_all_rules_repeats_nothing_after_being_killed(tmp_pa
     progress = team.finish(replacing(team, second, admin="admin2"), restarts=True)
     kinds = [stop.kind.value for stop in team.seen if isinstance(stop, stops.ApprovalsStop)]
     # user3 is required but cannot approve an admin operation, so that rule is ended first
-    assert " ".join(kinds) == "policy create share share drill policy unshare unshare delete"
+    assert " ".join(kinds) == "policy create share share policy unshare unshare delete"
     assert team.setup.changes()["execution_begun"] - before == 6
     assert {row.state for row in progress.changes} == {PartState.DONE}
     assert team.shares("user4") == {
@@ -251,7 +251,7 @@ def test_a_lost_key_is_replaced_and_the_policy_is_renewed_if_it_can_be(tmp_path,
     stop = team.until(lambda stop: isinstance(stop, stops.FinishedStop), restarts=True).stop
     named = {it.fingerprint for it in present_terms(team.roster).people}
     assert (new in named, bool(stop.warnings)) == (not required, bool(required))
-    assert team.seen[-1].kind is ChangeStep.DRILL
+    assert not any(getattr(it, "kind", None) is ChangeStep.DRILL for it in team.seen)
 
 
 @pytest.mark.long

@@ -15,7 +15,6 @@ from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.people_tokens import DRILL_ADVICE
 from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
 from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
@@ -462,20 +461,12 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
 
 def _instruction(stop: stops.ApprovalsStop) -> str:
     """Explain what the approvers of a step in a change of people must do."""
-    if stop.kind is stops.ChangeStep.DRILL:
-        return translate(DRILL_ADVICE.put(user=names_of(stop.approvers)))
     text = tr(
         "Approvers open the file on their own computers and check these words. The change"
         " continues as soon as there are enough approvals."
     )
     if stop.kind is stops.ChangeStep.POLICY:
         remark = tr("A new approver is shown to them as a loosening of the policy.")
-        return f"{text} {remark}"
-    if stop.kind in (stops.ChangeStep.SHARE, stops.ChangeStep.UNSHARE):
-        remark = tr(
-            "They will see warning T4, because AWS does not document the service code for"
-            " managing keys."
-        )
         return f"{text} {remark}"
     return text
 

@@ -83,7 +83,7 @@ def test_all_users_are_listed_and_selected_user_shows_comparison_words(coordinat
     assert (" ".join(words[:8]) in shown, words[-1] in shown) == (True, False)
     page.panel.in_full.set_open(True)
     assert all(word in told(page.panel) for word in words)
-    assert "This key has not been tested yet. Run a drill." in shown
+    assert "This key was not registered or tested on this computer." in shown
     assert page.panel.panel.accessibleName() == USER3
     assert " ".join(words[:8]) in page.panel.panel.accessibleDescription()
 
