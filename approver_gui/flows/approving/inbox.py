@@ -461,7 +461,7 @@ class _InboxBuilder:
         journal. The times of the entries are not compared, because they are from this clock.
         """
         token = next((it for it in reversed(operation.files) if not it.is_request), None)
-        if not (token and token.expires and token.expires <= self._now):
+        if not (token and token.expires and _deadline(token) and token.expires <= self._now):
             return None
         made = utc(token.made_at or token.expires - TOKEN_LIFE)  # Such times sort as text.
         issued = max(made, utc(token.expires - TOKEN_LIFE))
@@ -500,7 +500,7 @@ class _InboxBuilder:
             if all(approval.number < last.number for approval in record.approvals):
                 return replace(row, note=InboxNote.REJECTED, at=last.at, deadline=file.expires)
         note = InboxNote.REGISTRATION if file.is_registration else InboxNote.NEW
-        return replace(row, note=note, deadline=file.expires)
+        return replace(row, note=note, deadline=_deadline(file))
 
     def _pending_of(self, operation: _ListedOperation) -> tuple[str, ...]:
         signed = (
@@ -583,10 +583,7 @@ class _InboxBuilder:
         if latest is None or latest.digest not in self._replies:
             return row
         is_reply = last.act in _DECISIONS and last.act != Act.ACCEPTANCE_WITHDRAWN
-        until, deadline = (
-            latest.expires or _NEVER,
-            None if latest.is_request else latest.expires,
-        )
+        until, deadline = latest.expires or _NEVER, _deadline(latest)
         if last.act == Act.TOKEN_SIGNED and until <= last.at:  # The clock may be fast.
             until, deadline = last.at + TOKEN_LIFE, None
         if self._now >= until or not is_reply:
@@ -594,6 +591,11 @@ class _InboxBuilder:
         return replace(
             row, deadline=deadline, reply=latest.digest, drive=self._replies[latest.digest]
         )
+
+
+def _deadline(file: ListedRequest) -> datetime | None:
+    """Return the end of a token's countdown. Requests and policy changes last for days."""
+    return None if file.is_request or file._is_policy else file.expires  # noqa: SLF001
 
 
 def _is_answered(request: ListedRequest, operation: _ListedOperation) -> bool:
@@ -659,7 +661,7 @@ def check_receipt(
     """
     from approver_gui.flows.approving import receipt_matching  # noqa: PLC0415  # slow to import
 
-    match = receipt_matching.match_receipt(receipt.path, journal, keys)
+    match = receipt_matching.match_receipt(receipt.path, journal, keys, received=received)
     match = receipt_matching.record_match(match, journal, received)
     if match.journal_error and match.verdict is not Verdict.STOP:
         raise match.journal_error

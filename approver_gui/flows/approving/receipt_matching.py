@@ -122,7 +122,12 @@ class ReceiptMatch:
 
 
 def match_receipt(
-    path: Path, journal: Journal | None, keys: Sequence[KeyInfo], payload: Path | None = None
+    path: Path,
+    journal: Journal | None,
+    keys: Sequence[KeyInfo],
+    payload: Path | None = None,
+    *,
+    received: Path | None = None,
 ) -> ReceiptMatch:
     """Read a receipt and compare it with the journal. Nothing is written.
 
@@ -131,7 +136,8 @@ def match_receipt(
         journal: The approver's journal.
         keys: The approver's own keys.
         payload: The signed file, which some mechanisms need for verification. By default, it
-            is looked for next to the receipt.
+            is looked for next to the receipt and among the stored payloads.
+        received: The folder of scanned files, which may also have the payload.
 
     Raises:
         FileAccessError: A file cannot be read.
@@ -164,8 +170,11 @@ def match_receipt(
     is_verified = bool(journal and approval and _has_verified_digest(journal, approval))
     results = check_execution(receipt, seen, is_digest_verified=is_verified)
     is_unproven = any((it.check_id, it.verdict) == ("Q4", Verdict.DOUBT) for it in results)
-    if is_unproven and not seen and (seen := _payload_next_to(path, receipt)):
-        results = check_execution(receipt, seen, is_digest_verified=is_verified)
+    if is_unproven and not seen:
+        if seen := _find_payload(path, receipt, journal, received):
+            results = check_execution(receipt, seen, is_digest_verified=is_verified)
+        elif earlier := _verified_earlier(digest, file_digest, records):
+            results = tuple(earlier if it.check_id == "Q4" else it for it in results)
     # Without a matching approval, "the approved file" in a passed check would be misleading.
     findings += (it for it in results if approval or it.verdict is Verdict.STOP)
     if approval:
@@ -187,8 +196,8 @@ def record_match(
     """Record a receipt's result in the journal, unless it is already recorded.
 
     A receipt with a warning, such as one for a token that only others approved, is noted so
-    that a second request for its operation is questioned. Unless there is a stop, the stored
-    copies of the payload are then deleted, including those in ``received``.
+    that a second request for its operation is questioned. Only after a match are the
+    stored copies of the payload deleted, including those in ``received``.
 
     If the journal cannot be written, the error is returned in the result's ``journal_error``.
     """
@@ -204,6 +213,7 @@ def record_match(
     if match.verdict is not Verdict.STOP:
         with suppress(OSError):  # Every comparison reports a history that cannot be written.
             EarlierPayloads.beside(journal.path).confirm(entry.text("content"))
+    if match.is_match:
         ReviewedPayloads.beside(journal.path, received).sweep(journal, entry.at)
     return replace(match, recorded_at=entry.at)
 
@@ -238,11 +248,29 @@ def _receipt_facts(match: ReceiptMatch, records: OperationRecords) -> dict[str, 
     return facts
 
 
-def _payload_next_to(path: Path, receipt: ReceiptFile) -> SeenPayload | None:
-    if expected := receipt.sheet.sheet.payload:
+def _find_payload(
+    path: Path, receipt: ReceiptFile, journal: Journal | None, received: Path | None
+) -> SeenPayload | None:
+    """Read the approved file from the stored payloads or from the receipt's folder."""
+    if (expected := receipt.sheet.sheet.payload) is None:
+        return None
+    store = ReviewedPayloads.beside(journal.path, received) if journal else None
+    copies = store._copies(expected.sha256.hex()) if store else ()  # noqa: SLF001
+    for candidate in (*copies, path.with_name(portable_file_name(expected.name))):
         with suppress(FileAccessError):
-            seen = read_signed_file(path.with_name(portable_file_name(expected.name)), receipt)
-            return seen if seen.sha256 == expected.sha256 else None
+            if (seen := read_signed_file(candidate, receipt)).sha256 == expected.sha256:
+                return seen
+    return None
+
+
+def _verified_earlier(
+    token: str, file_digest: str, records: OperationRecords
+) -> Finding | None:
+    """Return a passed Q4 if this very file has matched, after which its payload was deleted."""
+    for entry in records.about_token(token, Act.RECEIPT_MATCHED):
+        if entry.text("sha256") == file_digest:
+            message = say("The signature in this receipt was verified at {time}.")
+            return good("Q4", message, time=entry.at)
     return None
 
 

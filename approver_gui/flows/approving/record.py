@@ -138,9 +138,9 @@ class OperationRecord:
     def awaiting_token(self, now: datetime) -> AcceptedRequest | None:
         """Return the acceptance for which no token has been approved or used yet, or None."""
         review = self.review(now)
-        if review is None or self.approvals_for(review) or self._has_receipt_after(review):
+        if review is None or self.approvals_for(review):
             return None
-        return review
+        return None if self._has_receipt_after(review, self.receipts) else review
 
     def approvals_for(self, review: AcceptedRequest) -> tuple[Entry, ...]:
         """Return the approvals that followed a review and were signed with the same key."""
@@ -155,16 +155,19 @@ class OperationRecord:
         )
 
     def needs_payload(self, now: datetime) -> bool:
-        """Return whether a token may still arrive that relies on the reviewed payload."""
+        """Return whether a token or receipt may still arrive that needs the payload."""
         review = self.review(now)
-        return review is not None and not self._has_receipt_after(review)
+        return review is not None and not self._has_receipt_after(review, self._matches())
 
     def has_ended_since(self, start: datetime) -> bool:
-        """Return whether there is a rejection, withdrawal or receipt from ``start`` onwards."""
-        endings = (*self.rejections, *self.withdrawals, *self.receipts)
+        """Return whether there is a rejection, withdrawal or match from ``start`` onwards."""
+        endings = (*self.rejections, *self.withdrawals, *self._matches())
         return any(entry.at >= start for entry in endings)
 
-    def _has_receipt_after(self, review: AcceptedRequest) -> bool:
+    def _matches(self) -> tuple[Entry, ...]:
+        return tuple(entry for entry in self.receipts if entry.act == Act.RECEIPT_MATCHED)
+
+    def _has_receipt_after(self, review: AcceptedRequest, receipts: Sequence[Entry]) -> bool:
         """Return whether a token was used after a review. A late receipt does not count."""
         start = review.entry.number
         earlier = {it.texts("digests") for it in self.approvals if it.number < start}
@@ -173,7 +176,7 @@ class OperationRecord:
             it.number > start
             and it.texts("digests") not in earlier
             and (it.text("issued_at") or requested) >= requested
-            for it in self.receipts
+            for it in receipts
         )
 
 

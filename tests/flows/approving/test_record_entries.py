@@ -95,7 +95,9 @@ def test_receipt_ends_an_acceptance_unless_it_or_its_approval_is_earlier(feeder)
     assert feeder.summary.awaiting_token(NOW) == (review,)
     feeder.add(Act.RECEIPT_NOTED, content="c", digests=("new",))
     record = feeder.summary.of("c")
-    assert (record.awaiting_token(NOW), record.needs_payload(NOW)) == (None, False)
+    assert (record.awaiting_token(NOW), record.needs_payload(NOW)) == (None, True)
+    feeder.add(Act.RECEIPT_MATCHED, content="c", digests=("new",))
+    assert not feeder.summary.of("c").needs_payload(NOW)
 
 
 @pytest.mark.parametrize(
@@ -103,7 +105,7 @@ def test_receipt_ends_an_acceptance_unless_it_or_its_approval_is_earlier(feeder)
     [
         (Act.TOKEN_REJECTED, "rejections", 0),
         (Act.ACCEPTANCE_WITHDRAWN, "withdrawals", 0),
-        (Act.RECEIPT_NOTED, "receipts", 1),
+        (Act.RECEIPT_MATCHED, "receipts", 1),
     ],
 )
 def test_rejection_withdrawal_and_receipt_end_an_operation(feeder, act, name, acceptances):

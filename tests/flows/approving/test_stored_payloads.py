@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that stored payloads are found by digest, and deleted when their operation ends."""
 
+from dataclasses import replace
+
 import pytest
 
 from approver_gui.flows.approving.code_exchange import CodeContent, keep_received
@@ -8,6 +10,7 @@ from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
 from approver_gui.flows.approving.stored_payloads import delete_scanned, unrecorded_files
 from approver_gui.flows.receipts.receipt_file import dump
+from tests.flows.approving.operation import WAY
 from tests.flows.approving.receipts import a_receipt
 from tests.flows.approving.test_record import INVOICE, KEY, withdraw
 from tests.flows.approving.test_reviews import (
@@ -31,12 +34,22 @@ def received(approver):
     return folder
 
 
-def scan_request(approver, received):
-    files = {
-        it.name: it.read_bytes() for it in send_request(approver, key=KEY).parent.iterdir()
-    }
+def scan_request(approver, received, **changes):
+    folder = send_request(approver, key=KEY, **changes).parent
+    files = {it.name: it.read_bytes() for it in folder.iterdir()}
     (path,) = keep_received(CodeContent(files), received, approver.clock())
     return path
+
+
+def receipt_for(approver, signed, payload=HONEST):
+    return replace(a_receipt(signed.token, signed.sheet, payload), done_at=approver.clock())
+
+
+def receive(approver, received, receipt):
+    path = approver.stick / "receipt.json"
+    path.write_bytes(dump(receipt))
+    match = match_receipt(path, approver.journal, approver.store.cards(), received=received)
+    return record_match(match, approver.journal, received)
 
 
 def copies(approver):
@@ -75,14 +88,46 @@ def test_every_copy_is_deleted_when_its_operation_ends(approver, received, endin
         signed = approver.approve(open_token(approver, key=KEY))
         approver.flow.sweep()
         assert len(copies(approver)) == 2  # The token may expire and be replaced.
-        file = approver.stick / "receipt.json"
-        file.write_bytes(dump(a_receipt(signed.token, signed.sheet, HONEST)))
-        match = match_receipt(file, approver.journal, approver.store.cards())
-        record_match(match, approver.journal, received)
+        assert receive(approver, received, receipt_for(approver, signed)).is_match
     else:
         approver.clock.move(days=1)
         approver.flow.sweep()
     assert (copies(approver), path.exists()) == ([], True)
+
+
+def approve_with_sha384(approver, received, *, is_scanned):
+    """Approve a token whose receipt needs the payload, of which one copy is stored."""
+    arguments = tuple({**dict(WAY), "hash": "sha384"}.items())
+    if is_scanned:
+        scan_request(approver, received, arguments=arguments)
+    else:
+        accept(approver, key=KEY, arguments=arguments)
+    flow = approver.flow
+    return approver.approve(flow.open(open_token(approver, key=KEY, arguments=arguments).path))
+
+
+@pytest.mark.parametrize("is_scanned", [False, True])
+def test_stored_payload_verifies_a_receipt_and_is_deleted_only_after_the_match(
+    approver, received, is_scanned
+):
+    flow = approver.flow
+    signed = approve_with_sha384(approver, received, is_scanned=is_scanned)
+    honest = receipt_for(approver, signed)
+    for other, mark in (
+        (replace(honest, token=replace(honest.token, approvals=())), "doubt"),
+        (receipt_for(approver, signed, INVOICE), "stop"),
+    ):
+        assert receive(approver, received, other).verdict.value == mark
+        flow.sweep()
+        assert len(copies(approver)) == 1
+    assert (receive(approver, received, honest).is_match, copies(approver)) == (True, [])
+
+
+def test_only_the_same_receipt_still_matches_after_its_payload_is_deleted(approver, received):
+    signed = approve_with_sha384(approver, received, is_scanned=False)
+    honest, other = receipt_for(approver, signed), receipt_for(approver, signed, INVOICE)
+    results = [receive(approver, received, it).is_match for it in (honest, honest, other)]
+    assert results == [True, True, False]
 
 
 def test_payload_is_kept_while_another_accepted_operation_needs_it(approver):
