@@ -42,6 +42,15 @@ def test_inspect_records_a_receipt_only_if_the_record_option_is_given(keyed, pat
     assert keyed.run("journal", "pending", "--json").json["pending"] == []
 
 
+def test_journal_pending_omits_a_token_that_was_signed_without_a_sheet(keyed, tmp_path):
+    token = write_request(tmp_path / "request")
+    token.with_name("request.sheet.json").unlink()
+    who = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
+    out = ("--out", tmp_path / "signed.json")
+    assert keyed.run("sign", token, *who, *out, typed=[PASSPHRASE]).code == DONE
+    assert keyed.run("journal", "pending", "--json").json["pending"] == []
+
+
 def test_inspect_exits_with_code_3_if_the_receipt_is_for_another_payload(keyed, receipt, path):
     forged = a_receipt(receipt.token, receipt.sheet, b"900000 EUR")
     path.write_bytes(dump(replace(forged, result="\x1b[2J")))

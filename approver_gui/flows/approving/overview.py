@@ -58,9 +58,6 @@ _OPERATIONS = {
 }
 """The kicker, headline and detail of each operation that has no payload."""
 _EFFECTS = {
-    "share-key": say(
-        "The user can use this key and becomes one of its approvers, but not its owner."
-    ),
     "unshare-key": say("The user can no longer use this key or approve its operations."),
     "change-key-attribute": say("The attribute changes for everyone who uses this key."),
     "create-user": say("Anyone who knows the new password can log in with this role."),

@@ -1,0 +1,151 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that honest tokens get no needless warning, while similar dishonest ones do."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.flow import PendingSignature, TokenSigned
+from approver_gui.flows.approving.overview import operation_facts
+from approver_gui.journal import Act
+from approver_gui.signing import approval
+from approver_gui.signing.checks import good
+from approver_gui.text import first_words, say
+from approver_gui.tokens import policy
+from approver_gui.tokens.sheet import SheetKey
+from approver_gui.tokens.statements import sheet_statements
+from tests.builders import ISSUED_AT, a_file, a_service_token, approval_data
+from tests.flows.approving.operation import AT_ANY_RATE, a_sheet, key_token, lay
+from tests.flows.approving.test_inbox import Approver
+from tests.flows.approving.test_reviews import accept, marks, new_folder, open_token, warnings
+from tests.flows.harness import USER1
+from tests.keys.stand_ins import a_key, secret
+from tests.tokens.policies import STRICT, a_change, a_policy_token, people, terms
+
+SHARING = {
+    "service": "key-management",
+    "operation": "share-key",
+    "arguments": (("username", "user5"),),
+    "payload": None,
+}
+
+
+def management_token(code=6, key=0x220D, service="key-management"):
+    data = approval_data(service_code=code, key_handle=key, requester="user9")
+    return a_service_token(service=service, key_reference=hex(key) if key else None, data=data)
+
+
+def open_sharing(approver, token=None, **changes):
+    token = token or management_token()
+    sheet = a_sheet(token, **changes)
+    return approver.flow.open(lay(new_folder(approver), token, replace(sheet, **SHARING)))
+
+
+def open_bare(approver, token):
+    (path := new_folder(approver) / "token.json").write_bytes(a_file(token))
+    return approver.flow.open(path)
+
+
+def text(opened, check_id):
+    return " ".join(str(it.words) for it in opened.findings if it.check_id == check_id)
+
+
+@pytest.mark.parametrize("is_reviewed", [False, True])
+def test_sharing_is_signed_and_recorded_without_a_reason(approver, is_reviewed):
+    if is_reviewed:
+        accept(approver, **SHARING)
+    opened = open_sharing(approver)
+    assert (marks(opened, "T4"), warnings(opened)) == (["note"], set())
+    assert "export the key" in text(opened, "T4")
+    assert opened.is_confirmation is is_reviewed
+    batch = [PendingSignature(opened, USER1)]
+    (signed,) = approver.flow.approve_all(batch, secret(), keep_unlocked=False)
+    assert isinstance(signed, TokenSigned)
+    assert not any(
+        it.text("acknowledgement") for it in approver.journal.find(Act.APPROVAL_DECIDED)
+    )
+
+
+@pytest.mark.parametrize(
+    ("token", "changes", "mark"),
+    [
+        (management_token(code=5), {}, "stop"),
+        (management_token(code=3), {}, "stop"),
+        (management_token(key=0), {}, "doubt"),
+        (management_token(key=0x7777), {}, "doubt"),
+        (management_token(service="cluster"), {}, "doubt"),
+        (management_token(service="sharing"), {}, "doubt"),
+        (management_token(), {"requester": "user8"}, "doubt"),
+        (replace(management_token(), digest=bytes(32)), {}, "doubt"),
+    ],
+)
+def test_token_that_does_not_fit_a_sharing_sheet_is_reported(approver, token, changes, mark):
+    assert marks(open_sharing(approver, token, **changes), "T4") == [mark]
+
+
+def test_key_management_token_without_a_sheet_needs_a_reason(approver):
+    assert warnings(open_bare(approver, management_token())) == {"T4"}
+
+
+@pytest.mark.parametrize(
+    ("token", "sheet"),
+    [
+        (management_token(), None),
+        (management_token(key=0), b"sheet"),
+        (management_token(code=5), b"sheet"),
+    ],
+)
+def test_signing_core_omits_t4_only_for_key_management_with_a_sheet(token, sheet):
+    findings = [good("T0", say("found"))]
+    with pytest.raises(RefusedError, match="advises against"):
+        approval.approve(token, sheet, findings=findings, decision=USER1, key=a_key(), log=id)
+
+
+def test_window_and_commands_say_that_a_sharing_adds_an_approver(approver):
+    attached = open_sharing(approver).enclosed
+    for facts in (operation_facts(attached), sheet_statements(attached.file.sheet)):
+        assert any("one of its approvers" in str(it.values[0]) for it in facts)
+
+
+def test_approval_without_a_sheet_is_compared_only_with_tokens_without_one(approver):
+    approver.approve(open_bare(approver, key_token()))
+    assert marks(open_token(approver), "T13") == []
+    assert marks(open_bare(approver, key_token(hsms=2)), "T13") == ["note"]
+
+
+def test_another_payload_is_compared_only_with_a_waiting_request(approver):
+    accept(approver, b"Release 1.0\n")
+    assert marks(open_token(approver, b"Release 1.1\n"), "V2") == ["doubt"]
+    approver.approve(open_token(approver, b"Release 1.0\n"))
+    assert marks(open_token(approver, b"Release 1.1\n"), "V2") == []
+    assert marks(open_token(approver, b"Release 1.0\n", requester="user8"), "V2") == ["doubt"]
+
+
+def test_public_key_is_compared_with_the_last_fingerprint_after_a_sharing(approver):
+    old, new = (SheetKey("0x220d", "release-key", bytes([it]) * 32) for it in (1, 2))
+    signed = approver.approve(open_token(approver, key=old), AT_ANY_RATE)
+    approver.clock.move(seconds=30)
+    approver.approve(open_sharing(approver))
+    assert marks(open_token(approver, key=old), "S12") == ["good"]
+    assert "has changed since your approval at" in text(open_token(approver, key=new), "S12")
+    assert f"{signed.opened.judged_at:%H:%M:%S}" in text(open_token(approver, key=new), "S12")
+
+
+@pytest.mark.parametrize(("name", "kept"), [("user9", 3), ("user3", 2), ("user3", 3)])
+def test_p1_shows_the_words_of_a_new_changed_or_second_key(name, kept):
+    person = replace(people()[0], username=name, fingerprint=b"\xab" * 32)
+    change = a_change(after=replace(terms(STRICT), people=(person, *people()[:kept])))
+    finding = next(policy.check_change(change, ISSUED_AT))
+    assert (finding.check_id, finding.mark) == ("P1", "doubt")
+    assert str(finding.words).endswith(f"phone. {name}: {first_words(person.fingerprint)}.")
+
+
+def test_policy_change_has_no_countdown_and_expires_in_the_inbox(tmp_path):
+    approver = Approver(tmp_path)
+    (approver.stick / "policy.json").write_bytes(policy.dump(a_policy_token()))
+    (row,) = approver.inbox(approver.stick).rows
+    assert (row.state.name, row.deadline) == ("REVIEW", None)
+    approver.clock.now = ISSUED_AT + timedelta(days=7)
+    assert approver.notes(approver.stick) == [("DONE", "EXPIRED")]
