@@ -403,7 +403,7 @@ class CombinePage(FileDropPage):
 
     def _render_messages(self, result: Combination | None) -> None:
         state, error = self._state, self._state.result
-        self.bar.hide()
+        self.bar.show_trouble(None)
         mark, caption, note = "note", "", ""
         if isinstance(error, RosterRequiredError | UnclearKeyError):
             step = tr("Correct the user name in the list, or remove the file.")

@@ -17,6 +17,7 @@ from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
 from approver_gui.text import local_time
+from approver_gui.ui.approver._finding_lines import FindingLines, note_lines
 from approver_gui.ui.approver.approve_dialogs import BatchApproval, OwnKeys, secret_caption
 from approver_gui.ui.approver.token_facts import (
     DecodedToken,
@@ -87,10 +88,8 @@ class ConfirmedToken(QWidget):
         if (repeat := opened.repeat_warning) and not is_alone:
             panel = MessagePanel("doubt", words=translate(repeat.words))
             layout.addWidget(panel.link_checks([repeat.check_id]))
-        if notes := prominent_notes(opened):
-            text = "\n".join(translate(finding.words) for finding in notes)
-            panel = MessagePanel("note", words=text)
-            layout.addWidget(panel.link_checks(finding.check_id for finding in notes))
+        layout.addWidget(notes := FindingLines(are_notes=True))
+        notes.show_lines(note_lines(prominent_notes(opened)))
         if review.note:
             note = CaptionedValue(tr("Your note"), review.note)
             note.value.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -130,7 +129,8 @@ class ConfirmationView(QWidget):
         self.banner = MessagePanel("good")
         self._entries = vbox(spacing=_SPACING)
         self.limit = Label(role="small", wrap=True, focus=True)
-        parts = (self.banner, self._entries, self.limit, None)
+        self._match = FindingLines(are_notes=True)
+        parts = (self.banner, self._match, self._entries, self.limit, None)
         self._summary = vbox(None, *parts, spacing=_SPACING)
         self.area = ScrollArea(self._summary)
         self.repeat = CheckBox(tr("I have approved this before and want to approve it again"))
@@ -216,7 +216,7 @@ class ConfirmationView(QWidget):
         self.limit.show_text("\n".join(dict.fromkeys(map(approval_limit, tokens))))
         # Below a long list, the limit would be out of sight.
         self._summary.removeWidget(self.limit)
-        self._summary.insertWidget(2 if is_alone else 1, self.limit)
+        self._summary.insertWidget(3 if is_alone else 2, self.limit)
         for single in (self.review_again, self.reject):
             single.setVisible(is_alone)
         several = tr("Approve all {count}").format(count=len(tokens))
@@ -228,8 +228,8 @@ class ConfirmationView(QWidget):
     def _render_banner(self, review: AcceptedRequest) -> None:
         """Show the banner that says that the tokens match the reviewed requests.
 
-        A short window has space for one message, so a warning about a repeated approval
-        replaces the message about the match.
+        A warning about a repeated approval takes its place, and the match becomes a note. In a
+        short window, the note is omitted and the warning starts with its instruction.
         """
         tokens, is_alone = self.tokens, len(self.tokens) == 1
         count = sum(len(opened.parts) for opened in tokens)
@@ -240,13 +240,14 @@ class ConfirmationView(QWidget):
             title = tr("{count} tokens are identical to requests that you reviewed")
             title = title.format(count=count)
         repeats = [opened.repeat_warning for opened in tokens if opened.repeat_warning]
-        if repeats and is_alone:
-            text = translate(repeats[0].words)
-        elif repeats:
-            text = tr("You already approved {count} of them with another token.")
-            text = text.format(count=sum(len(t.parts) for t in tokens if t.repeat_warning))
+        self._match.show_lines([("", title)] if repeats and not self._is_low else [])
+        if repeats:
+            title = tr("You already approved {count} of them with another token.")
+            title = title.format(count=sum(len(t.parts) for t in tokens if t.repeat_warning))
+            title = translate(repeats[0].words) if is_alone else title
+            text = tr("First ask the coordinator what happened.")
         if self._is_low:
-            title, text = "", text if repeats else title
+            title, text = "", f"{text} {title}" if repeats else title
         if count > len(tokens):
             text += "\n" + tr("Your approval allows {count} signatures.").format(count=count)
         self.banner.tell(text, "doubt" if repeats else "good", title)

@@ -85,10 +85,9 @@ class DecisionPage(Protocol):
     def set_outcome(self, outcome: FileOutcome, path: Path) -> None: ...
     def open_next(self) -> None: ...
     def recheck(self, refusal: ApproverError | None = None) -> None: ...
-    def show_list(self) -> None: ...
+    def show_list(self, *, keep_message: bool = False) -> None: ...
     def show_state(self, state: ApproveState) -> None: ...
     def show_done(self, what: str, more: str = "") -> None: ...
-    def add_done(self, what: str, more: str) -> None: ...
     def show_error(self, error: ApproverError | None) -> None: ...
     def fail(self, error: ApproverError) -> None: ...
     def render_state(self) -> None: ...
@@ -327,7 +326,10 @@ class DecisionSteps:
         else:
             self._page.render_queue()  # the user has already left the result
         if problem := both_errors(failure, refusal) if refusal else failure:
-            self._page.fail(problem)
+            if is_shown or self._page.error is None:
+                self._page.fail(problem)
+            else:  # the message that is shown is about a later action
+                self._page.trouble.add_trouble(problem, str(problem))
             if all(it.is_stored for it in unsaved) and failure:
                 self._failure = _SaveFailure(problem, _digests_of(unsaved), refusal)
 
@@ -378,24 +380,32 @@ class DecisionSteps:
 
         def report(still_due: Sequence[Entry]) -> None:
             due = {digest for entry in still_due for digest in entry.texts("digests")}
-            error, failure = page.error, self._failure
-            if failure and failure.error is error and due.isdisjoint(failure.digests):
-                page.show_error(error := failure.refusal)
+            if (failure := self._failure) and due.isdisjoint(failure.digests):
+                self._failure = None
+                if failure.error is page.error:
+                    page.show_error(failure.refusal)
+                elif not failure.refusal:
+                    page.trouble.add_trouble(None, str(failure.error))
             unsaved = [it for it in self.results if isinstance(it, TokenSigned)]
             if (
                 isinstance(page.state, TokenSigned)
                 and all(it.is_stored for it in unsaved)
                 and due.isdisjoint(_digests_of(unsaved))
             ):
-                page.show_list()
-                page.show_error(error)
+                page.show_list(keep_message=True)
             places = dict.fromkeys(place_of(path, self._context.drives()) for path in paths)
             more = tr("Return your reply to the coordinator. It is saved {place}.")
-            page.add_done(
-                tr("Your stored reply was saved."), more.format(place=", ".join(places))
+            page.trouble.add_done(
+                tr("Your stored reply was saved."),
+                more.format(place=", ".join(places)),
+                "saved",
             )
 
-        self._run(partial(self._flow.replies.due, self._context.clock()), report, page.fail)
+        self._run(
+            partial(self._flow.replies.due, self._context.clock()),
+            report,
+            page.trouble.add_trouble,
+        )
 
     def save_stored(self, dialog: TaskDialog, row: InboxRow) -> None:
         def saved(paths: Sequence[Path]) -> None:
@@ -421,7 +431,7 @@ class DecisionSteps:
 
     def note_shown(self, digests: Sequence[str]) -> None:
         note = partial(self._flow.replies.note_shown, digests, self._context.clock())
-        self._run(note, lambda _none: self._refresh_list(), self._page.show_error)
+        self._run(note, lambda _none: self._refresh_list(), self._page.trouble.add_trouble)
 
     def _refresh_list(self) -> None:
         if isinstance(self._page.state, NoToken):

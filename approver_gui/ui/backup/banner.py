@@ -71,7 +71,7 @@ class BackupBanner(QWidget):
         self._keys = keys
         self._schedule = BackupSchedule(context.places, journal, context.clock)
         self._outlook = BackupOutlook(is_automatic=True)
-        self._is_offered = False
+        self._is_offered = self._is_postponed = False
         self._dismissed: set[str] = set()
         self._worker = Worker(self)  # A backup must not delay the pages' own work.
         self._worker.crashed.connect(self._on_crash)
@@ -105,12 +105,18 @@ class BackupBanner(QWidget):
             return
         window.hide()
         failure = self._schedule.run(is_closing=True).failure
-        if failure and not self._outlook.failure:  # otherwise the banner has reported it
+        is_reported = self._outlook.failure and not self._is_postponed
+        if failure and not is_reported:
             hint = say("The backup is tried again when you next start Approver GUI.")
             title = say("Your latest decisions have no backup")
             show_error(FileAccessError(title, failure[0], hint), window).exec()
 
     # --- Banner ---
+
+    def postpone(self, *, on: bool) -> None:
+        """Hide the banner while the user needs the space. The backups continue."""
+        self._is_postponed = on
+        self._render(self._outlook)
 
     def _offer(self) -> None:
         self._is_offered = True
@@ -144,7 +150,7 @@ class BackupBanner(QWidget):
         text = " ".join(messages.values()) if {*messages} - self._dismissed else ""
         if text != self._panel.accessibleName():
             self._panel.tell(text, "note" if "offer" in messages else "doubt")
-        self.setVisible(bool(text))
+        self.setVisible(bool(text) and not self._is_postponed)
 
     # --- Dialogs ---
 

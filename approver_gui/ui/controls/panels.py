@@ -22,7 +22,7 @@ from approver_gui.errors import HsmRefusedError, exception_chain
 from approver_gui.signing.messages import ApproverError, safe_text
 from approver_gui.text import MAX_SHOWN_CHARACTERS, verbatim_values
 from approver_gui.ui.controls.help_links import CheckLinks, add_help_key
-from approver_gui.ui.controls.layouts import clear, hbox, marked, vbox
+from approver_gui.ui.controls.layouts import clear, hbox, marked, vbox, widget_of
 from approver_gui.ui.controls.page_stack import PINNED, enclosing_scroll_area
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (
@@ -112,8 +112,7 @@ class MessagePanel(Panel):
         line = hbox(self._mark, inside, *acts, spacing=12, margin=(12, 10, 12, 10), grows=1)
         if not acts:  # with buttons, the text and the icon are centred vertically
             line.setAlignment(self._mark, Qt.AlignmentFlag.AlignTop)
-        self.setLayout(line)
-        self._line = line
+        self._rows, self._line = vbox(self, line, spacing=0), line
         self._check_links: CheckLinks | None = None
         self._set_message(words)
         if not words:
@@ -146,7 +145,13 @@ class MessagePanel(Panel):
 
 
 class MessageBar(Panel):
-    """A banner that shows an action's result or error on the page that started it."""
+    """A banner that shows an action's result or error on the page that started it.
+
+    Each action replaces the previous action's message. Background work uses :meth:`add_trouble`
+    and :meth:`add_done`, whose messages appear below it and are independent of all others.
+    """
+
+    shown_changed = Signal(bool)
 
     def __init__(self) -> None:
         super().__init__("stop")
@@ -158,8 +163,60 @@ class MessageBar(Panel):
         self._check_links = CheckLinks(self)
         line = marked(self._mark, text_layout, self._check_links)
         line.setAlignment(self._check_links, Qt.AlignmentFlag.AlignTop)
-        vbox(self, line, self._offers, margin=12)
+        self._result = widget_of(vbox(None, line, self._offers))
+        self._message: tuple[str, ...] = ()  # the kind and sentences of the action's result
+        self._added: dict[str, tuple[tuple[str, ...], QWidget]] = {}  # by cause
+        self._rows = vbox(self, self._result, margin=12)
         self.hide()
+
+    def add_trouble(self, error: ApproverError | None, cause: str = "") -> None:
+        """Add an error, which stays until it is dismissed or ``cause`` is reported with None.
+
+        A later error with the same ``cause`` takes its place.
+        """
+        if error is None:
+            self._remove(cause)
+        else:
+            self._add(cause, "stop", *map(translate, (error.title, error.detail, error.hint)))
+
+    def add_done(self, what: str, more: str = "", cause: str = "") -> None:
+        """Add a success in the same way as :meth:`add_trouble` adds an error."""
+        self._add(cause, "good", what, more)
+
+    def _add(self, cause: str, kind: str, title: str, *sentences: str) -> None:
+        message = (kind, title, *sentences)
+        cause = cause or " ".join(message)
+        if cause in self._added and self._added[cause][0] == message:
+            return
+        self._remove(cause)
+        text = " ".join(sentences).strip()
+        words = vbox(
+            None, Label(title, role="strong", wrap=True), Label(text, wrap=True), spacing=4
+        )
+        dismiss = button(tr("Dismiss"), lambda: self._remove(cause))
+        dismiss.setAccessibleDescription(title)
+        row = widget_of(marked(Icon(kind, size=20), words, dismiss))
+        self._added[cause] = message, row
+        self._rows.addWidget(row)
+        row.show()
+        self._render()
+
+    def _remove(self, cause: str) -> None:
+        if added := self._added.pop(cause, None):
+            added[1].hide()
+            added[1].deleteLater()
+            self._render()
+
+    def _render(self) -> None:
+        added = (message for message, _row in self._added.values())
+        messages = [message for message in (self._message, *added) if message]
+        if messages:
+            self.set_kind("stop" if any(kind == "stop" for kind, *_ in messages) else "good")
+            title, *rest = (words for _kind, *sentences in messages for words in sentences)
+            set_accessible(self, title, " ".join(rest).strip())
+        self._result.setVisible(bool(self._message))
+        self.setVisible(bool(messages))
+        self.shown_changed.emit(bool(messages))
 
     def offer(self, words: str, act: Callable[[], None]) -> None:
         if not self._offers.count():
@@ -168,7 +225,8 @@ class MessageBar(Panel):
 
     def show_trouble(self, error: ApproverError | None, about: str = "") -> None:
         if error is None:
-            self.hide()
+            self._message = ()
+            self._render()
             return
         title = f"{safe_text(about)}: " * bool(about) + translate(error.title)
         sentences = [translate(error.detail), translate(error.hint)]
@@ -209,12 +267,11 @@ class MessageBar(Panel):
         self._check_links.show_checks(())
         if self.full_text is not None:
             self.full_text.hide()
-        self.set_kind(kind)
         self._mark.draw(kind)
         for label, sentence in zip(self._labels, sentences, strict=True):
             label.tell(sentence)
-        set_accessible(self, sentences[0], " ".join(sentences[1:]).strip())
-        self.show()
+        self._message = (kind, *sentences)
+        self._render()
 
 
 def show_error(error: ApproverError, parent: QWidget | None) -> QMessageBox:

@@ -199,8 +199,14 @@ class Heading(Label):
 class ElidedLabel(Label):
     """A one-line label that is elided to fit and shows its full text as a tooltip."""
 
-    def __init__(self, text: str = "", *, role: str = "") -> None:
-        self._whole = ""
+    def __init__(
+        self,
+        text: str = "",
+        *,
+        role: str = "",
+        mode: Qt.TextElideMode = Qt.TextElideMode.ElideMiddle,
+    ) -> None:
+        self._whole, self._mode = "", mode
         super().__init__(text, role=role)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
 
@@ -222,8 +228,7 @@ class ElidedLabel(Label):
         self._elide()
 
     def _elide(self) -> None:
-        middle = Qt.TextElideMode.ElideMiddle
-        self.setText(self.fontMetrics().elidedText(self._whole, middle, self.width()))
+        self.setText(self.fontMetrics().elidedText(self._whole, self._mode, self.width()))
 
 
 class Icon(QWidget):

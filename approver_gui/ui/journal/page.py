@@ -279,7 +279,7 @@ class JournalPage(Page):
 
         def checked() -> None:
             self._progress.setRange(0, 0)
-            self.trouble.show_trouble(None)
+            self.trouble.add_trouble(None, "reading")
             self.summary = check.summary
             self._show_chain_status(chain_words(check.summary), holds=check.summary.holds)
             self._offer_months(months)
@@ -350,6 +350,7 @@ class JournalPage(Page):
             with writing(path):
                 copy(self._path, path)
 
+        self.trouble.show_trouble(None)
         self.worker.run(write, exported, self.trouble.show_trouble)
 
     def _ask_for_seal(self) -> None:
@@ -396,7 +397,7 @@ class JournalPage(Page):
         self._is_filtering = False
         self.chain.hide()  # the earlier result may no longer be true
         self.receipts.hide()
-        self.trouble.show_trouble(error)
+        self.trouble.add_trouble(error, "reading")
 
     def _show_chain_status(self, message: str, *, holds: bool) -> None:
         self.chain.tell(message, "good" if holds else "stop")

@@ -426,3 +426,18 @@ def test_smart_card_key_is_not_offered(stage):
     user.choose_from_menu("Back up")
     boxes = user.controls(QAbstractButton, "Include key")
     assert [box.text() for box in boxes] == ["Include key user1"]
+
+
+def test_reminder_is_hidden_only_while_a_review_is_shown(stage):
+    banner = banner_of(with_backups(stage))
+    stage.book.record(Act.TOKEN_REJECTED)
+    stage.open()
+    stage.clock.move(days=7)
+    banner.look()
+    stage.settle()
+    assert not banner.isVisible()
+    for page, is_shown in ((1, True), (0, False)):
+        stage.turn_to(page)
+        assert banner.isVisible() == is_shown
+    stage.page.show_list()
+    assert banner.isVisible()

@@ -136,7 +136,7 @@ class CertificatesPage(Page):
         folders = [str(folder.absolute()), *settings.ca_folders]
         self._context.change_settings(settings.changed(ca_folders=folders))
         self.ca = None
-        self.news.hide()
+        self._clear_news()
         self._render()
         self.reload()
 
@@ -151,7 +151,7 @@ class CertificatesPage(Page):
             if folder != self.folder:
                 return
             self.ca = ca
-            self.trouble.show_trouble(error)
+            self.trouble.add_trouble(error, "folder")
             self._render()
             if ca and then:
                 then(ca)
@@ -169,12 +169,17 @@ class CertificatesPage(Page):
 
         def done(path: Path | None) -> None:
             if path:
-                self.news.show_done(tr("Saved to {path}").format(path=path))
+                self.news.add_done(tr("Saved to {path}").format(path=path), cause="filed")
                 self.filed.emit(execution.id, path)
                 self.reload()
 
         job = partial(root_ca.file_artefact, execution, folders, context.journal, context.made)
         context.worker.run(job, done, context.trouble.emit)
+
+    def _clear_news(self) -> None:
+        for bar in (self.news, self.trouble):
+            bar.show_trouble(None)
+        self.news.add_trouble(None, "filed")
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
@@ -195,7 +200,7 @@ class CertificatesPage(Page):
 
         def show(ca: CaFolder) -> None:
             if (ca.root is not None) == has_root and not is_open():
-                self.news.hide()
+                self._clear_news()
                 dialog = create(ca)
                 dialog.prepared.connect(self.prepared)
                 dialog.open()
@@ -303,8 +308,7 @@ class CertificatesPage(Page):
         path = ask_new_file(self, tr("Export the certificate"), stem + export_format.ending)
         if root is None or path is None:
             return
-        self.trouble.show_trouble(None)
-        self.news.hide()
+        self._clear_news()
         self._context.worker.run(
             partial(export_certificate, details, root, export_format, path),
             lambda _none: self.news.show_done(tr("Saved to {path}").format(path=path)),

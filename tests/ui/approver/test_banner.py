@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the review's banner, and for messages that background work must leave alone."""
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtCore import QRect
+
+from approver_gui.signing.checks import doubt, note, stop
+from approver_gui.text import say
+from approver_gui.tokens.findings import featured
+from approver_gui.ui.controls.theme import set_text_size, tr
+from approver_gui.ui.controls.widgets import Label
+from tests.builders import a_service_token
+from tests.payloads.real_life import payments
+from tests.ui.approver.test_profile_dialogs import offer_baseline, open_salaries
+from tests.ui.findings import told
+from tests.ui.payload.test_content_view import staff
+
+EARLIER = featured(note("V2", say("You reviewed another request with this name yesterday.")))
+REJECTED = featured(
+    note("V6", say("Unverified: a file in the folder says that ben rejected this: wrong month"))
+)
+HARMLESS = doubt("T6", say("The token is 11 min old by this computer's clock."))
+LONG_STOP = stop("S13", say("The file differs from the one that its sheet describes. " * 5))
+
+
+def add_findings(stage, *findings) -> None:
+    state = stage.page.state
+    stage.page.show_state(replace(state, findings=(*state.findings, *findings)))
+    stage.settle()
+
+
+def open_changed_account(stage) -> None:
+    open_salaries(stage)
+    dialog = offer_baseline(stage, (payments(staff(8)), "last month.xml"))
+    dialog.limit.limit.setText("5000")
+    dialog.limit.cap.setText("15000")
+    stage.click(dialog.primary)
+
+
+def test_changed_account_is_followed_by_its_explanation_and_instruction(approver):
+    open_changed_account(approver)
+    add_findings(approver, EARLIER, HARMLESS)
+    banner = approver.page.review.warning
+    title, text, instruction, further, rows = told(banner).splitlines()
+    assert title == "Account changed: Person 4"
+    assert "Person 4" in text
+    assert instruction.startswith("Verify each row")
+    assert further == str(HARMLESS.words)
+    assert rows.startswith("Rows that you need to verify")
+    assert str(EARLIER.words) in told(banner.notes)
+
+
+def test_colleagues_rejection_is_the_first_note_and_outside_the_frame(approver):
+    open_salaries(approver)
+    add_findings(approver, EARLIER, HARMLESS, REJECTED)
+    banner = approver.page.review.warning
+    assert banner.title == str(HARMLESS.words)
+    assert "rejected" not in told(banner)
+    assert told(banner.notes).splitlines()[0] == str(REJECTED.words)
+    assert banner.notes.isVisible()
+
+
+def test_stop_comes_before_an_urgent_warning(approver):
+    open_changed_account(approver)
+    add_findings(approver, LONG_STOP)
+    assert told(approver.page.review.warning).splitlines()[:3] == [
+        str(LONG_STOP.words),
+        "Do not sign this. Ask the coordinator for a new token.",
+        "Account changed: Person 4",
+    ]
+
+
+def test_warning_does_not_hide_what_a_token_without_a_sheet_allows(approver):
+    approver.open(a_service_token(service="key-usage", requester=b"user-1"))
+    assert "may sign anything with this key" in told(approver.page.review.warning.notes)
+
+
+@pytest.mark.parametrize("language", ["en", "de"])
+@pytest.mark.parametrize(
+    ("findings", "advice"),
+    [
+        ((), "Verify each row through your own contact, not the coordinator, then tick it."),
+        ((LONG_STOP,), "Do not sign this. Ask the coordinator for a new token."),
+    ],
+)
+def test_advice_is_on_the_screen_at_double_text_size(request, qapp, language, findings, advice):
+    if language == "de":
+        request.getfixturevalue("german")
+    approver = request.getfixturevalue("approver")
+    open_changed_account(approver)
+    add_findings(approver, EARLIER, HARMLESS, *findings)
+    window = approver.window
+    try:
+        set_text_size(qapp, 200)
+        for size in ((1024, 600), (1366, 768), (1024, 1100), (1920, 1080), (2560, 1440)):
+            window.resize(*size)
+            approver.settle()
+            labels = approver.page.review.findChildren(Label)
+            (label,) = (
+                label
+                for label in labels
+                if label.isVisible() and tr(advice) in label.text().replace("\u200b", "")
+            )
+            assert (window.width(), window.height()) == size
+            assert label.visibleRegion().boundingRect() == label.rect(), size
+            assert label.height() >= label.heightForWidth(label.width()), size
+            place = QRect(label.mapTo(window, label.rect().topLeft()), label.size())
+            bar = approver.page.review.bar
+            assert place.bottom() <= bar.mapTo(window, bar.rect().topLeft()).y(), size
+    finally:
+        set_text_size(qapp, 100)
+
+
+def test_expiry_of_the_open_token_does_not_clear_a_message(approver):
+    approver.open(a_service_token())
+    approver.page.show_done("The key was imported.")
+    approver.tick(hours=2)
+    assert "old" in approver.page.review.warning.title
+    assert "The key was imported." in told(approver.page)
