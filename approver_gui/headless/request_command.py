@@ -11,6 +11,8 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_folder_like_parent
+from approver_gui.flows.ceremony._late_rejections import LATE_STATUS, late_rejections
+from approver_gui.flows.ceremony._unverified_rejections import unverified_in
 from approver_gui.flows.ceremony.ceremony import (
     LoggedIn,
     RosterKeeper,
@@ -61,9 +63,11 @@ from approver_gui.headless.token_output import show_comparison_words
 from approver_gui.headless.transaction_result import show_review
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Role
+from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import KEY_SERVICES
 from approver_gui.text import Sentence, first_words, safe_text, say, utc
+from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.statements import headline
 
 FORMAT = "approver-gui/request/1"
@@ -163,13 +167,13 @@ def status(
     is_stored = not (arguments.roster and files) or any(map(store.get, files))
     reviews = ReviewRequests(store, recognition.journal, clock)
     reviews.start_up()
+    closed = None
     if is_stored:
         requests = _requests(arguments, store, recognition)
         try:
             requests = tuple(map(reviews.require_open, requests))
-        except RefusedError:  # A rejection outlasts its request.
-            _send_rejections(terminal, recognition, recognition.keeper, clock, open_hsm)
-            raise
+        except RefusedError as error:  # A rejection outlasts its request, so it is still read.
+            closed = error
     else:
         for request in files:
             require_unexpired(request, clock())
@@ -183,7 +187,7 @@ def status(
         memory = PolicyMemory(recognition.journal)
         keeper = GivenRoster(arguments.roster, role.value, memory, lambda: cluster)
     roster = keeper.load()
-    if arguments.watch:
+    if arguments.watch and not closed:
         require_folder(
             arguments.watch, say("{path} was given as the folder to watch for signed files.")
         )
@@ -198,11 +202,12 @@ def status(
         nearby=[path if path.is_dir() else path.parent],
         drives=drives,
     )
+    send = partial(_send_rejections, terminal, recognition, keeper, clock, open_hsm, *requests)
     requests = _with_rejections(
-        terminal, reader, reviews if is_stored else None, requests, roster
+        terminal, reader, reviews if is_stored else None, requests, roster, send=send
     )
-    if is_stored:
-        _send_rejections(terminal, recognition, keeper, clock, open_hsm)
+    if closed:
+        raise _with_late_rejections(closed, requests, recognition)
     results = [(stored, review_status(stored, roster)) for stored in requests]
     is_ready = all(result.is_ready for _, result in results)
     code = ExitCode.DONE if is_ready else ExitCode.TOO_FEW
@@ -231,21 +236,49 @@ def _with_rejections(
     reviews: ReviewRequests | None,
     requests: tuple[StoredRequest, ...],
     roster: Roster,
+    *,
+    send: Callable[[], None],
 ) -> tuple[StoredRequest, ...]:
     """Read the same places as an execution, and return the requests with their rejections.
 
     Without ``reviews``, the requests are from another computer, and nothing is stored.
+    Otherwise, ``send`` delivers the rejections to an executor, which may verify more of them.
     """
     sheets = [stored.sheet for stored in requests]
     if reviews:
         unreadable = reader.record(reviews.rejections, roster, sheets)
+        send()
         requests = tuple(reviews.with_standing_rejections(it, roster) for it in requests)
+        unverified = [*unverified_in(reviews.rejections, [*map(rejection_scope, sheets)])]
     else:
         files, unreadable = reader.find([stored.operation_id for stored in requests], sheets)
         requests = with_replies(requests, (("", file.data) for file in files), roster).requests
+        digests, users = (
+            {it.request.digest for it in requests},
+            roster.signers(sheets[0].service),
+        )
+        own = (file for file in dict.fromkeys(files) if file.rejection.token in digests)
+        unverified = [file for file in own if not attributed(file, users)]
     for file_path in unreadable:
         terminal.warn(unreadable_words(file_path))
+    for file in unverified:
+        terminal.warn(unverified_words(file, unverified_cause(roster.members)))
     return requests
+
+
+def _with_late_rejections(
+    error: RefusedError, requests: tuple[StoredRequest, ...], recognition: ClusterRecognition
+) -> RefusedError:
+    """Return the error for a closed request, or one that names its late rejections."""
+    ids = {stored.operation_id for stored in requests}
+    late = [it for it in late_rejections(recognition.journal) if it.operation_id in ids]
+    if not late:
+        return error
+    joined, detail = Sentence("{first} {second}"), error.detail
+    for words in dict.fromkeys(it.words() for it in late):
+        detail = joined.put(first=detail, second=words)
+    first = min(late, key=lambda it: it.closed is not None)
+    return RefusedError(LATE_STATUS, detail, first.advice())
 
 
 def withdraw(
@@ -265,7 +298,7 @@ def withdraw(
         if stored.state is RequestState.EXECUTED:
             reviews.require_open(stored)  # explains that it is too late
         terminal.show(f"Withdrawn: {headline(stored.sheet, None)}")
-    _send_rejections(terminal, recognition, recognition.keeper, clock, open_hsm)
+    _send_rejections(terminal, recognition, recognition.keeper, clock, open_hsm, *requests)
     return ExitCode.DONE
 
 
@@ -275,11 +308,15 @@ def _send_rejections(
     keeper: RosterKeeper,
     clock: Callable[[], datetime],
     open_hsm: Callable[[Connection], HsmSession] | None,
+    *requests: StoredRequest,
 ) -> None:
     """Connect to the cluster's executor if it lacks a rejection. This needs no password."""
     cluster, store = recognition.face, RejectionStore(recognition.journal)
     connection = cluster_connection.parse(cluster.ways[0]) if cluster and cluster.ways else None
-    if not isinstance(connection, ViaExecutor) or not (due := undelivered(store, cluster)):
+    if not isinstance(connection, ViaExecutor):
+        return
+    due, scopes = undelivered(store, cluster), [rejection_scope(it.sheet) for it in requests]
+    if not (due or any(unverified_in(store, scopes))):
         return
     why = say("To send it again, run request status, or connect to the executor.")
     if open_hsm:

@@ -4,6 +4,8 @@
 1. The executor decides which rejections apply, and the journal follows its answers.
 2. Every rejection that applies here is sent once in each session, and not only the first time.
    A host that has been replaced therefore receives it again.
+3. So is every rejection that this computer cannot verify, because the executor has its own
+   roster.
 """
 
 from collections.abc import Iterator
@@ -14,6 +16,10 @@ from approver_gui.errors import (
     HsmSessionLostError,
     TokenFileError,
     UnexpectedAnswerError,
+)
+from approver_gui.flows.ceremony._unverified_rejections import (
+    discard_unverified,
+    stored_unverified,
 )
 from approver_gui.flows.ceremony.record import RecordedRejection
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
@@ -28,7 +34,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.operation_file import in_envelope
 from approver_gui.tokens.policy import is_same_cluster
-from approver_gui.tokens.rejection import parse_rejection
+from approver_gui.tokens.rejection import RejectionFile, parse_rejection
 from approver_gui.tokens.sheet import SheetCluster
 
 OLD_EXECUTOR = say(
@@ -93,6 +99,7 @@ class ExecutorRejections:
     def __init__(self, ask: CanAsk, journal: Journal) -> None:
         self._ask, self._journal, self._store = ask, journal, RejectionStore(journal)
         self._sent: set[tuple[str, RejectionScope]] = set()  # IDs and scopes
+        self._offered: set[RejectionFile] = set()  # the unverified ones that were sent
         self._refused: dict[str, Sentence] = {}  # warnings by rejection ID
         self._seen: dict[str, RejectionScope] = {}  # the scopes of those that apply, by ID
 
@@ -104,6 +111,7 @@ class ExecutorRejections:
     def send(self, cluster: SheetCluster, roster: Roster, *, retry: bool = False) -> None:
         """Send the rejections that are new in this session. ``retry`` adds the refused ones."""
         self._store.add_missing_scopes()
+        self._offer_unverified(cluster, retry=retry)
         scopes = self._scopes()
         if scopes == self._seen and not (retry and self.warnings):
             return
@@ -129,6 +137,31 @@ class ExecutorRejections:
             self._mark(rejection, stands=stands)
         self._seen = {it: scope for it, scope in self._scopes().items() if it in scopes}
 
+    def _offer_unverified(self, cluster: SheetCluster, *, retry: bool) -> None:
+        """Send the unverified rejections, and record those that the executor verifies."""
+        for file, rejected in stored_unverified(self._store):
+            sheet = rejected.statement.sheet
+            is_due = retry or file not in self._offered
+            if not (is_due and sheet.payload and _is_on(cluster, sheet.cluster)):
+                continue
+            self._offered.add(file)
+            scope = self._store.index.scope_of(rejection_scope(sheet))
+            statement = in_envelope(rejected.statement.body, ())
+            try:
+                self._ask(SendRejection(file.data, statement, scope.to_text()))
+            except HsmRefusedError:
+                continue  # The final check reports it.
+            # The executor's copy names the signer.
+            copies = (it for it in self._listed(scope) if it.signature == file.signature)
+            self._store.add(next(copies, file), rejected)
+            discard_unverified(self._store, file)
+
+    def _listed(self, scope: RejectionScope) -> list[RejectionFile]:
+        try:
+            return [*map(parse_rejection, self._ask(ListRejections(scope.to_text())))]
+        except TokenFileError as error:
+            raise UnexpectedAnswerError(error.title, error.detail, ON_THE_HOST) from error
+
     def _scopes(self) -> dict[str, RejectionScope]:
         index = self._store.index
         return {
@@ -140,11 +173,7 @@ class ExecutorRejections:
         """Record which rejections apply to an operation according to the executor."""
         scope = self._store.index.scope_of(scope)
         standing = set()
-        for untrusted in self._ask(ListRejections(scope.to_text())):
-            try:
-                file = parse_rejection(untrusted)
-            except TokenFileError as error:
-                raise UnexpectedAnswerError(error.title, error.detail, ON_THE_HOST) from error
+        for file in self._listed(scope):
             standing.add(rejection_id(file))
             if not self._store.index.has_rejection(scope, rejection_id(file)):
                 self._store.record(file, scope)

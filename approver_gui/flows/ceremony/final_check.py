@@ -6,7 +6,7 @@ reports the following, and ``CoordinateFlow.execute`` acts on the same result:
 
 - the rejections that apply
 - files that may be a rejection, because they are named like one and cannot be read
-- rejections of this operation that do not verify, for example after a typing error in the name
+- rejections of this operation that the roster cannot verify
 - destinations that are not connected and from which no reply was read
 - the stops of a transaction
 """
@@ -15,17 +15,20 @@ import os
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Protocol
 
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
+from approver_gui.flows.ceremony._unverified_rejections import (
+    check_again,
+    unverified_in,
+)
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
 from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.rejection_store import (
     RejectionOutcome,
     RejectionStore,
-    rejection_id,
 )
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
@@ -34,6 +37,8 @@ from approver_gui.flows.exchange.places import Destination, ReplyPlaces, reply_p
 from approver_gui.flows.exchange.watched_folder import FolderContent, scan_folder
 from approver_gui.flows.files import drive_name, read_file
 from approver_gui.flows.receipts.receipt_file import RejectedFile
+from approver_gui.journal import Fact
+from approver_gui.keys._rejection_signers import as_typed, unverified_cause, unverified_words
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -50,6 +55,7 @@ from approver_gui.tokens.rejection import (
 from approver_gui.tokens.request_file import is_request, parse_request
 from approver_gui.tokens.sheet import OperationRequest
 
+_DONE = RejectionOutcome.ADDED, RejectionOutcome.KNOWN
 _REJECTION_NAME = re.compile(r"\.rejected\b(.*\.json\b|\.(te?mp|part|partial)$)", re.IGNORECASE)
 
 
@@ -76,6 +82,7 @@ class FinalFindings:
     unreadable: tuple[Path, ...] = ()  # the files that may be a rejection
     absent: tuple[Destination, ...] = ()
     unverified: tuple[RejectionFile, ...] = ()
+    _cause: Sentence = field(default=unverified_cause(()), kw_only=True, compare=False)
 
     @property
     def warnings(self) -> tuple[Sentence, ...]:
@@ -90,7 +97,7 @@ class FinalFindings:
         stops = [finding.words for finding in findings if finding.verdict is Verdict.STOP]
         return (
             *map(unreadable_words, self.unreadable),
-            *map(_unverified_words, self.unverified),
+            *(unverified_words(file, self._cause) for file in self.unverified),
             *(absent.put(drive=drive_name(d.root), time=d.copied_at) for d in self.absent),
             *(say("The transaction has a stop: {why}").put(why=s) for s in stops[:MAX_NAMED]),
         )
@@ -104,9 +111,30 @@ class FinalFindings:
             c.who.is_executor or (c.tally.policy.rejection_blocks and not reason)
             for c in self.ceremonies
         )
-        if self.unread or not (self.unreadable and blocks):
+        if self.unread or not blocks:
             return self.unread
-        return damaged_rejection_error(self.unreadable)
+        if self.unreadable:
+            return damaged_rejection_error(self.unreadable)
+        # An executor has judged the unverified ones, so only the policy makes them block.
+        if self.unverified and any(c.tally.policy.rejection_blocks for c in self.ceremonies):
+            hint = say("Import the current roster, or give a reason for executing anyway.")
+            if any(c.who.is_executor for c in self.ceremonies):
+                hint = say("Ask the approver about it. If it is not theirs, remove the file.")
+            detail = unverified_words(self.unverified[0], self._cause)
+            return RefusedError(say("A rejection cannot be verified"), detail, hint)
+        return None
+
+    def _obstacle_to_asking(self) -> RefusedError | None:
+        """Return the obstacle for a window, which can ask why to ignore an unverified file."""
+        return replace(self, unverified=()).obstacle() or self.obstacle("any reason")
+
+    def _facts(self) -> dict[str, Fact]:
+        """Return the journal facts about possible rejections that an execution passes."""
+        files = (*map(unreadable_words, self.unreadable[:_MAX_DAMAGED]),)
+        files += tuple(
+            unverified_words(it, self._cause) for it in self.unverified[:_MAX_DAMAGED]
+        )
+        return {"findings": tuple(map(str, files))} if files else {}
 
     def require_acknowledged(self, acknowledged: Acknowledgement | None) -> None:
         """Raise RefusedError if there is an obstacle, or a warning that was not shown."""
@@ -173,7 +201,18 @@ class FinalReader:
         places = self._places(flow.rejections, sheets)
         unreadable = self.record(flow.rejections, flow.require_login().roster, sheets, places)
         state, index = flow.refresh_rejections(), flow.rejections.index
-        current = tuple(state.ceremony(ceremony.id) for ceremony in ceremonies)
+        store = flow.rejections
+        if not state.who.is_executor:  # Without an override, removing the file must help.
+            self._unverified += unverified_in(store, [*map(rejection_scope, sheets)])
+        unverified = tuple(
+            file
+            for file in dict.fromkeys(map(as_typed, self._unverified))
+            if store.add_returned(file, state.roster) is not RejectionOutcome.KNOWN
+        )
+        current = tuple(
+            replace(state.ceremony(ceremony.id), _unverified=unverified)
+            for ceremony in ceremonies
+        )
         absent = {
             destination.id: destination
             for ceremony in current
@@ -185,7 +224,8 @@ class FinalReader:
             unread,
             unreadable,
             tuple(absent.values()),
-            tuple(dict.fromkeys(self._unverified)),
+            unverified,
+            _cause=unverified_cause(state.roster.members),
         )
 
     def _places(self, store: RejectionStore, sheets: Iterable[OperationRequest]) -> ReplyPlaces:
@@ -210,6 +250,7 @@ class FinalReader:
         places = places or self._places(store, sheets)
         scopes = [store.index.scope_of(rejection_scope(sheet)) for sheet in sheets]
         files, unreadable = self._read(places, scopes)
+        check_again(store, roster)
         self._unverified = []
         for file, listing in files:
             if file in self._recorded:
@@ -224,9 +265,9 @@ class FinalReader:
                     if rejected.digest == file.rejection.token:
                         outcome = store.add_returned(file, roster, rejected)
                         is_relevant = True
-            if outcome in (RejectionOutcome.ADDED, RejectionOutcome.KNOWN):
+            if outcome in _DONE:
                 self._recorded.add(file)
-            elif is_relevant and all(it.id != rejection_id(file) for it in record.rejections):
+            elif is_relevant:
                 self._unverified.append(file)
         return unreadable
 
@@ -236,8 +277,10 @@ class FinalReader:
         """Record the rejections in some places, and describe those that missed an execution."""
         for folder in places.folders:
             for file in self._rejections_in(list_folder(folder), is_complete=True)[0]:
-                if file not in self._recorded:
-                    store.add_returned(file, load_roster())
+                if (
+                    file not in self._recorded
+                    and store.add_returned(file, load_roster()) in _DONE
+                ):
                     self._recorded.add(file)
         message = say("{name} rejected operation {id}, which has been executed: {reason}")
         return [
@@ -334,14 +377,6 @@ def _has_reply(ceremony: Ceremony, names: Collection[str]) -> bool:
         waiting.discard(ceremony.who.username.lower())
     replies = (name for name, file in ceremony.files if getattr(file, "approvals", ()))
     return waiting <= rejected or any(name in names for name in replies)
-
-
-def _unverified_words(file: RejectionFile) -> Sentence:
-    message = say(
-        "A rejection claims to be from {name}, but was not signed with a key registered for"
-        " that user. Its reason: {reason}"
-    )
-    return message.put(name=file.rejection.username, reason=file.rejection.reason)
 
 
 def unreadable_words(path: Path) -> Sentence:

@@ -17,16 +17,20 @@ from enum import Enum, auto
 
 from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.ceremony._unverified_rejections import (
+    discard_unverified,
+    keep_unverified,
+)
 from approver_gui.flows.ceremony.record import (
     CoordinatorIndex,
     CoordinatorRecord,
     RecordedRejection,
     index_of,
 )
-from approver_gui.flows.exchange._returned import is_signed_by
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.journal import Act, Journal
+from approver_gui.keys._rejection_signers import attributed
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.tokens import codec, operation_file, rejection, request_file
@@ -44,7 +48,7 @@ class RejectionOutcome(Enum):
 
     ADDED = auto()
     KNOWN = auto()
-    UNVERIFIED = auto()  # not signed with a key that is registered for its user
+    UNVERIFIED = auto()  # no key in the roster verifies it; it is stored and checked again
     UNRELATED = auto()  # not for a request or token from this computer
 
 
@@ -56,10 +60,13 @@ class _RebuiltRejection(RejectionFile):
 
 
 def rejection_id(file: RejectionFile) -> str:
-    """Return the SHA-256 of a rejection's signed bytes, which is the same for every copy."""
+    """Return the SHA-256 of a rejection's signed bytes, which is the same for every copy.
+
+    If another user signed it than the one named in it, the hash includes that user's name.
+    """
     if isinstance(file, _RebuiltRejection):
         return file.id
-    return hashlib.sha256(file.encoding).hexdigest()
+    return hashlib.sha256(file.encoding + file._signer.encode()).hexdigest()  # noqa: SLF001
 
 
 class RejectionStore:
@@ -99,10 +106,17 @@ class RejectionStore:
             rejected = self.rejected_file(request) if request else None
         if rejected is None:
             return RejectionOutcome.UNRELATED
-        users = roster.signers(rejected.statement.sheet.service)
-        if not any(is_signed_by(user, file) for user in users):
+        sheet = rejected.statement.sheet
+        verified = attributed(file, roster.signers(sheet.service))
+        if verified is None:  # An executor or an earlier roster may have verified it.
+            known = map(self.file, self.index.record_for(rejection_scope(sheet)).rejections)
+            signed = file.encoding, file.signature
+            verified = next((it for it in known if (it.encoding, it.signature) == signed), None)
+        if verified is None:
+            keep_unverified(self, file, rejected)
             return RejectionOutcome.UNVERIFIED
-        is_new = self.add(file, rejected)
+        is_new = self.add(verified, rejected)
+        discard_unverified(self, file)
         return RejectionOutcome.ADDED if is_new else RejectionOutcome.KNOWN
 
     def add(self, file: RejectionFile, rejected: RejectedFile) -> bool:

@@ -12,7 +12,7 @@ from enum import StrEnum
 
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.request_store import StoredRequest
-from approver_gui.flows.exchange._returned import is_signed_by
+from approver_gui.keys._rejection_signers import attributed
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.operation_file import encoding
@@ -112,9 +112,9 @@ def with_reply(
         verified = [entry for entry in reply.signatures if _signers(reply, [entry], users)]
         after = replace(stored, request=stored.request.signed(*verified))
         return after, len(verified) == len(reply.signatures)
-    if not any(is_signed_by(user, reply) for user in users):
+    if (file := attributed(reply, users)) is None:
         return stored, False
-    return replace(stored, rejections=tuple(dict.fromkeys((*stored.rejections, reply)))), True
+    return replace(stored, rejections=tuple(dict.fromkeys((*stored.rejections, file)))), True
 
 
 def accepted_by(stored: StoredRequest, roster: Roster) -> frozenset[str]:

@@ -43,6 +43,7 @@ from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import AddedReplies, NamedFile, ReviewRequests
 from approver_gui.flows.exchange._returned import signature_damage
 from approver_gui.keys._loose_files import read_signatures
+from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -178,7 +179,7 @@ class _FileRouter:
             (self.unsigned if is_own else self.signed)[ceremony.id].append(file)
         elif isinstance(reply, RejectionFile) and outcome is not RejectionOutcome.UNRELATED:
             if outcome is not RejectionOutcome.KNOWN or not file.is_found:
-                delivery.notices.append(_rejection_notice(file, reply, outcome))
+                delivery.notices.append(_rejection_notice(file, reply, outcome, roster))
         elif target and not file.is_found:
             self.signed[target.id].append(file)
         elif is_damaged_reply(file.name, file.data):
@@ -275,15 +276,13 @@ def is_damaged_reply(name: str, untrusted: bytes) -> bool:
 
 
 def _rejection_notice(
-    file: ReturnedFile, rejection: RejectionFile, outcome: RejectionOutcome
+    file: ReturnedFile, rejection: RejectionFile, outcome: RejectionOutcome, roster: Roster
 ) -> FileNotice:
     message = say("{name} rejected an earlier token or request: {reason}")
     if outcome is RejectionOutcome.UNVERIFIED:
-        message = say(
-            "A rejection claims to be from {name}, but was not signed with a key"
-            " registered for that user."
-        )
-    facts = rejection.rejection
+        words = unverified_words(rejection, unverified_cause(roster.members))
+        return FileNotice(file, Verdict.DOUBT, words)
+    facts = (attributed(rejection, roster.members) or rejection).rejection
     return FileNotice(
         file, Verdict.DOUBT, message.put(name=facts.username, reason=facts.reason)
     )

@@ -17,7 +17,7 @@
 import secrets
 from collections.abc import Callable, Collection, Iterable, Sequence
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from pathlib import Path
 
@@ -30,6 +30,7 @@ from approver_gui.flows.approving.code_exchange import (
 )
 from approver_gui.flows.approving.sheet import AttachedSheet, preview_for
 from approver_gui.flows.ceremony import operations, sheets
+from approver_gui.flows.ceremony._unverified_rejections import check_again
 from approver_gui.flows.ceremony.artefacts import require_finishable
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
@@ -41,7 +42,11 @@ from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import KeyName, Operation, SignPayload
 from approver_gui.flows.ceremony.payload import FileSource, payload_of, read_source
 from approver_gui.flows.ceremony.record import index_of
-from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
+from approver_gui.flows.ceremony.rejection_store import (
+    RejectionOutcome,
+    RejectionStore,
+    rejection_id,
+)
 from approver_gui.flows.ceremony.request_replies import (
     ReplyState,
     ReviewerStatus,
@@ -76,6 +81,7 @@ from approver_gui.flows.files import names_in, portable_file_name, write_file
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.types import Hash, Mechanism, MtlsLevel, Role, Service
 from approver_gui.journal import Act, Fact, Journal
+from approver_gui.keys._rejection_signers import unverified_cause
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
@@ -106,13 +112,16 @@ class AddedReplies:
     """The result of adding files to requests."""
 
     requests: tuple[StoredRequest, ...]  # the current records, in the order given
-    unverified: tuple[str, ...] = ()  # replies that were not signed with a registered key
+    unverified: tuple[str, ...] = ()  # replies that the roster does not verify
     others: tuple[NamedFile, ...] = ()  # files that do not belong to these requests
+    _roster: Roster | None = field(default=None, kw_only=True, compare=False, repr=False)
 
     @property
     def warning(self) -> Sentence | None:
-        message = say("Not signed with a registered key, and therefore ignored: {files}")
-        return message.put(files=", ".join(self.unverified)) if self.unverified else None
+        cause = unverified_cause(self._roster.members if self._roster else ())
+        message = say("The reply {file} cannot be verified. {cause}")
+        names = ", ".join(self.unverified)
+        return message.put(file=names, cause=cause) if self.unverified else None
 
 
 class ReviewRequests:
@@ -153,6 +162,7 @@ class ReviewRequests:
         A rejection is left out if its user accepted this request, and the request was created
         after the rejection arrived. It still applies to the token until that user approves.
         """
+        check_again(self.rejections, roster)
         record = self.rejections.record_for(stored.sheet)
         digest = stored.request.digest.hex()
         created = next((r.created.number for r in record.requests if r.digest == digest), 0)
@@ -300,11 +310,14 @@ class ReviewRequests:
         others: list[NamedFile] = []
         for file in files:
             added = with_replies(current, [file], roster)
-            unverified += added.unverified
+            reply, outcome = added.unverified and parse_reply(file[1]), None
+            if isinstance(reply, RejectionFile):
+                outcome = self.rejections.add_returned(reply, roster)
+            unverified += () if outcome is RejectionOutcome.KNOWN else added.unverified
             others += added.others
             pairs = zip(dict.fromkeys(current), added.requests, strict=True)
             current = tuple(self._keep(*pair, file[0], roster) for pair in pairs)
-        return AddedReplies(current, tuple(unverified), tuple(others))
+        return AddedReplies(current, tuple(unverified), tuple(others), _roster=roster)
 
     def _keep(
         self, before: StoredRequest, after: StoredRequest, name: str, roster: Roster
@@ -479,7 +492,9 @@ def with_replies(
         current[digest], is_verified = with_reply(current[digest], reply, roster)
         if not is_verified:
             unverified.append(name)
-    return AddedReplies(tuple(current.values()), tuple(unverified), tuple(others))
+    return AddedReplies(
+        tuple(current.values()), tuple(unverified), tuple(others), _roster=roster
+    )
 
 
 def needs_password(stored: StoredRequest) -> bool:

@@ -112,7 +112,8 @@ def request_for(
         return request
     if not (isinstance(request, requests.Sign) and isinstance(operation, SignPayload)):
         return request
-    rejections = tuple(file.data for file in execution.verified_rejections)
+    files = (*execution.verified_rejections, *execution._unverified)  # noqa: SLF001
+    rejections = tuple(file.data for file in files)
     payload = operation.payload.given_bytes
     evidence = requests.SignEvidence(dump(execution.sheet), payload, rejections)
     return replace(request, evidence=evidence)

@@ -18,6 +18,7 @@ from approver_gui.errors import TokenFileError
 from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.mail import is_mail
 from approver_gui.keys._loose_files import read_signatures, wrong_size
+from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.roster import RosterUser
 from approver_gui.signing.checks import Verdict
@@ -220,11 +221,7 @@ _UNSIGNED = say("This sheet is not signed. Ask for the signed copy.")
 
 
 def is_signed_by(user: RosterUser, file: RejectionFile) -> bool:
-    return (
-        user.key is not None
-        and user.username.lower() == file.rejection.username.lower()
-        and user.key.verify_sheet(file.encoding, file.signature)
-    )
+    return attributed(file, [user]) is not None
 
 
 def rejection_findings(
@@ -253,19 +250,14 @@ def rejection_findings(
                     "This rejection refers to a review request that cannot be matched to"
                     " this token's sheet."
                 )
-        elif signer := next(
-            (who.username for who in members if is_signed_by(who, rejection_file)), None
-        ):
+        elif verified := attributed(rejection_file, members):
+            signer = verified.rejection.username.lower()
             message = say("{name} rejected the operation: {reason}")
             if rejection.token != token:
                 message = say("{name} rejected the request for this operation: {reason}")
             message = message.put(name=signer, reason=rejection.reason)
         else:
-            message = say(
-                "A rejection claims to be from {name}, but was not signed with a key"
-                " registered for that user."
-            )
-            message = message.put(name=rejection.username)
+            message = unverified_words(rejection_file, unverified_cause(members))
         yield FileFinding("M28" if signer else "M29", Verdict.DOUBT, message, file, signer)
 
 

@@ -12,12 +12,12 @@ from dataclasses import replace
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.record import RecordedRejection
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
-from approver_gui.flows.exchange._returned import is_signed_by
 from approver_gui.flows.executor.folder import ExecutorRefusalError
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.executor_protocol import ExecutorRequest
 from approver_gui.hsm.types import Service
 from approver_gui.journal import Journal
+from approver_gui.keys._rejection_signers import attributed
 from approver_gui.keys.roster import Roster
 from approver_gui.text import say
 from approver_gui.tokens.content import RejectionScope, json_digest, rejection_scope
@@ -37,7 +37,24 @@ class PinnedRejections:
         self.users = tuple(user for user in pinned.signers(Service.KEY_USAGE) if user.key)
 
     def is_verified(self, file: RejectionFile) -> bool:
-        return any(is_signed_by(user, file) for user in self.users)
+        return attributed(file, self.users) is not None
+
+    def _is_misfiled(self, file: RejectionFile, rejected: RejectedFile) -> bool:
+        """Return whether a rejection's request or token is known to be for other content."""
+        index, digest = self._store.index, file.rejection.token.hex()
+        scope = index.scope_of(_claimed_scope(rejected, ()))
+        # The sheet that a quorum approved is proof. An earlier claim only outweighs a sheet
+        # that does not even name the rejected token.
+        known = index.scope_of(RejectionScope(index.record_of(digest).key))
+        first = (
+            None
+            if file.rejection.token == rejected.digest
+            else self._store.rejected_file(digest)
+        )
+        if first and not known.digests:
+            known = index.scope_of(_claimed_scope(first, ()))
+        is_recorded = index.has_rejection(scope, rejection_id(file))
+        return bool(known.digests) and not (known.overlaps(scope) or is_recorded)
 
     def standing(self, scope: RejectionScope) -> list[RecordedRejection]:
         """Return the rejections that apply in a scope.
@@ -64,13 +81,13 @@ class PinnedRejections:
         if len(files) != 1 or sheet.key is None or sheet.payload is None:
             why = say("The request must contain one rejection of a signature.")
             raise ExecutorRefusalError("E1", why)
-        if files[0].rejection.token != rejected.digest:
+        if files[0].rejection.token != rejected.digest or self._is_misfiled(files[0], rejected):
             why = say("The rejection is for another request or token.")
             raise ExecutorRefusalError("E6", why)
         digests = RejectionScope.from_text(request.scope or "").digests
         scope = _claimed_scope(rejected, digests)
-        if self.is_verified(files[0]):
-            return self.add(files[0], rejected, digests)
+        if verified := attributed(files[0], self.users):
+            return self.add(verified, rejected, digests)
         # A recorded rejection no longer verifies once its user's key has been replaced.
         if self._store.index.has_rejection(scope, rejection_id(files[0])):
             return self._stands(files[0], scope)

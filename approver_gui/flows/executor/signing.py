@@ -69,6 +69,7 @@ from approver_gui.hsm.executor_protocol import ExecutorRequest, UnrecordedSignat
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.hsm.types import Hash, Mechanism, Service
 from approver_gui.journal import Act, Entry, Fact, error_facts
+from approver_gui.keys._rejection_signers import attributed
 from approver_gui.keys.pem import public_der
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
@@ -209,15 +210,21 @@ class ExecutorSigner:
         self, issued: IssuedToken, request: ExecutorRequest, rejections: PinnedRejections
     ) -> None:
         """Record the request's verified rejections, and refuse unless all have ended (E4)."""
-        files = [file for file in read_rejections(request) if rejections.is_verified(file)]
+        verified = (attributed(file, rejections.users) for file in read_rejections(request))
+        files, misfiled = [*filter(None, verified)], []
         if files:
             with suppress(TokenFileError):  # Without a sheet, the operation is unknown.
                 sheet = parse_operation(request.sheet or b"")
                 if sheet.sheet.token == issued.token.digest:
                     rejected = receipt_file.RejectedFile(sheet, issued.token)
+                    misfiled = [it for it in files if rejections._is_misfiled(it, rejected)]  # noqa: SLF001
+                    files = [it for it in files if it not in misfiled]
                     files = [file for file in files if rejections.add(file, rejected)]
         if files:
             raise self._rejected(issued, [file.rejection.username for file in files])
+        if misfiled:
+            why = say("The rejection is for another request or token.")
+            raise ExecutorRefusalError("E6", why)
 
     def _require_quorum(
         self,

@@ -19,6 +19,7 @@ from typing import assert_never
 from approver_gui.errors import KeyStoreError, RefusedError, TokenFileError
 from approver_gui.flows.files import read_file, read_in_pieces
 from approver_gui.flows.receipts.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
+from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.algorithms import Hash, Mechanism
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.pem import public_der
@@ -476,13 +477,9 @@ def _rejection(
         file = parse_rejection(untrusted)
     except TokenFileError:
         return doubt("Q7", say("The receipt contains a rejection that cannot be read.")), None
-    name, reason = file.rejection.username.lower(), file.rejection.reason
-    key = next((user.key for user in users if user.username == name), None)
-    if key is None or not key.verify_sheet(file.encoding, file.signature):
-        message = say(
-            "The rejection that claims to be from {name} does not verify with your roster."
-        )
-        return doubt("Q7", message, name=name), None
+    if (verified := attributed(file, users)) is None:
+        return doubt("Q7", unverified_words(file, unverified_cause(users))), None
+    name, reason = verified.rejection.username.lower(), file.rejection.reason
     message, is_linked = _link(file.rejection.token, receipt)
     return doubt("Q7", message, name=name, reason=reason), (name, reason) if is_linked else None
 

@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Rejections that this computer's roster could not verify.
+
+They are stored, because a newer roster or an executor may verify them after their drive has
+been removed. Until then, the final check reports them.
+"""
+
+import hashlib
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from approver_gui.errors import FileAccessError, TokenFileError
+from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.receipts.receipt_file import RejectedFile
+from approver_gui.keys._rejection_signers import as_typed
+from approver_gui.keys.roster import Roster
+from approver_gui.tokens.content import RejectionScope, rejection_scope
+from approver_gui.tokens.rejection import MAX_FILE_BYTES, RejectionFile, parse_rejection
+
+if TYPE_CHECKING:
+    from approver_gui.flows.ceremony.rejection_store import RejectionStore
+
+_ENDING = ".unverified.json"
+_MAX_STORED = 200  # Anyone can write such files. Further ones are reported from their folder.
+
+
+def unverified_id(file: RejectionFile) -> str:
+    return hashlib.sha256(file.encoding + file.signature).hexdigest()
+
+
+def _path(store: "RejectionStore", file: RejectionFile) -> Path:
+    return store.folder / f"{unverified_id(file)}{_ENDING}"
+
+
+def keep_unverified(
+    store: "RejectionStore", file: RejectionFile, rejected: RejectedFile
+) -> None:
+    path = _path(store, file)
+    if not path.exists() and len([*store.folder.glob(f"*{_ENDING}")]) < _MAX_STORED:
+        store.keep(rejected)
+        with writing(path):
+            make_private_folder(store.folder)
+            write_atomically(path, as_typed(file).data, replace=True)
+
+
+def discard_unverified(store: "RejectionStore", file: RejectionFile) -> None:
+    with suppress(OSError):
+        _path(store, file).unlink()
+
+
+def stored_unverified(store: "RejectionStore") -> Iterator[tuple[RejectionFile, RejectedFile]]:
+    """Yield each stored rejection with the request or token that it refers to."""
+    for path in sorted(store.folder.glob(f"*{_ENDING}")):
+        with suppress(FileAccessError, TokenFileError):
+            file = parse_rejection(read_file(path, MAX_FILE_BYTES))
+            if rejected := store.rejected_file(file.rejection.token.hex()):
+                yield file, rejected
+
+
+def check_again(store: "RejectionStore", roster: Roster) -> None:
+    """Record the stored rejections that a roster verifies."""
+    for file, _rejected in stored_unverified(store):
+        store.add_returned(file, roster)
+
+
+def unverified_in(
+    store: "RejectionStore", scopes: Sequence[RejectionScope]
+) -> Iterator[RejectionFile]:
+    """Yield the stored rejections in these scopes that no execution has overridden."""
+    for file, rejected in stored_unverified(store):
+        index = store.index
+        own = index.scope_of(rejection_scope(rejected.statement.sheet))
+        if related := [scope for scope in map(index.scope_of, scopes) if own.overlaps(scope)]:
+            tokens = (it for scope in (own, *related) for it in index.record_for(scope).tokens)
+            if not any(
+                it.is_executed and unverified_id(file) in it.overridden for it in tokens
+            ):
+                yield file
