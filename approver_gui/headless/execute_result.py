@@ -8,6 +8,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import batch, objections
+from approver_gui.flows.ceremony._late_rejections import LATE_STATUS, LateRejection
 from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -143,16 +144,27 @@ def show(
     result: Result,
     code: ExitCode,
     words: str,
+    *,
+    _late: Iterable[LateRejection] = (),
 ) -> None:
     """Print the result. For a folder, print the outcome of each file."""
     warn_of_duplicate_crls(terminal, _saved_pem_files(arguments, result))
+    ids = {ceremony.id for ceremony in _ceremonies(result)}
+    late = [rejection for rejection in _late if rejection.ceremony in ids]
     if arguments.json:
         head = {"format": FORMAT, "exit_code": int(code), "words": words}
+        head["late_rejections"] = [rejection.fields() for rejection in late]
         terminal.show_json(
             {**head, **_fields(arguments, result), "warnings": terminal.said.warnings}
         )
         return
     terminal.show(words)
+    for line in dict.fromkeys(f"{it.words()} ({it.advice()})" for it in late):
+        terminal.show(f"*** {LATE_STATUS} *** {line}")
+    _show_details(terminal, arguments, result)
+
+
+def _show_details(terminal: Terminal, arguments: Namespace, result: Result) -> None:
     if isinstance(result, TransactionResult):
         if result.saved:
             path = safe_text(str(result.saved))

@@ -7,18 +7,33 @@ the execution, and was recorded after the execution began. One that the operatio
 that was lifted, is not late. Each is open until someone closes it with a reason.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
+from datetime import datetime, timedelta
+from pathlib import Path
 from typing import ClassVar
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError, TokenFileError
 from approver_gui.flows.ceremony.record import CoordinatorRecord, RecordedRejection, index_of
+from approver_gui.flows.ceremony.rejection_store import (
+    RejectionOutcome,
+    RejectionStore,
+    rejection_id,
+)
+from approver_gui.flows.exchange.places import reply_places
+from approver_gui.flows.exchange.watched_folder import FolderContent, scan_folders
 from approver_gui.journal import Act, Entry, Journal
+from approver_gui.keys.roster import Roster
+from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
+from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
 
 LATE_STATUS = say("Executed, then rejected")
 LATE_ADVICE = say("Do not use the result until you have talked to this approver.")
-_MAX_REASON_CHARACTERS = 500
+MAX_REASON_CHARACTERS = 500
+RECENT_PERIOD, RECENT_EXECUTIONS = timedelta(days=30), 200
+"""The age and number of the executions whose folders are still read."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +68,10 @@ class LateRejection:
         }
 
 
+def late_verdict(late: Iterable[LateRejection]) -> Verdict:
+    return Verdict.DOUBT if all(rejection.closed for rejection in late) else Verdict.STOP
+
+
 def late_in_record(
     record: CoordinatorRecord, ceremony_id: str, entries: Sequence[Entry]
 ) -> tuple[LateRejection, ...]:
@@ -62,8 +81,7 @@ def late_in_record(
         return ()
     begun = next((it for it in entries if it.act == Act.EXECUTION_BEGUN), token.ended).number
     closed = {it.text("rejection"): it for it in entries if it.act == Act.LATE_REJECTION_CLOSED}
-    digests = {it.digest for it in record.requests if it.created.number < begun}
-    digests |= {it.digest for it in record.tokens if it.issued.number < begun}
+    digests = _digests_before(record, begun)
     parts = (it for it in record.tokens if it.operation_id == token.operation_id)
     overridden = {name for part in parts for name in part.overridden}
     return tuple(
@@ -74,6 +92,12 @@ def late_in_record(
         and rejection.id not in overridden
         and rejection.approved is None
     )
+
+
+def _digests_before(record: CoordinatorRecord, position: int) -> set[str]:
+    """Return the digests of the requests and tokens that precede a position in the journal."""
+    digests = {it.digest for it in record.requests if it.created.number < position}
+    return digests | {it.digest for it in record.tokens if it.issued.number < position}
 
 
 class ExecutionEntries:
@@ -119,7 +143,7 @@ def close_late_rejections(journal: Journal, late: Iterable[LateRejection], reaso
 
     Raises RefusedError if the reason is empty, or JournalError.
     """
-    text = " ".join(reason.split())[:_MAX_REASON_CHARACTERS]
+    text = " ".join(reason.split())[:MAX_REASON_CHARACTERS]
     if not text:
         raise RefusedError(
             say("A reason is required"),
@@ -136,3 +160,66 @@ def close_late_rejections(journal: Journal, late: Iterable[LateRejection], reaso
                 username=rejection.recorded.username,
                 reason=text,
             )
+
+
+class RecentFolders:
+    """A watcher for rejections in the folders of recently executed operations.
+
+    A rejection is kept until it has been recorded, even if its drive is removed. Its methods
+    raise JournalError, and must not run at the same time.
+    """
+
+    def __init__(self, journal: Journal) -> None:
+        self._journal = journal
+        self._watches: list[FolderContent] = []
+        self._found: set[RejectionFile] = set()  # may also be about waiting operations
+        self._unchecked: dict[RejectionFile, str] = {}  # with the operation's ID
+
+    def scan(self, roots: Sequence[Path], drives: Sequence[Path], now: datetime) -> bool:
+        """Read the new files, and return whether there are rejections for :meth:`record`."""
+        index, executions = index_of(self._journal), self._journal.summary(ExecutionEntries)
+        latest = [*executions.entries.items()][-RECENT_EXECUTIONS:]
+        recent = (name for name, entries in latest if now - entries[0].at <= RECENT_PERIOD)
+        ids = {*map(index.operation_id_of, recent)} - {""}
+        destinations = {op_id: index.destinations(op_id) for op_id in sorted(ids)}
+        folders = reply_places(destinations, roots, drives).folders if ids else ()
+        scans = scan_folders(folders, self._watches)
+        self._watches = [scan.watch for scan in scans]
+        for _path, untrusted in (file for scan in scans for file in scan.fresh):
+            with suppress(TokenFileError):
+                if is_rejection(untrusted):
+                    self._found.add(parse_rejection(untrusted))
+        self._unchecked = {}
+        for file in self._found:
+            digest, name = file.rejection.token.hex(), rejection_id(file)
+            record = index.record_of(digest)
+            if any(known.id == name for known in record.rejections):
+                continue
+            for token in record.tokens:
+                is_late = token.is_executed and name not in token.overridden
+                if (
+                    is_late
+                    and token.ended
+                    and digest in _digests_before(record, token.ended.number)
+                ):
+                    self._unchecked[file] = token.operation_id
+        return bool(self._unchecked)
+
+    def record(self, load_roster: Callable[[], Roster]) -> dict[str, ApproverError]:
+        """Verify and record the rejections. Returns an error for each of the others, by ID."""
+        store, errors = RejectionStore(self._journal), dict[str, ApproverError]()
+        for file, op_id in self._unchecked.items():
+            with suppress(RefusedError, FileAccessError):  # The login reports these.
+                outcome = store.add_returned(file, load_roster())
+                if outcome in (RejectionOutcome.ADDED, RejectionOutcome.KNOWN):
+                    continue
+            message = say(
+                "A rejection in the name of {name} refers to operation {id}, which has been"
+                " executed. No key that this computer has loaded verifies it."
+            )
+            errors[rejection_id(file)] = RefusedError(
+                say("Cannot verify a rejection"),
+                message.put(name=file.rejection.username, id=op_id),
+                say("Log in or update the roster. Ask the approver before you use the result."),
+            )
+        return errors

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony._late_rejections import close_late_rejections, late_rejections
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.review_requests import ReviewRequests
@@ -367,3 +368,25 @@ def test_usual_periods_cross_the_start_of_a_year():
             "This year": "2028-01-01 2028-03-01",
         }
     )
+
+
+def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, out):
+    home = StoringCoordinator(tmp_path / "home")
+    stored = home.create(home.payment(100))
+    ceremony = home.approve(home.issue(stored), "user1", "user2")
+    home.flow.add(ceremony.id, [("s.json", approved_sheet(ceremony.sheet, "user1", "user2"))])
+    home.execute(ceremony)
+    home.reviews.add_replies(
+        [stored], [rejection_of(stored.request, "user3")], home.keeper.load()
+    )
+    close_late_rejections(home.journal, late_rejections(home.journal), "Payment recalled")
+    console = Console(home.folder)
+    assert console.run("report", *YEAR, "--out", out).code == DONE
+    (late,) = console.run("report", ceremony.id, "--json").json["late_rejections"]
+    assert (late["username"], late["closed_reason"]) == ("user3", "Payment recalled")
+    (row,) = (row for row in rows_of(out) if row["id"] == ceremony.id)
+    assert row["outcome"] == "done"
+    assert row["rejections"].endswith("(executed, then rejected)")
+    for name in ("README.txt", row["report"]):
+        text = " ".join((out / name).read_text("utf-8").split())
+        assert ("Executed, then rejected" in text, "Payment recalled" in text) == (True, True)

@@ -4,6 +4,7 @@
 import pytest
 
 from approver_gui.flows.ceremony import objections
+from approver_gui.flows.ceremony._late_rejections import close_late_rejections, late_rejections
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.evidence.history import History
 from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
@@ -117,7 +118,11 @@ def test_rejection_of_a_request_is_reported_after_the_execution(coordinator, evi
     ceremony = coordinator.approve(coordinator.issue(stored), "user1", "user2")
     coordinator.execute(ceremony)
     coordinator.add_replies(stored, rejection_of(stored.request, "user3"))
-    assert evidence()[ceremony.id][:2] == ("done despite a rejection", Verdict.DOUBT)
+    assert evidence()[ceremony.id][:2] == ("executed, then rejected", Verdict.DOUBT)
+    assert "Do not use the result" in evidence()[ceremony.id][2]
+    close_late_rejections(coordinator.journal, late_rejections(coordinator.journal), "Recalled")
+    status, _verdict, html = evidence()[ceremony.id]
+    assert (status, "with this reason: Recalled" in html) == ("executed, then rejected", True)
 
 
 def test_rejected_request_from_version_0_2_is_listed(coordinator, evidence):

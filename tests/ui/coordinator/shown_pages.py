@@ -59,6 +59,7 @@ class CoordinatorEnv:
 
     def look(self) -> None:
         self.page.watch.look()
+        self.page.late.look()
         self.settle()
 
     @property

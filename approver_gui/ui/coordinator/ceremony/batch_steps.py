@@ -86,7 +86,7 @@ class BatchRunner(PagePart):
         )
 
     def _end(self, batch_id: str, error: ApproverError | None) -> None:
-        state = self._state
+        state, error = self._state, error or self._state.trouble
         self._model.set(replace(state, stepping=state.stepping - {batch_id}, trouble=error))
         self.ended.emit(batch_id)
 

@@ -1,11 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """The Ceremony page's list of ceremonies and requests."""
 
+from collections.abc import Sequence
 from datetime import datetime
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
+from approver_gui.flows.ceremony._late_rejections import (
+    LATE_STATUS,
+    LateRejection,
+    late_verdict,
+)
 from approver_gui.flows.ceremony.batch import (
     Batch,
     Execution,
@@ -31,7 +37,9 @@ class CeremonyList(QWidget):
         title = Label(tr("Operations"), role="question")
         vbox(self, title, self.list, margin=(12, 16, 4, 16), grows=1)
 
-    def show_executions(self, board: CeremonyPageState, now: datetime) -> None:
+    def show_executions(
+        self, board: CeremonyPageState, now: datetime, late: Sequence[LateRejection] = ()
+    ) -> None:
         """Update the list, with one row per batch in place of the batch's members.
 
         The list is hidden if it has only one row, unless that row is a batch.
@@ -50,6 +58,12 @@ class CeremonyList(QWidget):
                 what, status, verdict = row.title, row.status, row.verdict
             else:
                 what, status, verdict = row_of(row, board.deeds, now)
+                members = (
+                    row.among(board.deeds).values() if late and isinstance(row, Batch) else ()
+                )
+                ids = {row.id, *(member.id for member in members)}
+                if own := [it for it in late if it.ceremony in ids]:
+                    status, verdict = LATE_STATUS, late_verdict(own)
             name, how = translate(what), translate(status)
             op_id = board.operation_id(row.id)
             item, text = self.list.item(at), f"{safe_text(name)}\n{how}\n{op_id}".rstrip()

@@ -29,6 +29,7 @@ class CeremonyModel(QObject):
 
     changed = Signal(object)  # the previous state
     failed = Signal()
+    noticed = Signal(object)  # an error of background work, which replaces no other message
     said = Signal(str)  # for the status bar
 
     def __init__(self, context: CoordinatorContext, page: QWidget) -> None:
@@ -108,7 +109,7 @@ class DecodedContents(PagePart):
 
         if item_id not in self._contents:
             self._contents[item_id] = None
-            self._context.worker.run(decode, done, self._model.fail)
+            self._context.worker.run(decode, done, self._model.noticed.emit)
         self._selected = self._contents[item_id]
         return self._selected
 

@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """The screen of a finished ceremony or direct operation."""
 
+from collections.abc import Sequence
+
 from PySide6.QtWidgets import (
     QWidget,
 )
 
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.ceremony._late_rejections import LateRejection, late_verdict
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -78,8 +81,16 @@ class OutcomeView(ScrolledView):
         title = marked(self._mark, self.headline)
         result = Surface()
         checks = vbox(None, self._checks_title, self._checks)
-        parts = (title, self.by, self.objections, self.panel, self._create_signature_panel())
-        vbox(result, *parts, self.notice, checks, spacing=12, margin=24)
+        parts = (title, self.by, self.objections, self.panel, self.late_panel)
+        vbox(
+            result,
+            *parts,
+            self._create_signature_panel(),
+            self.notice,
+            checks,
+            spacing=12,
+            margin=24,
+        )
         self.lay_out(vbox(None, result, self.log, self.details, None), footer)
 
     def _create_signature_panel(self) -> QWidget:
@@ -109,6 +120,11 @@ class OutcomeView(ScrolledView):
         self.save_here.setText(tr("Save result to {drive}").format(drive=name))
         self.save_here.setVisible(bool(name))
         set_property(self.save, "role", "" if name else "primary")
+
+    def show_late(self, late: Sequence[LateRejection]) -> None:
+        super().show_late(late)
+        if late:
+            self._mark.draw(late_verdict(late).value)
 
     def show_outcome(
         self,

@@ -19,6 +19,11 @@ from PySide6.QtWidgets import (
 
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.ceremony._late_rejections import (
+    LATE_STATUS,
+    LateRejection,
+    late_verdict,
+)
 from approver_gui.flows.ceremony._missing_sheets import excused, excused_words, unexcused
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import (
@@ -512,6 +517,7 @@ class ScrolledView(QWidget):
         self.title, self.summary = Heading(), Label(role="muted", wrap=True)
         self.view_content, self.steps = button(tr("View content")), CeremonyStepBar()
         self.headline, self.objections = Heading(), ObjectionPanels()
+        self.late_panel = MessagePanel("stop")
         self.event_table, self.facts = EventTable(), Label(role="small", wrap=True, focus=True)
         self.event_table.setMinimumHeight(scaled(LOG_PX))
         self.log = Disclosure(tr("Activity log"), self.event_table)
@@ -586,6 +592,13 @@ class ScrolledView(QWidget):
         self.facts.show_text(f"{what.format(id=execution.id)}\n{in_line(facts(operation))}")
         self.objections.show_ceremonies([execution] if isinstance(execution, Ceremony) else [])
 
+    def show_late(self, late: Sequence[LateRejection]) -> None:
+        """Show the rejections that arrived after the execution. Call it last."""
+        lines = (f"{translate(it.words())}\n{translate(it.advice())}" for it in late)
+        self.late_panel.tell("\n".join(dict.fromkeys(lines)), late_verdict(late).value)
+        if late:
+            self.headline.show_text(translate(LATE_STATUS))
+
     def show_log(self, event_log: CeremonyEventLog) -> None:
         self.event_table.show_event_log(event_log)
         self.log.link.setText(tr("Activity log ({count})").format(count=len(event_log.entries)))
@@ -627,7 +640,7 @@ class LiveView(ScrolledView):
     def lay_out_cards(self, top: QWidget | QLayout, rows: QWidget, footer: QWidget) -> None:
         """Lay out the screen, with ``top`` above the progress bar and ``rows`` below it."""
         main = Surface()
-        alerts = (self.objections, self.caution, self.problems)
+        alerts = (self.late_panel, self.objections, self.caution, self.problems)
         parts = (top, self.segments, *alerts, rows, None, self.box)
         self.main_layout = vbox(main, *parts, spacing=10, margin=GAP)
         self._cards.setSpacing(GAP)

@@ -156,10 +156,12 @@ class ResultSaver(PagePart):
     def _check_crl_numbers(self, paths: Sequence[Path | None]) -> None:
         def show(errors: Sequence[ApproverError]) -> None:
             if errors:
-                self._model.fail(errors[0])
+                self._model.noticed.emit(errors[0])
 
         if paths:
-            self._context.worker.run(partial(duplicate_crls, paths), show, self._model.fail)
+            self._context.worker.run(
+                partial(duplicate_crls, paths), show, self._model.noticed.emit
+            )
 
     def save_batch(self) -> None:
         if status := idle_batch(self._state):

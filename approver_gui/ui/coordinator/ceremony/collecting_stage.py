@@ -92,7 +92,7 @@ class CollectingStage(PagePart):
         state = self._state
         rejected = state.newly_rejected(before)
         if any(map(is_vetoed, rejected)):
-            self._context.do(send_rejections, failed=self._model.fail)
+            self._context.do(send_rejections, failed=self._model.noticed.emit)
         changed = (*rejected, *state.grown_ready(before))
         for message in dict.fromkeys(translate(headline_in_list(c, state)) for c in changed):
             alert_user(self._page, message)
@@ -104,7 +104,7 @@ class CollectingStage(PagePart):
         def done(result: object) -> None:
             self._is_expiring = False
             if isinstance(result, ApproverError):
-                self._model.fail(result)
+                self._model.noticed.emit(result)
 
         context, live = self._context, self._state.live
         if self._is_expiring or not live:
@@ -148,7 +148,7 @@ class ReplyIntake(PagePart):
         self.importer = FileImporter(model.context, self)
         self.importer.told.connect(self._on_imported)
         self.importer.replied.connect(requests.take)
-        self.importer.failed.connect(model.fail)
+        self.importer.failed.connect(model.noticed)
         watch.fresh.connect(self._on_fresh)
         watch.unreadable.connect(self._on_unreadable)
 

@@ -24,7 +24,6 @@ from approver_gui.flows.ceremony.drive_copies import (
     with_receipts,
     without_receipt,
 )
-from approver_gui.flows.ceremony.final_check import FinalReader, late_rejection_error
 from approver_gui.flows.ceremony.operation_folders import (
     WaitingReceipt,
     WrittenFiles,
@@ -43,7 +42,7 @@ from approver_gui.flows.exchange.places import is_available
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_folder
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.worker import ignore
+from approver_gui.ui.controls.worker import Failed, ignore
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
     HandOutBatchDialog,
     HandOutDialog,
@@ -55,7 +54,6 @@ from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCode
 from approver_gui.ui.coordinator.ceremony.request_actions import OpenRequests
 from approver_gui.ui.coordinator.ceremony.request_view import CopyRequestDialog
 from approver_gui.ui.coordinator.ceremony.transaction_view import HandOutTransactionDialog
-from approver_gui.ui.coordinator.context import alert_user
 
 SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 
@@ -71,9 +69,6 @@ class HandOver(PagePart):
         self._listed: set[str] | None = None  # the executed ceremonies on the page
         self._unlisted: dict[str, list[WaitingReceipt]] = {}  # by operation ID
         self._tried_unlisted: set[tuple[str, Path, str]] = set()  # see ``DriveCopies.tried``
-        self._executed: set[str] = set()  # the IDs of the executed operations that are followed
-        self._late_reader, self._late = FinalReader(None), set[str]()
-        watch.looked.connect(self._read_late_rejections)
         watch.looked.connect(self._write_due_files)
         watch.looked.connect(self._write_unlisted_receipts)
 
@@ -86,9 +81,8 @@ class HandOver(PagePart):
         shown = {c.operation_id for c in with_receipts(selected_group(self._state)[1])}
         self._read_unlisted_receipts()
         unsaved |= self._unlisted.keys()
-        self._executed = shown | unsaved
-        self._watch.follow(live, self._executed)
-        self._watch.turn(on=bool(live or self._executed))
+        self._watch.follow(live, shown | unsaved)
+        self._watch.turn(on=bool(live or shown or unsaved))
         self._write_due_files()
 
     def _read_unlisted_receipts(self) -> None:
@@ -113,22 +107,6 @@ class HandOver(PagePart):
         if before is None or before - listed:
             job = partial(waiting_receipts, store, self._context.journal)
             self._context.worker.run(job, take, ignore)  # The next action reports the error.
-
-    def _read_late_rejections(self) -> None:
-        """Warn of a rejection that was on its way while its operation was executed."""
-        context, places = self._context, self._watch.found.places
-
-        def report(messages: Sequence[Sentence]) -> None:
-            for message in messages:
-                if str(message) not in self._late:
-                    self._late.add(str(message))
-                    self._model.fail(late_rejection_error(message))
-                    alert_user(self._page, translate(message))
-
-        if not self._executed.isdisjoint(places.own):
-            store, load_roster = context.reviews.rejections, context.keeper.load
-            job = partial(self._late_reader.late_rejections, store, load_roster, places)
-            context.worker.run(job, report, ignore)  # The next action reports the error.
 
     def receipt_folder(self) -> Path | None:
         return self._copies.receipt_folder(self._state)
@@ -218,7 +196,7 @@ class HandOver(PagePart):
         if root is None:
             root = ask_folder(self._page, tr("Drive or folder for the receipt"), None)
         if root and with_receipts(group):
-            self._save_receipts(target_id, group, root)
+            self._save_receipts(target_id, group, root, self._model.fail)
 
     def show_receipt_code(self) -> None:
         state = self._state
@@ -253,7 +231,9 @@ class HandOver(PagePart):
         ):
             # The drive may have been removed or exchanged since the last scan.
             write = partial(self._write_to, folder, target_id, group, due)
-            self._context.worker.run(partial(os.path.isdir, folder), write, self._model.fail)
+            self._context.worker.run(
+                partial(os.path.isdir, folder), write, self._model.noticed.emit
+            )
 
     def _write_unlisted_receipts(self) -> None:
         found, context = self._watch.found, self._context
@@ -265,7 +245,7 @@ class HandOver(PagePart):
         }
         for op_id, folder, _id in sorted(due - self._tried_unlisted):
             job = partial(write_receipts, self._unlisted[op_id], folder, context.journal)
-            context.worker.run(job, self._on_unlisted_saved, self._model.fail)
+            context.worker.run(job, self._on_unlisted_saved, self._model.noticed.emit)
         self._tried_unlisted = due
 
     def _on_unlisted_saved(self, files: WrittenFiles) -> None:
@@ -292,7 +272,7 @@ class HandOver(PagePart):
         if not all(is_receipt for _id, is_receipt in due):
             self._send_tokens(target_id, group, folder.parent, is_chosen=False)
         if any(is_receipt for _id, is_receipt in due):
-            self._save_receipts(target_id, group, folder.parent)
+            self._save_receipts(target_id, group, folder.parent, self._model.noticed.emit)
 
     def _write_requests(self, group: RequestGroup, root: Path) -> WrittenFiles:
         context = self._context
@@ -314,7 +294,8 @@ class HandOver(PagePart):
             message = self._copies.sent_message(files[0].path.parent, len(files))
             self._on_handed_out(target_id, files, message, is_chosen)
 
-        self._context.worker.run(job, done, self._model.fail)
+        failed = self._model.fail if is_chosen else self._model.noticed.emit
+        self._context.worker.run(job, done, failed)
 
     def _on_handed_out(
         self,
@@ -332,7 +313,9 @@ class HandOver(PagePart):
                 self._copies.sent[ceremony.id] = token.path.parent
         self._on_written(target_id, files, message, is_chosen)
 
-    def _save_receipts(self, target_id: str, group: FolderGroup, root: Path) -> None:
+    def _save_receipts(
+        self, target_id: str, group: FolderGroup, root: Path, failed: Failed
+    ) -> None:
         def done(files: WrittenFiles) -> None:
             folder = files[0][0].parent
             self._copies.receipts |= {ceremony.id: folder for ceremony in with_receipts(group)}
@@ -346,7 +329,7 @@ class HandOver(PagePart):
             )
 
         job = partial(save_receipts, group, root, self._context.journal)
-        self._context.worker.run(job, done, self._model.fail)
+        self._context.worker.run(job, done, failed)
 
     def _on_written(
         self, target_id: str, files: WrittenFiles, message: Sentence, is_chosen: bool

@@ -17,6 +17,7 @@ from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent, QStandardIt
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError, RefusedError
+from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, request_next_token, sentence_of
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.checks import cautions, needed, require_allowed
@@ -121,6 +122,8 @@ def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
         warnings = cautions(operation, state.survey, state.known_keys, state.roster)
     except (RefusedError, HsmRefusedError) as error:
         return OperationPreview(sentence, 0, error.detail, button, refusal=error)
+    if note := listed_keys_note(operation, state.known_keys):
+        sentence = Sentence("{sentence} {note}").put(sentence=sentence, note=note)
     stops = {loss.words for loss in losses}
     warnings = tuple(warning for warning in warnings if warning not in stops)
     is_unknown = any(item.is_unknown for item in found)

@@ -88,11 +88,11 @@ class OpenRequests(PagePart):
             for error in damaged:
                 if str(error.detail) not in self._damaged:
                     self._damaged.add(str(error.detail))
-                    self._model.fail(error)
+                    self._model.noticed.emit(error)
             if done:
                 done()
 
-        self._context.worker.run(read, take, self._model.fail)
+        self._context.worker.run(read, take, self._model.noticed.emit)
 
     def refresh(self) -> None:
         """Update the page's state, with a row for each request that has no live ceremony."""

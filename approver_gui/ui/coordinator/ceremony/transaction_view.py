@@ -12,6 +12,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
+from approver_gui.flows.ceremony._late_rejections import LateRejection, late_verdict
 from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
 from approver_gui.flows.ceremony.ceremony import Ceremony, OutcomeUnknown, status_of
 from approver_gui.flows.ceremony.drive_copies import HandOverState
@@ -187,7 +188,7 @@ class TransactionOutcomeView(ScrolledView):
         self.bar.lines.addLayout(FlowLayout(*kept, self.again, self.like, self.new, apart=5))
         result = Surface()
         parts = (marked(self._mark, self.headline), self.by, self.objections, self.panel)
-        vbox(result, *parts, self._saving, spacing=12, margin=24)
+        vbox(result, *parts, self.late_panel, self._saving, spacing=12, margin=24)
         self.lay_out(vbox(None, result, self.log, self.details, None), self.bar)
 
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
@@ -195,6 +196,11 @@ class TransactionOutcomeView(ScrolledView):
         name = button_words(state.receipt_drive, DRIVE_CHARACTERS)
         self.save_here.setText(tr("Save result to {drive}").format(drive=name))
         self.save_here.setVisible(bool(name))
+
+    def show_late(self, late: Sequence[LateRejection]) -> None:
+        super().show_late(late)
+        if late:
+            self._mark.draw(late_verdict(late).value)
 
     def show_scene(self, status: BatchStatus, state: CeremonyViewState, _now: datetime) -> None:
         batch, count = status.batch, len(status.places)

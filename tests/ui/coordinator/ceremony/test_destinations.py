@@ -94,7 +94,7 @@ def test_rejection_on_a_drive_that_returns_after_the_execution_is_reported(drive
     (drives.mount.with_name("a") / drives.folder.name / name).write_bytes(data)
     assert window.page.board.trouble is None
     drives.connect("a")
-    assert "which has been executed: Wrong account" in told(window.page.trouble)
+    assert "which has been executed: Wrong account" in told(window.page.late)
     assert "rejection_added" in window.stage.acts()
 
 

@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The warning about rejections that arrived after their operation had been executed."""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony._late_rejections import (
+    LATE_ADVICE,
+    LATE_STATUS,
+    MAX_REASON_CHARACTERS,
+    LateRejection,
+    RecentFolders,
+    close_late_rejections,
+    late_rejections,
+)
+from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.panels import MessageBar, MessagePanel
+from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.widgets import button
+from approver_gui.ui.controls.worker import Timer, Worker
+from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, alert_user
+
+
+class CloseWarningDialog(TaskDialog):
+    """A dialog that asks why a late rejection needs no more attention."""
+
+    def __init__(self, late: LateRejection, parent: QWidget) -> None:
+        super().__init__(tr("Close this warning?"), tr("Close warning"), parent)
+        self.note(translate(late.words()))
+        self.note(tr("Reports will still show the rejection, together with your reason."))
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.unsaved_fields = (self.reason,)
+        self.field(tr("Reason"), self.reason)
+
+    def is_complete(self) -> bool:
+        return self.is_filled_in()
+
+    def entered_values(self) -> str:
+        return self.reason.text()
+
+
+class LateRejectionBanner(QWidget):
+    """Reads the folders of recent operations, and shows one open warning at a time."""
+
+    changed = Signal()
+
+    def __init__(
+        self, context: CoordinatorContext, drives: Callable[[], Sequence[Path]]
+    ) -> None:
+        super().__init__()
+        self._context, self._drives = context, drives
+        self._worker = Worker(self)  # A slow drive must not delay the session's steps.
+        self._folders, self._is_looking = RecentFolders(context.journal), False
+        self._errors: dict[str, ApproverError] = {}  # by cause
+        self.rejections: tuple[LateRejection, ...] = ()  # including the closed ones
+        self.close_warning = button(tr("Close warning..."), self._ask_reason)
+        self.panel, self.trouble = MessagePanel("stop", acts=[self.close_warning]), MessageBar()
+        vbox(self, self.panel, self.trouble)
+        self.trouble.shown_changed.connect(self._render)
+        self._render()
+        Timer(self, LOOK_MS, self.look).start()
+        self.look()
+
+    def look(self) -> None:
+        """Read the folders and the journal, unless they are being read already."""
+        if not self._is_looking:
+            self._is_looking, context = True, self._context
+            chosen, now = context.settings.hand_over_folder, context.clock()
+            roots = [Path(chosen)] if chosen else []
+            self._worker.run(
+                lambda: self._folders.scan(roots, self._drives(), now), self._record, self._fail
+            )
+
+    def _record(self, has_unchecked: bool) -> None:
+        context, state = self._context, self._context.state
+        if not has_unchecked:
+            self._read({})
+            return
+        load = (lambda: state.roster) if isinstance(state, LoggedIn) else context.keeper.load
+        # The roster and the rejection store belong to the session's thread.
+        context.worker.run(partial(self._folders.record, load), self._read, self._fail)
+
+    def _fail(self, error: ApproverError) -> None:
+        self._take({"journal": error}, self.rejections)
+
+    def _read(self, errors: dict[str, ApproverError]) -> None:
+        job = partial(late_rejections, self._context.journal)
+        self._worker.run(job, partial(self._take, errors), self._fail)
+
+    def _take(self, errors: dict[str, ApproverError], late: tuple[LateRejection, ...]) -> None:
+        self._is_looking, before = False, self._errors
+        self._errors = errors
+        for cause in sorted(before.keys() ^ errors.keys()):
+            self.trouble.add_trouble(errors.get(cause), cause=cause)
+        if late != self.rejections:
+            known, self.rejections = self._open(), late
+            self._render()
+            self.changed.emit()
+            if self._open().keys() - known.keys():
+                alert_user(self, self.panel.words.text())
+
+    def _open(self) -> dict[tuple[str, str], list[LateRejection]]:
+        """Group the open rejections, which the signatures of a transaction repeat."""
+        groups: dict[tuple[str, str], list[LateRejection]] = {}
+        for late in self.rejections:
+            if late.closed is None:
+                groups.setdefault((late.operation_id, late.recorded.id), []).append(late)
+        return groups
+
+    def _render(self) -> None:
+        groups, caption, text = [*self._open().values()], translate(LATE_STATUS), ""
+        if groups:
+            text = f"{translate(groups[-1][0].words())}\n{translate(LATE_ADVICE)}"
+        if len(groups) > 1:
+            caption = tr("Executed, then rejected (1 of {total})").format(total=len(groups))
+        self.panel.tell(text, caption=caption)
+        self.setVisible(bool(groups) or not self.trouble.isHidden())
+
+    def _ask_reason(self) -> None:
+        group = [*self._open().values()][-1]
+        dialog, journal = CloseWarningDialog(group[0], self), self._context.journal
+
+        def close(reason: str) -> None:
+            job = partial(close_late_rejections, journal, group, reason)
+            self._context.worker.run(job, dialog.succeed, dialog.fail)
+
+        dialog.accepted.connect(self.look)
+        dialog.open_for(close)

@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the coordinator's warning about a rejection that arrives after the execution."""
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.text import say
+from approver_gui.tokens import rejection
+from approver_gui.ui.coordinator.ceremony._late_banner import CloseWarningDialog
+from tests.hsm.approvers import key_of
+from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
+from tests.ui.coordinator.ceremony.test_destinations import TwoDrives
+from tests.ui.coordinator.ceremony.test_hand_over import approve, poll
+from tests.ui.coordinator.ceremony.test_request_screen import rejected
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.findings import told
+
+WARNING = "which has been executed: Wrong account"
+
+
+@pytest.fixture
+def drives(coordinator_ui):
+    """An executed operation whose receipt has reached both drives."""
+    drives = TwoDrives(coordinator_ui)
+    drives.ceremony = drives.request_token()
+    approve(drives.window, drives.folder, drives.ceremony)
+    drives.window.press(drives.window.page.view.act)
+    drives.connect("a")
+    return drives
+
+
+def reject(drives) -> None:
+    name, data = rejected(drives.stored, "user1", "user1")
+    (drives.folder / name).write_bytes(data)
+    poll(drives.window)
+
+
+def test_rejection_is_noticed_while_another_operation_is_selected(drives):
+    page = drives.window.page
+    other = drives.window.begin()
+    reject(drives)
+    assert (page.board.chosen, WARNING in told(page.late)) == (other.id, True)
+    assert "Executed, then rejected" in page.ceremony_list.list.item(1).text()
+
+
+def test_warning_stays_on_the_page_after_selecting_another_operation(drives):
+    page = drives.window.page
+    reject(drives)
+    drives.window.begin()
+    page.show_ceremony(drives.ceremony.id)
+    assert page.outcome.headline.text() == "Executed, then rejected"
+    assert WARNING in told(page.outcome.late_panel)
+
+
+def test_warning_survives_a_restart_until_it_is_closed_with_a_reason(drives):
+    reject(drives)
+    window = CoordinatorEnv(drives.window.stage.restart())
+    window.look()
+    assert WARNING in told(window.page.late)
+    window.page.late.close_warning.click()
+    (dialog,) = window.stage.dialogs(CloseWarningDialog)
+    assert not dialog.primary.isEnabled()
+    dialog.reason.setText("Payment recalled")
+    window.press(dialog.primary)
+    window.look()
+    assert window.page.late.isHidden()
+    assert "late_rejection_closed" in window.stage.acts()
+
+
+def test_background_error_does_not_replace_the_error_of_an_action(drives):
+    model, page = drives.window.page._model, drives.window.page
+    model.fail(RefusedError(say("First"), say("Details"), say("Hint")))
+    model.noticed.emit(RefusedError(say("Second"), say("A"), say("B")))
+    reject(drives)
+    assert ("First" in told(page.trouble), "Second" in told(page.trouble)) == (True, True)
+
+
+def test_batch_marks_only_the_rejected_file(coordinator_ui):
+    window = BatchPageDriver(coordinator_ui)
+    window.media = (coordinator_ui.stick,)
+    window.begin_all()
+    poll(window)
+    window.press(window.view.hand_out)
+    (folder,), live = coordinator_ui.stick.glob("key-usage-*"), coordinator_ui.state.live()
+    approve(window, folder, *live)
+    poll(window)
+    window.press(window.bar.act)
+    facts = rejection.Rejection(
+        live[1].token.digest, "user1", "Wrong account", live[1].sheet.sheet.made_at
+    )
+    body = rejection.body_of(facts)
+    signature = signature_over(key_of("user1"), rejection.signed_bytes(body))
+    (folder / "user1.rejected.json").write_bytes(rejection.dump(body, signature))
+    poll(window)
+    rows = window.view.rows
+    statuses = [rows.index(at, 2).data() for at in range(3)]
+    assert [status == "Executed, then rejected" for status in statuses] == [False, True, False]
+    assert window.view.headline.text().startswith("Executed, then rejected")
+    assert window.bar.missing.text() == "Includes a rejected file"
