@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony.consequences import (
     warnings_of,
 )
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.operations import LEAST_M, join_names
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
@@ -154,9 +155,13 @@ class RosterChanges:
         return self._counted(flow)
 
     def put_into_force(
-        self, changing: PolicyChanging, token: PolicyToken, flow: CoordinateFlow
+        self,
+        changing: PolicyChanging,
+        token: PolicyToken,
+        flow: CoordinateFlow,
+        acknowledged: Acknowledgement | None = None,
     ) -> Roster:
-        changing.put_into_force(token)
+        changing.put_into_force(token, acknowledged)
         return self._counted(flow)
 
     def export(self, path: Path) -> None:

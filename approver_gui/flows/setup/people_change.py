@@ -208,7 +208,7 @@ class ChangeRecord:
         return next(filter(None, (entry.texts("listings") for entry in self._own())), ())
 
     def rejections(self) -> tuple[tuple[str, str], ...]:
-        """Return the user and message of each rejection since the policy last changed."""
+        """Return each rejection that version 0.4.0 noted since the policy last changed."""
         found: list[tuple[str, str]] = []
         for entry in _entries(self._journal, Act.PEOPLE_CHANGE_NOTED, Act.RULES_CHANGED):
             if entry.act == Act.RULES_CHANGED:

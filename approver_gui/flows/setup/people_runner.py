@@ -19,6 +19,7 @@ from approver_gui.flows.approving.code_exchange import pack_with_payloads
 from approver_gui.flows.ceremony.ceremony import require_done
 from approver_gui.flows.ceremony.checks import needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.operations import Operation, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.cluster.cluster_connection import (
@@ -31,6 +32,7 @@ from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.flows.files import writing
+from approver_gui.flows.people._policy_rejections import PolicyRejections
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import Facts
@@ -233,8 +235,8 @@ class PeopleRunner(SetupRunner):
                     say("An approver rejected this operation"),
                     say("Give a reason for overriding the rejection."),
                 )
-            if self._token:
-                self._record.note(overridden=tuple(map(str, stop.warnings)), reason=reason)
+            if self._token and isinstance(pending := self._token.pending, PolicyRenewal):
+                pending._acknowledged = acknowledge((), reason, warnings=stop.warnings)  # noqa: SLF001
             self._shown.update(map(str, stop.warnings))
 
     def acknowledge_advice(self) -> None:
@@ -440,9 +442,9 @@ class PeopleRunner(SetupRunner):
             steps.requester,
             str(self.change.title()),
         )
-        pending = PolicyRenewal(
-            changing, changing.draft(wanted, steps.omitted(step)), means.journal
-        )
+        token = changing.draft(wanted, steps.omitted(step))
+        PolicyRejections(means.journal).add_released(token, self._record.rejections())
+        pending = PolicyRenewal(changing, token, means.journal)
         if pending.missing:
             self._hand_out(pending)
         else:
@@ -508,9 +510,9 @@ class PeopleRunner(SetupRunner):
         if isinstance(pending, Registration) or step is None:
             return super()._token_stop(token)
         if isinstance(pending, PolicyRenewal):
-            objections = self._objections(pending)
-            if not pending.missing and not self._shown.issuperset(map(str, objections)):
-                return ReviewStop(objections, self.facts.roster.policy.rejection_blocks)
+            objections = pending._objections()  # noqa: SLF001
+            if not (pending.missing or objections.accepts(pending._acknowledged)):  # noqa: SLF001
+                return ReviewStop(objections.messages, objections.needs_reason())
             votes, people = pending.approvals.votes, change_of(pending.token).before.people
             keys = {user.key.fingerprint() for user in self.facts.roster.members if user.key}
             users = tuple(
@@ -522,7 +524,9 @@ class PeopleRunner(SetupRunner):
             )
             approved = tuple(person.username for person in votes.approvers)
             tally = SimpleTally(votes.needed, votes.missing, pending.findings)
-            stop = ApprovalsStop(SetupStep.USERS, users, approved, tally, token.view())
+            stop = ApprovalsStop(
+                SetupStep.USERS, users, approved, tally, token.view(), objections.rejections
+            )
         else:
             stop = self._approvals_stop(token, pending, SetupStep.USERS)
         return replace(stop, operation=step.title, kind=step.kind)
@@ -532,39 +536,18 @@ class PeopleRunner(SetupRunner):
         del step
         return self.steps.approvers(self._step) if self._step else ()
 
-    def _objections(self, pending: PolicyRenewal) -> tuple[Sentence, ...]:
-        """Record new rejections of the policy change, and return those that still apply.
-
-        A rejection also applies to later tokens of this change, until its user approves one.
-        """
-        title = str(self.change.title())
-        for finding in pending.rejections:
-            rejection = finding.username or "", str(finding.words)
-            if rejection not in self._record.rejections():
-                self._record.note(rejected_by=rejection[0], words=rejection[1], change=title)
-        approved = {person.username for person in pending.approvals.votes.approvers}
-        approved -= {finding.username or "" for finding in pending.rejections}
-        standing = (words for name, words in self._record.rejections() if name not in approved)
-        return tuple(say("{what}").put(what=words) for words in standing)
-
     def findings_for_script(self, files: Files) -> tuple[bool, tuple[Sentence, ...]]:
-        token = self._token
-        if token is None or type(token.pending) is OpenCeremony:
+        pending = self._token and self._token.pending
+        if not isinstance(pending, PolicyRenewal):
             return super().findings_for_script(files)
-        has_quorum, pending = self.offer(files), token.pending
-        objections = self._objections(pending) if isinstance(pending, PolicyRenewal) else ()
-        reason = self.options.override_reason
-        if objections and self.facts.roster.policy.rejection_blocks and not reason:
-            if has_quorum or (isinstance(pending, PolicyRenewal) and pending.rejections):
-                raise RefusedError(
-                    say("The policy change was rejected"),
-                    say("{what}").put(what=objections),
-                    say("Resolve the objection, or give a reason with --override-reason."),
-                )
-        elif objections and has_quorum:
-            self._record.note(overridden=tuple(map(str, objections)), reason=reason)
-            self._shown.update(map(str, objections))
-        return has_quorum, objections
+        has_quorum, objections = self.offer(files), pending._objections()  # noqa: SLF001
+        acknowledged = acknowledge((), self.options.override_reason, is_unattended=True)
+        pending._acknowledged = acknowledged  # noqa: SLF001
+        if has_quorum or any(
+            it.rejection.token == pending.digest for it in objections.rejections
+        ):
+            objections.require(acknowledged)
+        return has_quorum, objections.messages
 
     def token_parcel(self) -> bytes:
         pending = self._token and self._token.pending

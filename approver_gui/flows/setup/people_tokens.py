@@ -5,8 +5,10 @@ from collections.abc import Iterable
 from datetime import datetime
 from pathlib import Path
 
+from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.sheets import HandedOutToken, write_token_files
 from approver_gui.flows.exchange._returned import without_rejections
+from approver_gui.flows.people._policy_rejections import PolicyObjections
 from approver_gui.flows.people.policy import PolicyChanging
 from approver_gui.flows.setup.registration import token_of
 from approver_gui.journal import Journal
@@ -28,6 +30,13 @@ class PolicyRenewal:
         self.file = dump(token)
         self._files = [("", self.file)]
         self.approvals = changing.collect(self._files)
+        self._acknowledged = Acknowledgement(warnings=frozenset())
+
+    def _objections(self) -> PolicyObjections:
+        """Return the objections. With enough approvals, the final check runs again first."""
+        if not self.missing:
+            self.approvals = self._changing.collect(self._files)
+        return self.approvals._objections  # noqa: SLF001
 
     @property
     def missing(self) -> int:
@@ -61,7 +70,8 @@ class PolicyRenewal:
         return now < self.ends_at
 
     def finish(self) -> Sentence:
-        number = self._changing.put_into_force(self.approvals.token).policy_number
+        roster = self._changing.put_into_force(self.approvals.token, self._acknowledged)
+        number = roster.policy_number
         return say("Approval policy number {number} is now in effect.").put(number=number)
 
     def cancel(self) -> None:

@@ -100,7 +100,8 @@ def test_warnings_name_owners_lost_registrations_and_the_last_admin():
 
 
 @pytest.mark.parametrize(
-    ("known", "is_unknown"), [(KnownKeys(), True), (listed(), True), (listed("user3"), False)]
+    ("known", "is_unknown"),
+    [(KnownKeys(), True), (listed("user2"), True), (listed("user3"), False)],
 )
 def test_deletion_is_unknown_unless_all_keys_of_the_user_were_listed(known, is_unknown):
     found = consequences([USER3], ADMIN_VIEW, known, a_roster())

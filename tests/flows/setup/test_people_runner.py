@@ -15,6 +15,7 @@ from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, polic
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.people_change import (
+    ChangeRecord,
     LostKey,
     Newcomer,
     PeopleChange,
@@ -285,6 +286,27 @@ def test_a_rejection_holds_a_step_also_after_a_restart(tmp_path, kind):
     assert team.roster.policy_number == 2
     team.runner.abandon()
     assert pending_change(team.flow.means.journal) is None
+
+
+@pytest.mark.parametrize("is_lifted", [False, True])
+def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
+    tmp_path, is_lifted
+):
+    team = Team(tmp_path)
+    team.set_policy(Policy(rejection_blocks=True))
+    change, journal = PeopleChange(leaving=(user("user3"),)), team.flow.means.journal
+    record = ChangeRecord(journal, change)
+    record.start(())
+    words = "user3 rejected the operation: I stay"
+    record.note(rejected_by="user3", words=words, change="Remove user3")
+    team.open(change)
+    stop = team.until(lambda stop: getattr(stop, "kind", None) is ChangeStep.POLICY).stop
+    assert [file.rejection.reason for file in stop.rejections] == ["I stay"]
+    team.approve(stop, user("user1"), user("user3" if is_lifted else "user2"))
+    stop = team.runner.run().stop
+    assert isinstance(stop, stops.ReviewStop) is not is_lifted
+    assert team.roster.policy_number == 1 + is_lifted
+    team.runner.close()
 
 
 def test_another_computer_needs_the_roster_and_the_owners_login(tmp_path):

@@ -2,18 +2,26 @@
 """Tests that the coordinator cannot change the approval policy without approvals."""
 
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
+from PySide6.QtWidgets import QLineEdit
 
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.hsm.requests import GenerateToken, Sign
+from approver_gui.journal import Act
+from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import Roster, parse
+from approver_gui.tokens.policy import dump as dump_change
+from approver_gui.tokens.policy import parse as parse_change
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.people.people_dialogs import (
     PolicyApprovalsDialog,
     PolicyDialog,
 )
 from tests.flows.cluster_harness import a_roster
+from tests.hsm.approvers import key_of
+from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
 
@@ -149,6 +157,24 @@ def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     assert policy_ui.kept.policy == Policy()
     assert policy_ui.kept.policy_number == 2
     assert "No additional policy" in told(policy_ui.page.policy_panel)
+
+
+def test_rejection_that_arrives_while_the_dialog_is_open_needs_a_reason(policy_ui):
+    policy_ui.require_sheets()
+    path = policy_ui.request_relaxation()
+    token, signed = parse_change(path.read_bytes()), path.with_name("signed.json")
+    signatures = (signature_of(key_of(name), token) for name in ("user2", "user3"))
+    signed.write_bytes(dump_change(token.signed(*signatures)))
+    dialog = policy_ui.add(signed)
+    name, data = rejected(SimpleNamespace(approval_data=token.body))
+    path.with_name(name).write_bytes(data)
+    policy_ui.press(dialog.primary)
+    assert "user1 rejected this operation" in told(dialog)
+    assert (policy_ui.kept.policy_number, dialog.primary.isEnabled()) == (1, False)
+    dialog.findChild(QLineEdit).setText("Agreed by telephone")
+    policy_ui.press(dialog.primary)
+    (*_earlier, changed) = policy_ui.journal.find(Act.RULES_CHANGED)
+    assert changed.text("override_reason") == "Agreed by telephone"
 
 
 @pytest.mark.long

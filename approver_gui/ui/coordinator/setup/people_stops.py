@@ -545,7 +545,8 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.rejections.tell(
             "\n".join(translate(rejection_words(it)) for it in stop.rejections)
         )
-        self._anyway_row.setVisible(bool(stop.findings and not stop.findings.obstacle()))
+        can_ask = stop.findings and not stop.findings._obstacle_to_asking()  # noqa: SLF001
+        self._anyway_row.setVisible(bool(can_ask))
         self.findings.link_checks(item.check_id for item in bad)
         if stop.token.is_expired:
             for part in (self.caption, self._segments, self._people, self.findings):

@@ -284,7 +284,7 @@ class PlanPage(Page):
         def show(authorities: Sequence[CaInfo]) -> None:
             self._render(self.state.with_authorities(authorities, chooses_new=chooses_new))
 
-        self._context.worker.run(self._authority_lister(), show, self.error.show_trouble)
+        self._context.worker.run(self._authority_lister(), show, self.error.add_trouble)
 
     def _open_authorities(self, imports: bool) -> None:
         if ports := self._context.office:

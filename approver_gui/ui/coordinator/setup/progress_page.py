@@ -185,6 +185,9 @@ class RunnerPage(QWidget):
         controller.changed.connect(self._render)
         controller.drives.looked.connect(self._render_view)
         controller.idle.connect(self._forget)
+        controller.poll_ended.connect(
+            lambda error: self.trouble.add_trouble(error, cause="poll")
+        )
 
     def _lay_out(self, stages: QWidget | None, *buttons: QPushButton) -> None:
         self._frame, self._main = Surface(""), Surface()

@@ -63,6 +63,7 @@ class SetupController(QObject):
     changed = Signal()  # the progress, the error, the drives or ``is_working`` changed
     authorities_changed = Signal()  # a CA was added on this computer
     finish_asked, report_asked = Signal(), Signal()
+    poll_ended = Signal(object)  # the error of a background check, or None
     idle = Signal()  # typed secrets must be cleared
 
     def __init__(self, context: CoordinatorContext) -> None:
@@ -255,8 +256,10 @@ class SetupController(QObject):
         runner = self._runner
 
         def polled(progress: Progress) -> None:
+            self.poll_ended.emit(None)
             if runner is self._runner and progress != self.progress:
-                self.error = self.error if progress.stop == self.stop else None
+                # The error stays for as long as the stop that it refers to.
+                self.error = self.error if type(progress.stop) is type(self.stop) else None
                 self._take(progress)
                 self.changed.emit()
 
@@ -265,7 +268,7 @@ class SetupController(QObject):
             self.idle.emit()
         if runner and self.is_running and not self.context.worker.is_busy:
             self.context.worker.run(
-                partial(_poll, runner, self.drives.media), polled, self.fail
+                partial(_poll, runner, self.drives.media), polled, self.poll_ended.emit
             )
             self.drives.look()
 

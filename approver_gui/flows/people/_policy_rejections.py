@@ -1,0 +1,202 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Rejections of policy changes, which are stored, found and lifted like those of ceremonies.
+
+A rejection applies to every proposal of the same rules and people, whoever requests it.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import ClassVar
+
+from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
+from approver_gui.flows.ceremony._unverified_rejections import (
+    _ENDING,
+    _MAX_STORED,
+    _path,
+    discard_unverified,
+    unverified_id,
+)
+from approver_gui.flows.ceremony.final_check import (
+    FinalFindings,
+    FinalReader,
+    is_named_like_rejection,
+)
+from approver_gui.flows.ceremony.objections import Acknowledgement, rejection_words
+from approver_gui.flows.ceremony.record import CoordinatorIndex
+from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
+from approver_gui.flows.exchange._returned import without_rejections
+from approver_gui.flows.files import read_file
+from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.keys._rejection_signers import as_typed, attributed, unverified_cause
+from approver_gui.keys.policy import PolicyStep
+from approver_gui.keys.roster import Roster
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.content import RejectionScope, json_digest
+from approver_gui.tokens.policy import change_of, terms_fields
+from approver_gui.tokens.policy_token import PolicyToken
+from approver_gui.tokens.rejection import MAX_FILE_BYTES, RejectionFile, parse_rejection
+from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+
+_CEREMONY_ACTS: dict[str, tuple[Act, ...]] = {
+    Act.RULES_CHANGE_ASKED: (Act.TOKEN_ISSUED,),
+    Act.FILES_ADDED: (Act.FILES_ADDED,),
+    Act.RULES_CHANGED: (Act.TOKEN_ISSUED, Act.EXECUTION_BEGUN, Act.EXECUTION_DONE),
+}
+
+
+class _PolicyIndex(CoordinatorIndex):
+    """The records of policy changes. Each proposal counts as a token with its own ceremony."""
+
+    ACTS: ClassVar[Collection[str]] = (*_CEREMONY_ACTS, Act.REJECTION_ADDED)
+
+    def add(self, entry: Entry) -> None:
+        if entry.act == Act.REJECTION_ADDED:
+            super().add(entry)
+        elif digest := entry.text("rules_sha256"):
+            facts = {**entry.facts, "ceremony": digest, "token": digest}
+            for act in _CEREMONY_ACTS[entry.act]:
+                super().add(replace(entry, act=act, facts=facts))
+
+
+def policy_content(token: PolicyToken) -> str:
+    """Return a change's content digest. It omits ``to_change``, which depends on the login."""
+    change = change_of(token)
+    return json_digest((change.cluster.ident, terms_fields(replace(change.after, to_change=0))))
+
+
+@dataclass(frozen=True, slots=True)
+class PolicyObjections:
+    """The result of the final check for a policy change."""
+
+    rejections: tuple[RejectionFile, ...] = ()
+    findings: FinalFindings = field(default_factory=FinalFindings)  # the unchecked files
+    blocks: bool = False  # whether the current policy has ``rejection_blocks``
+
+    @property
+    def messages(self) -> tuple[Sentence, ...]:
+        return *map(rejection_words, self.rejections), *self.findings.warnings
+
+    def needs_reason(self, *, is_unattended: bool = False) -> bool:
+        return bool(self.messages if self.blocks else self.rejections and not is_unattended)
+
+    def accepts(self, given: Acknowledgement) -> bool:
+        """Return whether every objection was shown, and any required reason was given."""
+        is_shown = given.warnings is None or given.warnings >= {*map(str, self.messages)}
+        needs_reason = self.needs_reason(is_unattended=given.is_unattended)
+        return is_shown and (bool(given.reason.strip()) or not needs_reason)
+
+    def require(self, given: Acknowledgement) -> dict[str, Fact]:
+        """Return the journal facts of an override. Raises RefusedError if it is invalid."""
+        if not self.accepts(given):
+            hint = say(
+                "The policy is unchanged. To apply it anyway, try again and give a reason."
+            )
+            if given.is_unattended:
+                hint = say("Resolve the objection, or give a reason with --override-reason.")
+            title = say("A rejection cannot be checked")
+            if self.rejections:
+                title = say("The policy change was rejected")
+            raise RefusedError(title, say("{what}").put(what=self.messages), hint)
+        reason = " ".join(given.reason.split())[:MAX_REASON_CHARACTERS] if self.messages else ""
+        ids = *map(rejection_id, self.rejections), *map(unverified_id, self.findings.unverified)
+        rejections = (file.rejection for file in self.rejections)
+        facts: dict[str, Fact] = {
+            "rejections": tuple(f"{it.username}: {it.reason}" for it in rejections),
+            **self.findings._facts(),  # noqa: SLF001
+            "override_reason": reason,
+            "overridden": ids if reason else (),
+        }
+        return {name: value for name, value in facts.items() if value}
+
+
+class PolicyRejections:
+    """The rejections of a journal's policy changes."""
+
+    def __init__(self, journal: Journal) -> None:
+        self._journal, self._store = journal, RejectionStore(journal)
+
+    @property
+    def _index(self) -> CoordinatorIndex:
+        return self._journal.summary(_PolicyIndex)
+
+    def add(self, file: RejectionFile, roster: Roster, content: str = "") -> bool:
+        """Record a rejection. Returns False if it is new and cannot be verified."""
+        digest = file.rejection.token.hex()
+        scope = RejectionScope(content or self._index.record_of(digest).key or digest)
+        known = map(self._store.file, self._index.record_for(scope).rejections)
+        if unverified_id(file) in map(unverified_id, known):
+            return True
+        if verified := attributed(file, roster.members):
+            if not self._index.has_rejection(scope, rejection_id(verified)):
+                self._store.record(verified, scope)
+            discard_unverified(self._store, file)
+        elif len(self._stored_paths()) < _MAX_STORED:
+            self._store._write(_path(self._store, file).name, as_typed(file).data)  # noqa: SLF001
+        return verified is not None
+
+    def _stored_paths(self) -> list[Path]:
+        return sorted(self._store.folder.glob(f"*{_ENDING}"))
+
+    def _stored(self) -> Iterator[RejectionFile]:
+        """Yield the rejections that could not be verified earlier."""
+        for path in self._stored_paths():
+            with suppress(FileAccessError, TokenFileError):
+                yield parse_rejection(read_file(path, MAX_FILE_BYTES))
+
+    def add_released(self, token: PolicyToken, noted: Iterable[tuple[str, str]]) -> None:
+        """Record the rejections of which version 0.4.0 noted only the user and a message."""
+        scope = RejectionScope(policy_content(token))
+        for username, message in noted:
+            digest = json_digest((username, message))
+            if not self._index.has_rejection(scope, digest):
+                facts = {"content": scope.content, "rejection": digest, "token": digest}
+                reason = message.partition(": ")[2][:MAX_REASON_CHARACTERS]
+                self._journal.record(
+                    Act.REJECTION_ADDED, **facts, username=username, reason=reason
+                )
+
+    def check(
+        self,
+        token: PolicyToken,
+        roster: Roster,
+        approvers: tuple[str, ...],
+        given: Sequence[tuple[str, bytes]],
+    ) -> PolicyObjections:
+        """Record the approvers and rejections of a change, and return the objections to it.
+
+        The ``given`` files are read, and every folder to which the change was saved.
+        """
+        content, digest = policy_content(token), PolicyStep(token).digest.hex()
+        scopes = content, digest  # The content of another computer's change may be unknown.
+        tokens = [it for key in scopes for it in self._index.record(key).tokens]
+        saved = (Path(it.issued.text("file")) for it in tokens if not it.ended)
+        folders = dict.fromkeys(path.parent for path in saved if path.is_absolute())
+        found, damaged = FinalReader(None, watched=folders).find((), ())
+        others, named = without_rejections(given)
+        damaged += tuple(Path(name) for name, _data in others if is_named_like_rejection(name))
+        own = {digest, *(it.digest for it in tokens)}
+        files = map(as_typed, (*found, *dict(named).values(), *self._stored()))
+        overridden = {name for it in tokens for name in it.overridden}
+        unverified = tuple(
+            file
+            for file in dict.fromkeys(files)
+            if file.rejection.token.hex() in own
+            and unverified_id(file) not in overridden
+            and not self.add(file, roster, content)
+        )
+        if any(
+            it.username.lower() in approvers for it in self._index.record(content).standing()
+        ):
+            facts: dict[str, Fact] = {"rules_sha256": digest, "approvers": approvers}
+            if not any(entry.act == Act.FILES_ADDED for entry in self._journal.find(**facts)):
+                self._journal.record(Act.FILES_ADDED, **facts)
+        standing = {it.id: it for key in scopes for it in self._index.record(key).standing()}
+        findings = FinalFindings(
+            unreadable=tuple(dict.fromkeys(damaged)),
+            unverified=unverified,
+            _cause=unverified_cause(roster.members),
+        )
+        rejections = tuple(map(self._store.file, standing.values()))
+        return PolicyObjections(rejections, findings, roster.policy.rejection_blocks)
