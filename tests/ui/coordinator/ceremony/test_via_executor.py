@@ -20,7 +20,6 @@ from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import dump
 from approver_gui.text import say
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
-from approver_gui.ui.coordinator.cluster.cluster_page import DrillDialog
 from approver_gui.ui.coordinator.cluster.connect_page import EXECUTOR, ConnectionForm
 from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SETUP
 from tests.coins.wallet import bitcoin_payment
@@ -230,8 +229,8 @@ def test_logging_in_again_after_a_drill_or_a_lost_session_needs_no_password(wind
         assert window.state.who.username == "owner"
 
     window.turn_to(CLUSTER)
-    window.press(pages.cluster.drill)
-    window.press(window.dialog(DrillDialog).primary)
+    window.do(lambda flow: flow.start_drill(pages.cluster.seen.drills[0]))
+    pages.cluster.begun.emit(window.state.ceremonies[-1].id)
     window.approve("user1", with_sheets=False)
     window.press(pages.ceremony.view.act)
     members = window.context.keeper.load().members

@@ -8,11 +8,9 @@ from PySide6.QtCore import Qt
 
 from approver_gui.flows.ceremony.ceremony import VoidReason
 from approver_gui.flows.ceremony.operations import DeleteUserOperation
-from approver_gui.flows.cluster.cluster_state import Drill
 from approver_gui.hsm.answers import KeyPage, LiveToken
 from approver_gui.hsm.requests import (
     DeleteTokens,
-    GenerateToken,
     ListKeys,
     ListTokens,
     ListUsers,
@@ -23,7 +21,6 @@ from approver_gui.ui.coordinator.cluster.cluster_page import (
     MOST_ROWS,
     ClusterPage,
     DeleteTokensDialog,
-    DrillDialog,
 )
 from tests.flows.cluster_harness import answering, before, refused
 from tests.ui.coordinator.stage import CoordinatorStage
@@ -39,11 +36,8 @@ def test_cluster_page_shows_users_after_connecting_and_keys_only_after_login(
     coordinator_ui, page
 ):
     assert "Connect to see the cluster" in told(page)
-    page.start_drill()
     page.delete_tokens()
-    assert (
-        coordinator_ui.dialogs(DrillDialog) == coordinator_ui.dialogs(DeleteTokensDialog) == []
-    )
+    assert coordinator_ui.dialogs(DeleteTokensDialog) == []
     assert not page.users.isVisible()
     with coordinator_ui.bot.waitSignal(page.connect_asked):
         page.connect_button.click()
@@ -53,7 +47,6 @@ def test_cluster_page_shows_users_after_connecting_and_keys_only_after_login(
     assert "Log in to see keys and tokens" in told(page)
     assert [row[0] for row in rows(page.hsms.model)] == ["HSM-0001", "HSM-0002"]
     assert rows(page.values.model) == [["user", "1"], ["quorum", "1"]]
-    assert not page.drill.isEnabled()
     assert page.refresh.isEnabled()
 
 
@@ -96,10 +89,6 @@ def test_cluster_page_shows_the_admin_lockout_risk_to_an_admin(coordinator_ui, p
     assert "Admins: user, quorum" in shown
     assert "Losing two more approvers would lock you out permanently" in shown
     assert "This user owns no keys" in shown
-    page.drill.click()
-    dialog = coordinator_ui.dialog(DrillDialog)
-    assert dialog.which.itemText(0) == "all admins"
-    dialog.close()
 
 
 def test_inconsistent_users_are_reported_with_repair_advice(coordinator_ui, page):
@@ -148,7 +137,6 @@ def test_missing_details_of_key_usage_tokens_are_taken_from_the_key_list(coordin
     for _ in range(2):
         coordinator_ui.request()
     assert "Valid tokens requested since that refresh: 2" in told(page)
-    assert not page.drill.isEnabled()
     coordinator_ui.press(page.refresh)
     key = next(row[1] for row in rows(page.keys.model) if row[0] == "release-key")
     known = ["key-usage", key, "user1", "2", "2", "not reported", "not reported"]
@@ -183,26 +171,6 @@ def test_refresh_shows_changes_or_lost_session(coordinator_ui, page):
     coordinator_ui.press(page.refresh)
     assert page.trouble.isVisible()
     assert page.connect_button.isVisible()
-
-
-def test_drill_dialog_starts_drill_or_shows_refusal(coordinator_ui, page):
-    coordinator_ui.backstage.troubles[GenerateToken] = before(refused())
-    coordinator_ui.log_in()
-    page.drill.click()
-    dialog = coordinator_ui.dialog(DrillDialog)
-    assert "release-key" in dialog.which.itemText(0)
-    coordinator_ui.press(dialog.primary)
-    assert dialog.trouble.isVisible()
-    assert coordinator_ui.state.ceremonies == ()
-    coordinator_ui.backstage.troubles.clear()
-    with coordinator_ui.bot.waitSignal(page.begun) as begun:
-        dialog.primary.click()
-    (ceremony,) = coordinator_ui.state.ceremonies
-    assert begun.args == [ceremony.id]
-    assert isinstance(ceremony.operation, Drill)
-    assert not page.drill.isEnabled()
-    page.start_drill()  # via the shortcut; the flow would refuse
-    coordinator_ui.dialog(DrillDialog).close()
 
 
 def test_extractable_keys_are_reported_with_advice(coordinator_ui, page):
