@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from approver_gui.errors import ApproverError, FileAccessError, JournalError
 from approver_gui.flows.ceremony import batch, objections, outputs, returned_files, signatures
+from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExecute
 from approver_gui.flows.ceremony.checks import cautions, needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
@@ -155,6 +156,8 @@ class ApprovalSession:
         """Print any cautions, and return whether the operation needs approvals."""
         for caution in cautions(operation, state.survey, state.known_keys, state.roster):
             self._remark(f"Caution: {caution}")
+        if note := listed_keys_note(operation, state.known_keys):
+            self._remark(f"Note: {note}")
         return needed(operation, state.survey, state.who) > 0
 
     def _wait(

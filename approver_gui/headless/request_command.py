@@ -12,6 +12,7 @@ from pathlib import Path
 from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_folder_like_parent
 from approver_gui.flows.ceremony._late_rejections import LATE_STATUS, late_rejections
+from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony._unverified_rejections import unverified_in
 from approver_gui.flows.ceremony.ceremony import (
     LoggedIn,
@@ -108,6 +109,8 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
         abandon = getattr(arguments, "abandon_key", None) or ()  # absent from older callers
         for caution in cautions(requested[0], state.survey, state.known_keys, state.roster):
             terminal.remark(f"Caution: {caution}")
+        if note := listed_keys_note(requested[0], state.known_keys):
+            terminal.remark(f"Note: {note}")
         period = timedelta(days=arguments.days)
         requests = reviews.create(flow, requested, arguments.reason, period, abandon=abandon)
     finally:

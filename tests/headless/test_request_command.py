@@ -366,6 +366,21 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     assert (refusal.code, "was withdrawn" in refusal.err) == (REFUSED, True)
 
 
+def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):
+    terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
+    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
+    request = run_in_session(
+        terminal, coordinator, request_command.create, ("request", "create"), *options
+    ).json["requests"][0]["file"]
+    (path,) = save_replies(Path(request), "user3", make=rejection_of)
+    ended = coordinator.run("request", "status", request, "--watch", terminal.stick)
+    assert "user3 cannot be verified. This computer has no roster" in ended.err
+    path.unlink()
+    ended = coordinator.run("request", "status", request, "--roster", terminal.roster)
+    assert "user3 rejected the request: wrong account" in ended.out
+    assert "cannot be verified" not in ended.err
+
+
 @pytest.mark.parametrize("is_stored", [True, False])
 def test_status_reads_the_operation_folder_in_the_watched_drive(tmp_path, is_stored):
     terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")

@@ -297,6 +297,16 @@ class Ledger:
                     due[at.relative.name] = reply
         return due
 
+    def is_late(self, reply: Reply) -> bool:
+        """Return whether a reply that arrives now is a new rejection of an executed job."""
+        job = reply.handout.job
+        return (
+            bool(reply.rejection)
+            and reply.handout.payload in job.signed
+            and job.coordinator not in reply.reached
+            and not (job.is_forgotten or self._is_revoked(reply))
+        )
+
     def findings_in(self, report: str, payloads: Iterable[str]) -> set[tuple[str, str]]:
         """Return the findings about some payloads that a report contains.
 

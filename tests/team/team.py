@@ -47,6 +47,8 @@ STILL_READING = "Some files have not been read"
 
 class Invariant(Enum):
     REJECTION_IS_REPORTED = "Nothing is executed without reporting a rejection"
+    REJECTION_BLOCKS = "Under rejection_blocks, only an override passes a delivered rejection"
+    LATE_IS_SHOWN = "A rejection that arrives after the execution is shown with the result"
     ABSENCE_IS_REPORTED = "Nothing is executed without naming an absent drive with no reply"
     FRONT_ENDS_AGREE = "All front ends report the same findings for the same files"
     DONE_IS_TRUE = "A row is Done only if the ledger has a reason"
@@ -72,6 +74,7 @@ class Fate(Enum):
     BY_HAND = "added in the coordinator's window instead"
     DELETED = "deleted once the coordinator has read it"
     LATE = "delayed"
+    MISNAMED = "under a mistyped user name"  # only for a rejection
     DAMAGED = "truncated"
     TEMPORARY = "under a temporary name"
     PLACEHOLDER = "replaced by a placeholder"
@@ -121,6 +124,7 @@ class Team:
     def __init__(self, folder: Path, *, rejection_blocks: bool, shares_mount: bool) -> None:
         self.clock, self.shared = Clock(), Place("shared", folder / "shared")
         self.clock.move(hours=1)
+        self._blocks = rejection_blocks
         self.drives = [
             Drive(name, "USB" if shares_mount else name.upper(), folder / "media")
             for name in ("red", "blue")
@@ -388,6 +392,9 @@ class Team:
                     Invariant.REJECTION_IS_REPORTED,
                     f"{reply} ({text}) is missing from:\n{report}",
                 )
+                self.require(
+                    attempt.overrides or not self._blocks, Invariant.REJECTION_BLOCKS, reply
+                )
             for drive in ledger.silent_drives(token) if attempt.command is None else ():
                 self.require(
                     drive.label in report,
@@ -465,6 +472,8 @@ class Team:
             return
         location = locations[copy % len(locations)]
         self.connect(location.place, approver)
+        typed_name = f"{approver}x" if rejects and fate is Fate.MISNAMED else ""
+        front_end = FrontEnd.COMMAND if typed_name else front_end
         verb = "rejects" if rejects else "signs"
         self._begin(
             f"{approver} {verb} {handout} in {location}: {front_end.value}, {fate.value}"
@@ -477,7 +486,7 @@ class Team:
             )
         elif front_end is FrontEnd.COMMAND:
             self._check_review(approver, handout, location, computer.run_inspect(location.path))
-            computer.run_decision(location.path, reason)
+            computer.run_decision(location.path, reason, typed_name)
         else:
             self._decide_in_window(reply, location, fate)
         ledger.replies.append(reply)
@@ -485,7 +494,7 @@ class Team:
         if computer.has_window:
             self._check_inbox(approver)
         files = ledger.files_of(reply)
-        if files and fate not in (Fate.SAVED, Fate.UNSAVED, Fate.UNSIGNED):
+        if files and fate not in (Fate.SAVED, Fate.UNSAVED, Fate.UNSIGNED, Fate.MISNAMED):
             self._disturb(reply, files, fate)
 
     def _decide_in_window(self, reply: Reply, location: Location, fate: Fate) -> None:
@@ -561,6 +570,42 @@ class Team:
             for location, data in delayed.files.items():
                 location.path.write_bytes(data)
         self.ledger.read_places()
+        if self.ledger.is_late(delayed.reply) and job.subject.kind is not SubjectKind.SET_UP:
+            self._check_late(delayed.reply, next(iter(delayed.files)).place)
+
+    def _check_late(self, reply: Reply, place: Place) -> None:
+        job = reply.handout.job
+        computer, reports = self.coordinators[job.coordinator], []
+        self.connect(place, job.coordinator)
+        if job.has_request:
+            files = self._request_files(job)
+            reports.append(computer.run_request_status(files, place.path, is_open=False))
+        self.scan(job.coordinator)
+        for report in (*reports, computer.page_text()):
+            self.require(
+                reply.rejection in report and "Executed, then rejected" in report,
+                Invariant.LATE_IS_SHOWN,
+                f"{reply} ({reply.rejection}) is missing from:\n{report}",
+            )
+        reply.reached.add(job.coordinator)
+        self._note_read(job.coordinator)
+
+    def reject_unknown_to(self, job: Job, front_end: FrontEnd) -> None:
+        """Let an approver whom the coordinator's older roster lacks reject a new token."""
+        name, ledger = job.coordinator, self.ledger
+        self.restart(name)
+        self._begin(f"{name} has a roster without {APPROVERS[-1]}")
+        with self.coordinators[name].roster_without(APPROVERS[-1]):
+            self.issue_token(job, front_end, [self.shared])
+            for token in ledger.latest(job):
+                self.reply(APPROVERS[-1], token, rejects=True, front_end=FrontEnd.COMMAND)
+                for approver in APPROVERS[:-1]:
+                    self.reply(approver, token, front_end=FrontEnd.FLOW)
+            if job in self.attempts and self.attempts[job].command is None:
+                self.scan(name)
+            self.execute(job, overrides=False)
+            self.restart(name)
+        self.require(not (job.signed and self._blocks), Invariant.REJECTION_BLOCKS, job)
 
     def _add_by_hand(self, handout: Handout, files: dict[str, bytes]) -> bool:
         """Add files in the window or on the Set-up page. Returns whether that was possible."""

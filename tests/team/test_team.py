@@ -60,6 +60,8 @@ fates = weighted(
     (Fate.UNSAVED, 2),
     (Fate.BY_HAND, 2),
     (Fate.DELETED, 1),
+    (Fate.LATE, 2),
+    (Fate.MISNAMED, 1),
     *((f, 1) for f in Fate),
 )
 DESTINATIONS = [(SHARED, BLUE), (RED, BLUE), (RED, SHARED), (BLUE, RED), (SHARED,), (RED,)]
@@ -203,6 +205,8 @@ class TeamMachine(RuleBasedStateMachine):
         if job.signed and attempt.command is None:
             team.connect_only(team.drives, job.coordinator)
             team.scan(job.coordinator)
+        for delayed in [it for it in team.delayed if self.ledger.is_late(it.reply)]:
+            team.deliver(delayed, by_hand=False)
         for reply in self.ledger.replies if job.signed else ():
             if reply.handout.job is job and reply.approver not in plan.quorum:
                 team.look(reply.approver, [reply.folder.place])
@@ -252,6 +256,11 @@ class TeamMachine(RuleBasedStateMachine):
                 self.team.review(replies[-1].approver, token)
                 self.team.review(replies[0].approver, token)
         self.complete(job, plan)
+
+    @rule(coordinator=coordinators, front_end=front_ends)
+    def reject_with_an_older_roster(self, coordinator, front_end):
+        job = self.team.new_job(coordinator, RENT, has_request=False)
+        self.team.reject_unknown_to(job, front_end)
 
     # --- Single actions ---
 
@@ -470,6 +479,39 @@ def test_set_up_reports_a_rejection_that_is_not_in_its_folder(tmp_path, front_en
         team.execute(job, overrides=True)
 
     assert team.counts[Invariant.REJECTION_IS_REPORTED.name] == 1
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("front_end", [FrontEnd.WINDOW, FrontEnd.COMMAND])
+@pytest.mark.parametrize("team_type", [Team, ExecutorTeam])
+def test_rejection_blocks_although_the_coordinators_roster_lacks_its_signer(
+    tmp_path, team_type, front_end
+):
+    blocks = team_type is Team
+    with closing(team_type(tmp_path, rejection_blocks=blocks, shares_mount=False)) as team:
+        job = team.new_job("north", RENT, has_request=False)
+        team.reject_unknown_to(job, front_end)
+
+    assert not job.signed
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("fate", [Fate.LATE, Fate.MISNAMED])
+def test_late_rejection_is_shown_and_misnamed_one_blocks(tmp_path, fate):
+    with closing(Team(tmp_path, rejection_blocks=True, shares_mount=False)) as team:
+        job = team.new_job("north", RENT, has_request=True)
+        team.send_request(job, FrontEnd.COMMAND, [team.shared])
+        team.issue_token(job, FrontEnd.COMMAND, [team.shared])
+        (token,) = team.ledger.latest(job)
+        team.reply("user4", token, rejects=True, front_end=FrontEnd.COMMAND, fate=fate)
+        for approver in APPROVERS[:2]:
+            team.reply(approver, token, front_end=FrontEnd.FLOW)
+        team.execute(job, overrides=False)
+        for delayed in list(team.delayed):
+            team.deliver(delayed, by_hand=False)
+
+    assert bool(job.signed) == (fate is Fate.LATE)
+    assert team.counts[Invariant.LATE_IS_SHOWN.name] == 2 * len(job.signed)
 
 
 def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):

@@ -25,7 +25,7 @@ from approver_gui.flows.ceremony.sheets import write_token_files
 from approver_gui.flows.receipts.receipt import check_receipt
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Hash, Mechanism
-from approver_gui.journal import Journal
+from approver_gui.journal import Act, Journal
 from approver_gui.tokens.content import RejectionScope
 from tests.flows.ceremony.test_record import approval, current, deliver
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
@@ -176,15 +176,15 @@ def test_leftover_temporary_file_of_a_complete_rejection_is_not_reported(coordin
 
 
 @pytest.mark.parametrize(("payload", "count"), [(DOCUMENT, 1), (b"other", 0)])
-def test_rejection_with_a_mistyped_name_is_a_warning_for_its_operation(
+def test_rejection_with_an_unknown_key_is_a_warning_for_its_operation(
     coordinator, payload, count
 ):
     stored = coordinator.create()
     folder = copy_request(coordinator, stored, "shared")
-    put(folder, rejection_of(stored.request, "usr3", signer="user3"))
+    put(folder, rejection_of(stored.request, "usr3", signer="stranger"))
     ceremony = coordinator.request(coordinator.a_signing(ecdsa(payload)))
     findings = check(coordinator, ceremony, watched=[folder.parent])
-    assert [("from usr3" in str(it), str(it)[-13:]) for it in findings.warnings] == [
+    assert [("name of usr3" in str(it), str(it)[-13:]) for it in findings.warnings] == [
         (True, "wrong account")
     ] * count
 
@@ -348,3 +348,45 @@ def test_closed_requests_payload_is_kept_only_while_its_execution_is_running(coo
         assert store.payload_path(stored).exists()
     coordinator.reviews.start_up()
     assert not store.payload_path(stored).exists()
+
+
+def test_rejection_belongs_to_its_signer_whatever_name_was_typed(coordinator):
+    ceremony = coordinator.request()
+    files = [rejected(ceremony.token, "user2", signer) for signer in ("user3", "user2")]
+    for _ in range(2):
+        deliver(coordinator, *files)
+    assert len(current(coordinator, ceremony).verified_rejections) == 2
+    coordinator.flow.forget(ceremony.id)
+    later = approved(coordinator, coordinator.request())  # This ends user2's own rejection.
+    assert rejected_by([later]) == "user3"
+
+
+@pytest.fixture
+def unverified(coordinator):
+    """Return an approved ceremony with a rejection that an older roster cannot verify."""
+    block_after_rejection(coordinator)
+    roster = coordinator.keeper.roster
+    others = tuple(user for user in roster.members if user.username != "user3")
+    coordinator.keeper.roster = replace(roster, members=others)
+    ceremony = coordinator.request()
+    deliver(coordinator, rejected(ceremony.token, "user3"))
+    coordinator.flow.forget(ceremony.id)
+    return approved(coordinator, coordinator.request()), roster
+
+
+def test_unverified_rejection_blocks_until_a_reason_is_recorded(coordinator, unverified):
+    ceremony, _roster = unverified
+    with pytest.raises(RefusedError, match=r"user3 cannot be verified.*may be out of date"):
+        coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([ceremony]))
+    coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([ceremony], "I asked"))
+    (begun,) = coordinator.journal.find(Act.EXECUTION_BEGUN)
+    assert begun.text("override_reason") == "I asked"
+    assert "user3 cannot be verified" in begun.texts("findings")[0]
+    assert check(coordinator, coordinator.request()).unverified == ()
+
+
+def test_unverified_rejection_is_checked_again_with_a_newer_roster(coordinator, unverified):
+    ceremony, coordinator.keeper.roster = unverified
+    coordinator.flow.reload_roster()
+    findings = check(coordinator, ceremony)
+    assert (rejected_by(findings.ceremonies), findings.unverified) == ("user3", ())

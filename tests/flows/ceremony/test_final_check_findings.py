@@ -215,8 +215,8 @@ def test_warnings_list_every_finding_and_three_stops_of_each_transaction_once():
     assert [*map(str, findings.warnings)] == [
         damaged("a"),
         (
-            "A rejection claims to be from usr3, but was not signed with a key registered for"
-            " that user. Its reason: wrong account"
+            "A rejection in the name of usr3 cannot be verified. This computer has no roster"
+            " with the approvers' keys. Its reason: wrong account"
         ),
         (
             "A drive or folder named blue received this operation at 2026-03-14T12:00:00Z, but"
@@ -405,13 +405,14 @@ def test_record_reads_the_destinations_of_the_sheets_unless_places_are_given(ses
 def test_unverified_rejection_is_reported_once_and_only_for_its_operation(session, usb):
     session.issue(UNRELATED, "c2")
     put(usb / "a.rejected.json", rejection_by())
+    unknown = rejection_by("user2", signer="user2")
     for name in "bc":
-        put(usb / f"{name}.rejected.json", rejection_by("usr3"))
-    put(usb / "d.rejected.json", rejection_by("usr3", UNRELATED))
+        put(usb / f"{name}.rejected.json", unknown)
+    put(usb / "d.rejected.json", rejection_by("user2", UNRELATED, "user2"))
     put(usb / "e.rejected.json", rejection_by("user3", COLLEAGUES))  # Its sheet is missing.
     reader = FinalReader(None, watched=[usb])
     for _ in range(2):
-        assert reader.check(session, session.ceremonies).unverified == (rejection_by("usr3"),)
+        assert reader.check(session, session.ceremonies).unverified == (unknown,)
     assert (reader.check(session, []).unverified, session.rejecters()) == ((), ["user3"])
 
 
@@ -423,7 +424,7 @@ def test_recorded_rejection_is_not_reported_after_its_key_has_left_the_roster(se
     assert session.check(watched=[usb]).unverified == ()
 
 
-@pytest.mark.parametrize("name", ["user3", "usr3"])
+@pytest.mark.parametrize("name", ["user3", "user2"])
 @pytest.mark.parametrize(
     ("statement", "file_name", "applies"),
     [
@@ -442,9 +443,9 @@ def test_rejection_for_another_coordinator_needs_its_statement_in_the_folder(
     put(usb / "2.json", operation_file.dump(SHEET))
     signatures = [signature_of(key_of("user3"), statement)]
     put(usb / file_name, operation_file.in_envelope(statement.body, signatures))
-    put(usb / "a.rejected.json", file := rejection_by(name, statement))
+    put(usb / "a.rejected.json", file := rejection_by(name, statement, name))
     unverified = session.check(watched=[usb]).unverified
-    assert unverified == ((file,) if applies and name == "usr3" else ())
+    assert unverified == ((file,) if applies and name == "user2" else ())
     assert session.rejecters() == (["user3"] if applies and name == "user3" else [])
 
 

@@ -128,11 +128,11 @@ def test_late_rejection_from_another_instance_stops_the_execution(custodian):
     assert custodian.asked_for(Sign) == 0
 
 
-def test_forged_late_rejection_is_named_and_not_recorded(custodian):
+def test_late_rejection_with_an_unknown_key_is_named_and_not_recorded(custodian):
     first = custodian.request()
     custodian.flow.forget(first.id)
-    (notice,) = deliver(custodian, rejected(first.token, "user3", "user2")).notices
-    assert "claims to be from user3" in str(notice.words)
+    (notice,) = deliver(custodian, rejected(first.token, "user3", "admin")).notices
+    assert "in the name of user3 cannot be verified" in str(notice.words)
     assert custodian.request().verified_rejections == ()
 
 

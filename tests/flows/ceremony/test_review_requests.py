@@ -369,7 +369,7 @@ def test_ceremony_reports_a_forged_rejection_of_its_request(custodian, stored):
     ceremony = custodian.flow.add(ceremony.id, [file]).ceremony(ceremony.id)
     (finding,) = ceremony.tally.findings
     assert (finding.check_id, ceremony.verified_rejections) == ("M29", ())
-    assert "claims to be from user3" in str(finding.words)
+    assert "in the name of user3 cannot be verified" in str(finding.words)
 
 
 @pytest.mark.parametrize("form", ["reply", "sheet", "QR code"])

@@ -67,7 +67,7 @@ def test_rejection_is_reported_but_not_linked_if_its_file_or_signature_is_wrong(
     for signed, files, text in (
         (a_rejection(other.digest), [other], "describes a different operation"),
         (a_rejection(file.digest), [], "cannot be linked"),
-        (a_rejection(file.digest, signer="user2"), [file], "does not verify"),
+        (a_rejection(file.digest, signer="stranger"), [file], "cannot be verified"),
     ):
         linked, message = warnings(with_rejections(a_receipt(), [signed], files))
         assert (linked, text in message) == ((), True)

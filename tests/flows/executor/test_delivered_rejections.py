@@ -136,7 +136,7 @@ def test_rejection_of_another_request_or_token_is_refused(host, session, deliver
     session.sign(other.approved())
 
 
-@pytest.mark.parametrize(("name", "signer"), [("user3", "user1"), ("outsider", "outsider")])
+@pytest.mark.parametrize(("name", "signer"), [("user3", "outsider"), ("outsider", "outsider")])
 def test_rejection_with_an_unknown_key_is_refused(session, name, signer):
     proposal = session.propose()
     assert "does not verify" in session.refusal("E1", of_sheet(proposal, name, signer))
@@ -321,3 +321,18 @@ def test_archive_recovers_a_rejection_whose_entry_is_damaged(host, session, deli
     assert standing(later, proposal) == message.rejections
     later.sign(later.propose().approved("user1", "user3"))
     assert later.ask(message) is False
+
+
+def test_rejection_is_not_recorded_against_a_payload_that_its_token_does_not_have(session):
+    rejected = session.propose(OTHER_PAYLOAD)
+    files = (rejected.rejection("user3"),)
+    session.refusal("E4", rejected.approved(rejections=files))
+    session.refusal("E6", session.propose().approved(rejections=files))
+    session.sign(session.propose().approved())
+
+
+def test_rejection_under_another_name_ends_only_with_its_signers_approval(session):
+    assert session.ask(of_sheet(session.propose(), "user2", "user3")) is True
+    refusal = session.refusal("E4", session.propose().approved("user1", "user2"))
+    assert refusal == "The operation was rejected by user3."
+    session.sign(session.propose().approved("user1", "user3"))

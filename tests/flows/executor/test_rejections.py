@@ -193,7 +193,7 @@ def test_rejection_applies_however_its_user_name_is_capitalised(session):
     session.refusal("E4", session.propose().approved())
 
 
-@pytest.mark.parametrize(("name", "signer"), [("user3", "user1"), ("outsider", "outsider")])
+@pytest.mark.parametrize(("name", "signer"), [("user3", "outsider"), ("outsider", "outsider")])
 def test_forged_rejection_has_no_effect(host, session, name, signer):
     proposal = session.propose()
     session.sign(proposal.approved(rejections=(proposal.rejection(name, signer),)))

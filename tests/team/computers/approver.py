@@ -238,8 +238,8 @@ class ApproverComputer:
 
     # --- Commands ---
 
-    def _run(self, *argv: object) -> None:
-        signer = "--key", self._name, "--as", self._name, "--role", "crypto-user"
+    def _run(self, *argv: object, typed_name: str = "") -> None:
+        signer = "--key", self._name, "--as", typed_name or self._name, "--role", "crypto-user"
         ended = self.home.run(*argv, *signer)
         assert ended.code == ExitCode.DONE, ended.err
 
@@ -252,10 +252,10 @@ class ApproverComputer:
             )
         )
 
-    def run_decision(self, path: Path, rejection: str) -> None:
+    def run_decision(self, path: Path, rejection: str, typed_name: str = "") -> None:
         """Run ``reject`` if there is a reason for a rejection, and otherwise ``sign``."""
         if rejection:
-            self._run("reject", path, "--reason", rejection)
+            self._run("reject", path, "--reason", rejection, typed_name=typed_name)
             return
         kind = ".request" * (".request" in path.name)
         stem = path.name.removesuffix(".json").removesuffix(".request")

@@ -3,7 +3,7 @@
 
 import shutil
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import closing
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
 from functools import cache
 from io import StringIO
@@ -49,6 +49,7 @@ from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Hash, Mechanism, Role
 from approver_gui.journal import summarise
 from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.roster import dump as dump_roster
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.retired import certificates_of
@@ -228,6 +229,19 @@ class CoordinatorComputer:
     def import_roster(self, path: Path) -> None:
         keeper = self.roster_keeper()
         keeper.take(keeper.review(path), (), path)
+
+    @contextmanager
+    def roster_without(self, username: str) -> Iterator[None]:
+        """Use a roster from before a user's key was registered."""
+        recognition, roster = self._recognition(), self.roster_keeper().stored()
+        path = recognition.roster_of(*recognition.book.faces())
+        current, others = (
+            path.read_bytes(),
+            (it for it in roster.members if it.username != username),
+        )
+        path.write_bytes(dump_roster(replace(roster, members=tuple(others))))
+        yield
+        path.write_bytes(current)
 
     def _payloads(self, subject: Subject) -> list[Path]:
         folder = self.desk / f"payloads-{next(self._numbers)}"
@@ -478,10 +492,12 @@ class CoordinatorComputer:
         command = self._in_session(request_command.create, *argv)
         assert command.code == ExitCode.DONE, command.output
 
-    def run_request_status(self, request_files: Sequence[bytes], watched: Path) -> str:
+    def run_request_status(
+        self, request_files: Sequence[bytes], watched: Path, *, is_open: bool = True
+    ) -> str:
         path = self._request_path(request_files)
         ended = self.home.run("request", "status", path, "--watch", watched)
-        assert ended.code in (ExitCode.DONE, ExitCode.TOO_FEW), ended.err
+        assert (ended.code in (ExitCode.DONE, ExitCode.TOO_FEW)) == is_open, ended.err
         return ended.err + ended.out
 
     def run_execute(
