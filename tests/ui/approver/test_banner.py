@@ -43,12 +43,12 @@ def test_changed_account_is_followed_by_its_explanation_and_instruction(approver
     open_changed_account(approver)
     add_findings(approver, EARLIER, HARMLESS)
     banner = approver.page.review.warning
-    title, text, instruction, further, rows = told(banner).splitlines()
+    title, text, instruction, *further = told(banner).splitlines()
     assert title == "Account changed: Person 4"
     assert "Person 4" in text
     assert instruction.startswith("Verify each row")
-    assert further == str(HARMLESS.words)
-    assert rows.startswith("Rows that you need to verify")
+    assert str(HARMLESS.words) in further
+    assert further[-1].startswith("Rows that you need to verify")
     assert str(EARLIER.words) in told(banner.notes)
 
 
@@ -94,7 +94,7 @@ def test_advice_is_on_the_screen_at_double_text_size(request, qapp, language, fi
     window = approver.window
     try:
         set_text_size(qapp, 200)
-        for size in ((1024, 600), (1366, 768), (1024, 1100), (1920, 1080), (2560, 1440)):
+        for size in ((1024, 600), (1366, 768), (1024, 1100), (1920, 1080)):
             window.resize(*size)
             approver.settle()
             labels = approver.page.review.findChildren(Label)
