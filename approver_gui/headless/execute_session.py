@@ -12,6 +12,12 @@ from typing import TYPE_CHECKING
 
 from approver_gui.errors import ApproverError, FileAccessError, JournalError
 from approver_gui.flows.ceremony import batch, objections, outputs, returned_files, signatures
+from approver_gui.flows.ceremony._late_rejections import (
+    RECENT_EXECUTIONS,
+    RECENT_PERIOD,
+    ExecutionEntries,
+    late_rejections,
+)
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExecute
 from approver_gui.flows.ceremony.checks import cautions, needed
@@ -20,6 +26,7 @@ from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.exchange.places import reply_places
 from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     Files,
@@ -128,6 +135,7 @@ class ApprovalSession:
             self._reader.record(self._flow.rejections, roster, sheets)
 
         read()
+        self._report_late_rejections(roster)
         try:
             yield
         finally:
@@ -137,6 +145,22 @@ class ApprovalSession:
                 self._remark(
                     f"Late rejections were not recorded. {error.title}: {error.detail}"
                 )
+
+    def _report_late_rejections(self, roster: Roster) -> None:
+        """Read the folders of recent executions, and print their open late rejections."""
+        store, since = self._flow.rejections, self._context.clock() - RECENT_PERIOD
+        index, begun = store.index, self._context.journal.summary(ExecutionEntries).entries
+        latest = [*begun.items()][-RECENT_EXECUTIONS:]
+        ids = {
+            index.operation_id_of(name) for name, entries in latest if entries[0].at >= since
+        }
+        destinations = {op_id: index.destinations(op_id) for op_id in sorted(ids - {""})}
+        self._reader.record(
+            store, roster, (), reply_places(destinations, (), self._context.drives())
+        )
+        late = (it for it in late_rejections(self._context.journal) if it.operation_id in ids)
+        for line in dict.fromkeys(it.words() for it in late if not it.closed):
+            self._terminal.warn(line)
 
     def _acknowledge(self, ceremony: Ceremony) -> objections.Acknowledgement:
         """Print a ceremony's objections before it is executed, and acknowledge them."""

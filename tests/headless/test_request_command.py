@@ -402,6 +402,19 @@ def test_status_reads_the_operation_folder_in_the_watched_drive(tmp_path, is_sto
     assert "user1.rejected.json.nextcloud may be a rejection" in ended.err
 
 
+def test_execute_reports_a_late_rejection_in_the_folder_of_a_recent_operation(tmp_path):
+    terminal = Counter(tmp_path)
+    (first := tmp_path / "first").mkdir()
+    terminal.token = first / "token.json"
+    options = ("--request", request_signature(terminal), "--out", terminal.out)
+    assert terminal.run(*options, meanwhile=[terminal.hand_in("user1", "user2")]).code == DONE
+    name, data = rejected(terminal.asked(), "user3")
+    (first / name).write_bytes(data)
+    terminal.token = tmp_path / "second.json"
+    ended = terminal.run("--unshare", "user3", "--key", "release-key", "--wait", 1)
+    assert "user3 rejected operation" in ended.err
+
+
 def test_execute_reports_a_rejection_in_the_folder_of_an_earlier_token(tmp_path):
     terminal = Counter(tmp_path)
     for name in ("first", "second"):

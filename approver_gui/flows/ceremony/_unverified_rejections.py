@@ -71,11 +71,9 @@ def unverified_in(
 ) -> Iterator[RejectionFile]:
     """Yield the stored rejections in these scopes that no execution has overridden."""
     for file, rejected in stored_unverified(store):
-        index = store.index
+        index, rejection_id = store.index, hashlib.sha256(file.encoding).hexdigest()
         own = index.scope_of(rejection_scope(rejected.statement.sheet))
         if related := [scope for scope in map(index.scope_of, scopes) if own.overlaps(scope)]:
             tokens = (it for scope in (own, *related) for it in index.record_for(scope).tokens)
-            if not any(
-                it.is_executed and unverified_id(file) in it.overridden for it in tokens
-            ):
+            if not any(it.is_executed and rejection_id in it.overridden for it in tokens):
                 yield file

@@ -131,7 +131,7 @@ def test_late_rejection_from_another_instance_stops_the_execution(custodian):
 def test_late_rejection_with_an_unknown_key_is_named_and_not_recorded(custodian):
     first = custodian.request()
     custodian.flow.forget(first.id)
-    (notice,) = deliver(custodian, rejected(first.token, "user3", "admin")).notices
+    (notice,) = deliver(custodian, rejected(first.token, "user3", "stranger")).notices
     assert "in the name of user3 cannot be verified" in str(notice.words)
     assert custodian.request().verified_rejections == ()
 

@@ -289,7 +289,7 @@ def test_forged_replies_are_reported_and_never_count(custodian, stored):
     forged = [
         reply(request, "stranger"),
         ("moved.request.json", request_file.dump(moved)),
-        rejection_of(request, "user2", signer="user3"),
+        rejection_of(request, "user2", signer="stranger"),
         *reply_files(SignedAnswer(request.digest[:8], "user3", "", (bytes(256),)), [stored]),
     ]
     unsigned, unrelated = ("r", unsigned_file(stored)), reply(other.request, "user3")
