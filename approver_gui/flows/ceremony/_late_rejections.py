@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, TokenFileError
+from approver_gui.flows.ceremony._unverified_rejections import stored_unverified
 from approver_gui.flows.ceremony.record import CoordinatorRecord, RecordedRejection, index_of
 from approver_gui.flows.ceremony.rejection_store import (
     RejectionOutcome,
@@ -170,7 +171,7 @@ class RecentFolders:
     """
 
     def __init__(self, journal: Journal) -> None:
-        self._journal = journal
+        self._journal, self._is_new = journal, True
         self._watches: list[FolderContent] = []
         self._found: set[RejectionFile] = set()  # may also be about waiting operations
         self._unchecked: dict[RejectionFile, str] = {}  # with the operation's ID
@@ -184,6 +185,11 @@ class RecentFolders:
         destinations = {op_id: index.destinations(op_id) for op_id in sorted(ids)}
         folders = reply_places(destinations, roots, drives).folders if ids else ()
         scans = scan_folders(folders, self._watches)
+        if self._is_new:  # Their drives may no longer be connected.
+            self._is_new = False
+            self._found |= {
+                file for file, _ in stored_unverified(RejectionStore(self._journal))
+            }
         self._watches = [scan.watch for scan in scans]
         for _path, untrusted in (file for scan in scans for file in scan.fresh):
             with suppress(TokenFileError):
@@ -212,6 +218,7 @@ class RecentFolders:
             with suppress(RefusedError, FileAccessError):  # The login reports these.
                 outcome = store.add_returned(file, load_roster())
                 if outcome in (RejectionOutcome.ADDED, RejectionOutcome.KNOWN):
+                    self._found.discard(file)
                     continue
             message = say(
                 "A rejection in the name of {name} refers to operation {id}, which has been"

@@ -92,6 +92,7 @@ def test_unverified_rejection_is_named_and_checked_again_without_its_file(coordi
     (error,) = folders.record(Roster).values()
     assert ("user3" in str(error.detail), states(coordinator)) == (True, [])
     (drive / "renamed.json").unlink()
+    assert RecentFolders(coordinator.journal).scan([], [], now)
     assert folders.scan([drive], [], now)
     assert (folders.record(a_roster), states(coordinator)) == ({}, [("user3", None)])
     assert not folders.scan([drive], [], now)

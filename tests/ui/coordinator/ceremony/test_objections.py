@@ -74,13 +74,12 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
     assert coordinator_ui.backstage.asked_for(Sign) == 0
 
 
-def test_forged_rejection_does_not_cause_a_confirmation_prompt(window, coordinator_ui):
+def test_rejection_under_another_name_needs_a_reason(window, coordinator_ui):
     ceremony = window.ready()
     sheet = approved_sheet(ceremony.sheet, "user2", "user3")
     window.add(("a.sheet.json", sheet), rejected(ceremony.token, signer="user2"))
-    window.page.view.act.click()
-    window.settle()
-    assert coordinator_ui.backstage.asked_for(Sign) == 1
+    assert not ask(window, window.page.view.act).primary.isEnabled()
+    assert coordinator_ui.backstage.asked_for(Sign) == 0
 
 
 def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordinator_ui):
