@@ -629,7 +629,7 @@ def test_approver_who_is_also_requester_is_warned():
 @pytest.mark.parametrize(
     ("token", "step"),
     [
-        (a_service_token(), "Restore your key from its backup"),
+        (a_service_token(), "or restore its backup"),
         (a_registration_token(), "Generate a key"),
     ],
 )
