@@ -62,7 +62,7 @@ class LateRejectionBanner(QWidget):
         self.rejections: tuple[LateRejection, ...] = ()  # including the closed ones
         self.close_warning = button(tr("Close warning..."), self._ask_reason)
         self.panel, self.trouble = MessagePanel("stop", acts=[self.close_warning]), MessageBar()
-        vbox(self, self.panel, self.trouble)
+        vbox(self, self.panel, self.trouble, margin=(24, 8, 24, 0))
         self.trouble.shown_changed.connect(self._render)
         self._render()
         Timer(self, LOOK_MS, self.look).start()

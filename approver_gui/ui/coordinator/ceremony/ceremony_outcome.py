@@ -125,6 +125,7 @@ class OutcomeView(ScrolledView):
         super().show_late(late)
         if late:
             self._mark.draw(late_verdict(late).value)
+            self.panel.tell(self.panel.words.text(), "note")  # Green would suggest using it.
 
     def show_outcome(
         self,
