@@ -13,6 +13,7 @@ from typing import ClassVar
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.exchange._returned import DamagedSheetError
 from approver_gui.journal import Act, Entry, Journal
+from approver_gui.journal.entry import BEGUN
 from approver_gui.text import Sentence, say
 
 
@@ -20,7 +21,7 @@ class SheetSigners:
     """A journal summary of the users who have returned a sheet, also that of a request."""
 
     ACTS: ClassVar[Collection[str]] = (
-        Act.JOURNAL_BEGUN,
+        BEGUN,
         Act.FIRST_LOGIN_ANSWERED,
         Act.FILES_ADDED,
         Act.REVIEW_REPLY_ADDED,

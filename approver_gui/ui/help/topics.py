@@ -93,6 +93,7 @@ TOPICS: dict[str, str] = {
     "PublicKeysDialog": "coordinator#connect-and-log-in",
     "NoRosterDialog": "coordinator-reference#a-computer-without-a-roster",
     "ExportPeriodDialog": "coordinator-reference#export-for-an-auditor",
+    "CloseWarningDialog": "coordinator-reference#rejections",
     "RecordOutcomeDialog": "coordinator-reference#unknown-outcomes",
     "EvidencePage": "coordinator-reference#comparing-the-audit-log",
 }
