@@ -154,7 +154,7 @@ def test_rejections_are_verified_and_always_cause_a_warning():
     for data in (
         genuine,
         a_rejection(bytes(32)),
-        a_rejection(receipt.token.digest, "user2"),
+        a_rejection(receipt.token.digest, "stranger"),
         b"?",
     ):
         rejected = replace(receipt, rejections=(data,), override_reason="Agreed by phone")

@@ -264,7 +264,7 @@ CASES = {
     ),
     "unverified rejections": lambda: findings(
         "Q7",
-        replace(a_receipt(), rejections=(b"?", a_rejection(bytes(32), signer="user2").data)),
+        replace(a_receipt(), rejections=(b"?", a_rejection(bytes(32), signer="stranger").data)),
     ),
     "missing rejections": lambda: findings(
         "Q7", replace(a_receipt(), omitted_rejections=2, rejected_files=(a_request(),))

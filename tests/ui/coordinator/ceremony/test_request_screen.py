@@ -104,7 +104,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
 
 def test_request_page_shows_rejections_and_unusable_files_in_their_own_panels(window):
     (stored,), view = send(window), window.page.request_view
-    window.add(rejected(stored, "user2", signer="user3"), ("notes.json", b"{"))
+    window.add(rejected(stored, "user2", signer="stranger"), ("notes.json", b"{"))
     assert "cannot be verified" in told(view.problems)
     assert "notes.json" in told(view.problems)
     assert not view.rejections.isVisible()
