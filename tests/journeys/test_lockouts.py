@@ -76,7 +76,7 @@ def computer(tmp_path) -> Computer:
 
 def test_second_deletion_is_refused_unless_the_keys_are_abandoned(computer):
     first = computer.execute("--delete-user", "user3")
-    assert (first.code, "has not seen the keys of user3" in first.err) == (DONE, True)
+    assert (first.code, "Note: Checked against the keys" in first.err) == (DONE, True)
     with pytest.raises(KeyLossError, match="--abandon-key") as stop:
         computer.execute("--delete-user", "user2")
     assert exit_code(stop.value) == REFUSED

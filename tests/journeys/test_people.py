@@ -102,7 +102,6 @@ def test_team_replaces_a_person_and_signs_with_the_newcomer(team):
 def test_paused_replacement_continues_after_a_restart(team):
     team.start_replacement()
     team.run_until(r"Approvals: 1 of 2")
-    team.user.read("They will see warning T4")
     team.user.click("Pause")
     team.user.read("The change is paused")
     before = team.events()

@@ -38,7 +38,7 @@ from tests.team.people_ledger import Change, Knowledge, Move, TrueKey, Truth, Ve
 from tests.team.team import FrontEnd
 
 MOST_STOPS = 40
-_UNCHECKED = re.compile("has not seen the keys|other computers cannot be checked")
+_UNCHECKED = re.compile("has not seen the keys|other computers (cannot be|were not) checked")
 
 
 class PeopleInvariant(Enum):
