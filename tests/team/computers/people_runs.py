@@ -111,7 +111,7 @@ class RunningOperation:
             preview = preview_of(operation, flow.survey())
         if preview.refusal and not abandoned:
             raise preview.refusal
-        print(*preview.cautions, sep="\n", file=self._screen)
+        print(preview.sentence, *preview.cautions, sep="\n", file=self._screen)
         state = flow.prepared(operation, abandoned)
         if not needed(operation, state.survey, state.who):
             flow.run(operation, abandon=abandoned)
@@ -204,7 +204,8 @@ class RunningMove:
         progress = runner.run()
         self._stop = new = progress.stop
         failure = (new.error.title, new.error.detail) if self.has_failed else ()
-        for words in (*progress.notes, *getattr(new, "warnings", ()), *failure):
+        notes = *progress.notes, *(row.note for row in progress.changes if row.note)
+        for words in (*notes, *getattr(new, "warnings", ()), *failure):
             print(words, file=self._screen)
         both_wait = isinstance(stop, ApprovalsStop) and isinstance(new, ApprovalsStop)
         return not (both_wait and stop.token.digest == new.token.digest)

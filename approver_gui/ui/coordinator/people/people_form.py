@@ -184,7 +184,9 @@ class PeopleChangeDialog(TaskDialog):
         rows = (row for row in result.rows if row.state is not PartState.SKIPPED)
         steps = translate(join_names([translate(row.title) for row in rows]))
         has_steps = steps and not result.stops
-        self.steps.tell(tr("Steps: {steps}").format(steps=steps) if has_steps else "")
+        notes = (row.note for row in result.rows if row.note not in result.warnings)
+        lines = tr("Steps: {steps}").format(steps=steps), *map(translate, filter(None, notes))
+        self.steps.tell("\n".join(dict.fromkeys(lines)) if has_steps else "")
         self.primary.setText(tr("Start anyway") if result.warnings else tr("Start"))
         self.refresh()
 
