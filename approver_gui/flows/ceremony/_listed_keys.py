@@ -20,9 +20,11 @@ def listed_keys_note(operation: object, known: KnownKeys) -> Sentence | None:
         return None
     message = say(
         "Checked against the keys of {owners}, as listed on {date}: {keys}. Keys of other"
-        " owners and later changes on other computers were not checked."
+        " owners and later changes on other computers were not checked, and could lose their"
+        " quorum. To check them all, have {user} log in first."
     )
     return message.put(
+        user=operation.username.lower(),
         owners=join_names(sorted(owners)),
         date=f"{min(dates[owner] for owner in owners):%Y-%m-%d}",
         keys=join_names(sorted(key.name for key in known.keys)),

@@ -86,8 +86,10 @@ class BatchRunner(PagePart):
         )
 
     def _end(self, batch_id: str, error: ApproverError | None) -> None:
-        state, error = self._state, error or self._state.trouble
-        self._model.set(replace(state, stepping=state.stepping - {batch_id}, trouble=error))
+        state, shown = self._state, self._state.trouble or error
+        self._model.set(replace(state, stepping=state.stepping - {batch_id}, trouble=shown))
+        if error and error is not shown:
+            self._model.noticed.emit(error)
         self.ended.emit(batch_id)
 
 

@@ -153,7 +153,8 @@ class HandOver(PagePart):
                 self._on_request_copied(group_id, files)
 
         if root and requests:
-            self._context.worker.run(partial(write, root, requests), done, self._model.fail)
+            job = partial(write, root, requests)
+            self._context.worker.run(job, done, self._model.noticed.emit)
 
     def dismiss(self) -> None:
         """Stop waiting for the absent destination that is shown as needing the receipt."""

@@ -7,12 +7,14 @@ They cover requesting tokens, stopping, cancelling, retrying and saving.
 import pytest
 from PySide6.QtWidgets import QMessageBox
 
+from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
 from approver_gui.flows.ceremony.ceremony import Collecting, Executed, TokenUnusable
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Hash
+from approver_gui.text import say
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
     HandOutBatchDialog,
     SaveBatchDialog,
@@ -255,3 +257,15 @@ def test_batch_continues_one_file_at_a_time_if_second_token_is_refused(
     assert batch_ui.view.headline.text() == "Signed: 3 of 3 files"
     assert coordinator_ui.backstage.asked_for(GenerateToken) == len(NAMES) + 1
     assert coordinator_ui.backstage.asked_for(Sign) == len(NAMES)
+
+
+def test_error_that_ends_a_batch_does_not_replace_another(coordinator_ui):
+    driver = BatchPageDriver(coordinator_ui)
+    driver.begin_all()
+    page, rest = driver.page, (say("The drive is full."), say("Try again."))
+    page._model.fail(RefusedError(say("Signature not saved"), *rest))
+
+    page.execution.batches._end(page.board.chosen, RefusedError(say("Batch halted"), *rest))
+
+    assert "Signature not saved" in told(page.trouble)
+    assert "Batch halted" in told(page.trouble)

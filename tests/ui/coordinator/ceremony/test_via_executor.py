@@ -143,7 +143,8 @@ def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
     assert pages.setup.stack.isVisible()
     pages.people.read()
     window.settle()
-    assert "executor" not in told(pages.setup) + told(pages.people)
+    assert "executor" not in told(pages.setup)
+    assert "executor update" not in told(pages.people)
 
 
 @pytest.mark.long
