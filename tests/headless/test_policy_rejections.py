@@ -102,3 +102,38 @@ def test_rejection_is_shown_and_recorded_if_the_policy_only_warns(console, tmp_p
     ended = coordinator.adopt(path)
     assert (ended.code, REASON in output_of(ended)) == (DONE, True)
     assert coordinator.last(Act.RULES_CHANGED).texts("rejections") == (f"user1: {REASON}",)
+
+
+def test_rejection_next_to_the_approvals_is_found(blocking, tmp_path):
+    path = blocking.propose("first")
+    (folder := tmp_path / "elsewhere" / "replies").mkdir(parents=True)
+    replies = (
+        *(blocking.signed(path, name) for name in ("user2", "user3")),
+        blocking.rejected(path),
+    )
+    first, second, _rejection = (reply.rename(folder / reply.name) for reply in replies)
+
+    ended = blocking.policy("adopt", first, second)
+
+    assert (ended.code, REASON in output_of(ended)) == (REFUSED, True)
+
+
+def test_absent_folder_of_the_change_is_a_warning(blocking, tmp_path):
+    (drive := tmp_path / "drive").mkdir()
+    path = blocking.ask("--sheet", "required", name="drive/change.json")
+    replies = [blocking.signed(path, name) for name in ("user2", "user3")]
+    replies = [reply.rename(tmp_path / reply.name) for reply in replies]
+    drive.rename(tmp_path / "removed")
+
+    ended = blocking.policy("adopt", *replies)
+
+    assert (ended.code, "is not connected" in output_of(ended)) == (DONE, True)
+
+
+def test_late_rejection_says_that_the_change_is_in_effect(blocking):
+    path = blocking.propose("first")
+    assert blocking.adopt(path).code == DONE
+
+    output = output_of(blocking.policy("adopt", blocking.rejected(path)))
+
+    assert ("already been adopted" in output, "unchanged" in output) == (True, False)

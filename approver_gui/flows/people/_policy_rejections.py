@@ -4,6 +4,7 @@
 A rejection applies to every proposal of the same rules and people, whoever requests it.
 """
 
+import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -73,6 +74,7 @@ class PolicyObjections:
     rejections: tuple[RejectionFile, ...] = ()
     findings: FinalFindings = field(default_factory=FinalFindings)  # the unchecked files
     blocks: bool = False  # whether the current policy has ``rejection_blocks``
+    absent: tuple[Path, ...] = ()  # folders that received the change and cannot be read now
 
     @property
     def messages(self) -> tuple[Sentence, ...]:
@@ -163,17 +165,28 @@ class PolicyRejections:
         roster: Roster,
         approvers: tuple[str, ...],
         given: Sequence[tuple[str, bytes]],
+        nearby: Sequence[Path],
     ) -> PolicyObjections:
         """Record the approvers and rejections of a change, and return the objections to it.
 
-        The ``given`` files are read, and every folder to which the change was saved.
+        The ``given`` files are read, the ``nearby`` folders, and every folder to which the
+        change was saved.
         """
         content, digest = policy_content(token), PolicyStep(token).digest.hex()
         scopes = content, digest  # The content of another computer's change may be unknown.
         tokens = [it for key in scopes for it in self._index.record(key).tokens]
-        saved = (Path(it.issued.text("file")) for it in tokens if not it.ended)
-        folders = dict.fromkeys(path.parent for path in saved if path.is_absolute())
-        found, damaged = FinalReader(None, watched=folders).find((), ())
+        paths = (Path(it.issued.text("file")) for it in tokens if not it.ended)
+        saved = [path for path in paths if path.is_absolute()]
+        folders = dict.fromkeys(path.parent for path in saved)
+        found, damaged = FinalReader(None, watched=folders, nearby=nearby).find((), ())
+        absent = dict.fromkeys(  # A drive may return under another path.
+            path.parent
+            for path in saved
+            if not (
+                os.path.lexists(path.parent)
+                or any(os.path.lexists(it / path.name) for it in nearby)
+            )
+        )
         others, named = without_rejections(given)
         damaged += tuple(Path(name) for name, _data in others if is_named_like_rejection(name))
         own = {digest, *(it.digest for it in tokens)}
@@ -199,4 +212,6 @@ class PolicyRejections:
             _cause=unverified_cause(roster.members),
         )
         rejections = tuple(map(self._store.file, standing.values()))
-        return PolicyObjections(rejections, findings, roster.policy.rejection_blocks)
+        return PolicyObjections(
+            rejections, findings, roster.policy.rejection_blocks, tuple(absent)
+        )
