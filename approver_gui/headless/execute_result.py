@@ -8,7 +8,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import batch, objections
-from approver_gui.flows.ceremony._late_rejections import LATE_STATUS, LateRejection
+from approver_gui.flows.ceremony._late_rejections import LateRejection, late_status
 from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -159,8 +159,10 @@ def show(
         )
         return
     terminal.show(words)
-    for line in dict.fromkeys(f"{it.words()} ({it.advice()})" for it in late):
-        terminal.show(f"*** {LATE_STATUS} *** {line}")
+    for line in dict.fromkeys(
+        f"*** {late_status([it])} *** {it.words()} ({it.advice()})" for it in late
+    ):
+        terminal.show(line)
     _show_details(terminal, arguments, result)
 
 

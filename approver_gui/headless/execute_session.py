@@ -12,21 +12,16 @@ from typing import TYPE_CHECKING
 
 from approver_gui.errors import ApproverError, FileAccessError, JournalError
 from approver_gui.flows.ceremony import batch, objections, outputs, returned_files, signatures
-from approver_gui.flows.ceremony._late_rejections import (
-    RECENT_EXECUTIONS,
-    RECENT_PERIOD,
-    ExecutionEntries,
-    late_rejections,
-)
+from approver_gui.flows.ceremony._late_rejections import RecentFolders, late_rejections
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExecute
 from approver_gui.flows.ceremony.checks import cautions, needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.execution_steps import is_vetoed
+from approver_gui.flows.ceremony.final_check import FinalReader, unreadable_words
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.flows.exchange.places import reply_places
 from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     Files,
@@ -114,9 +109,11 @@ class ApprovalSession:
         self._reason = objections.acknowledge(
             (), getattr(arguments, "override_reason", "")
         ).reason
-        if self._reason and office.is_executor:  # It must receive every rejection.
-            self._reason = ""
-            self._remark("--override-reason is ignored, because an executor has no override.")
+        if self._reason and office.is_executor:
+            self._remark(
+                "--override-reason is ignored, because an executor has no override. It applies"
+                " only to a rejection that cannot be verified."
+            )
 
     @property
     def _executions(self) -> tuple[batch.Execution, ...]:
@@ -148,19 +145,16 @@ class ApprovalSession:
 
     def _report_late_rejections(self, roster: Roster) -> None:
         """Read the folders of recent executions, and print their open late rejections."""
-        store, since = self._flow.rejections, self._context.clock() - RECENT_PERIOD
-        index, begun = store.index, self._context.journal.summary(ExecutionEntries).entries
-        latest = [*begun.items()][-RECENT_EXECUTIONS:]
-        ids = {
-            index.operation_id_of(name) for name, entries in latest if entries[0].at >= since
-        }
-        destinations = {op_id: index.destinations(op_id) for op_id in sorted(ids - {""})}
-        self._reader.record(
-            store, roster, (), reply_places(destinations, (), self._context.drives())
-        )
-        late = (it for it in late_rejections(self._context.journal) if it.operation_id in ids)
-        for line in dict.fromkeys(it.words() for it in late if not it.closed):
-            self._terminal.warn(line)
+        context, folders = self._context, RecentFolders(self._context.journal)
+        if folders.scan((), context.drives(), context.clock()):
+            folders.record(lambda: roster)
+        for warning in map(str, map(unreadable_words, folders.damaged)):
+            self._warnings.add(warning)
+            self._terminal.warn(warning)
+        late = {it.words(): it for it in late_rejections(context.journal) if not it.closed}
+        for words, rejection in late.items():
+            command = f"report {rejection.ceremony} --close-warning REASON"
+            self._terminal.warn(f"{words} ({rejection.advice()} Then run '{command}'.)")
 
     def _acknowledge(self, ceremony: Ceremony) -> objections.Acknowledgement:
         """Print a ceremony's objections before it is executed, and acknowledge them."""
@@ -168,7 +162,8 @@ class ApprovalSession:
             self._remark(str(ceremony.operation.sentence()))
             for line in warnings:
                 self._remark(line)
-        return objections.acknowledge([ceremony], self._reason, is_unattended=True)
+        reason = "" if is_vetoed(ceremony) else self._reason
+        return objections.acknowledge([ceremony], reason, is_unattended=True)
 
     def _needs_payload(self, ceremonies: Iterable[Ceremony]) -> bool:
         is_requested = getattr(
@@ -273,7 +268,8 @@ class ApprovalSession:
         return ()
 
     def _cancel_blocked(self, *, is_last_chance: bool = False) -> None:
-        if not self._reason and isinstance(self._flow.state, LoggedIn):
+        may_override = self._reason and not self._context.is_executor
+        if not may_override and isinstance(self._flow.state, LoggedIn):
             self._flow.cancel_blocked(is_last_chance=is_last_chance)
 
     def _report_rejections(self) -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_folder_like_parent
-from approver_gui.flows.ceremony._late_rejections import LATE_STATUS, late_rejections
+from approver_gui.flows.ceremony._late_rejections import late_rejections, late_status
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony._unverified_rejections import unverified_in
 from approver_gui.flows.ceremony.ceremony import (
@@ -281,7 +281,7 @@ def _with_late_rejections(
     for words in dict.fromkeys(it.words() for it in late):
         detail = joined.put(first=detail, second=words)
     first = min(late, key=lambda it: it.closed is not None)
-    return RefusedError(LATE_STATUS, detail, first.advice())
+    return RefusedError(late_status(late), detail, first.advice())
 
 
 def withdraw(

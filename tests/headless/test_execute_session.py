@@ -2,6 +2,8 @@
 """Tests for the checks that ``execute`` makes before it uses approvals."""
 
 import os
+import re
+import shutil
 from dataclasses import replace
 
 import pytest
@@ -210,3 +212,34 @@ def test_damaged_rejection_blocks_execution_if_rejections_do(terminal):
     with pytest.raises(RefusedError, match="may be a rejection"):
         terminal.sign("--wait", "60", meanwhile=[put])
     assert terminal.desk.asked_for(Sign) == 0
+
+
+@pytest.mark.parametrize("name", ["user3", "user9"])
+def test_open_late_warning_is_repeated_until_the_report_command_closes_it(tmp_path, name):
+    terminal = Counter(tmp_path)
+    (first := tmp_path / "first").mkdir()
+    terminal.token, replies = first / "token.json", [terminal.hand_in("user1", "user2")]
+    request = request_signature(terminal)
+    assert (
+        terminal.run("--request", request, "--out", terminal.out, meanwhile=replies).code
+        == DONE
+    )
+    (first / "late.rejected.json").write_bytes(rejected(terminal.asked(), name)[1])
+
+    def next_command(number: int) -> str:
+        terminal.token = tmp_path / f"token-{number}.json"
+        return terminal.run("--unshare", "user3", "--key", "release-key", "--wait", 1).err
+
+    assert "Do not use the result" in next_command(1)
+    terminal.desk.clock.move(days=31)
+    (command,) = re.findall(r"Then run '(.*) REASON'", next_command(2))
+    console = Console(tmp_path / "home")
+    console.clock, journal = terminal.desk.clock, terminal.desk.journal.path
+    console.places.journal_file.parent.mkdir(parents=True, exist_ok=True)
+    shutil.copy(journal, console.places.journal_file)
+    assert console.run(*command.split(), " ").code == REFUSED
+    ended = console.run(*command.split(), "Payment recalled")
+    assert (ended.code, "Payment recalled" in ended.out) == (DONE, True)
+    assert "no warning to close" in console.run(*command.split(), "Again").err
+    shutil.copy(console.places.journal_file, journal)
+    assert "Do not use the result" not in next_command(3)

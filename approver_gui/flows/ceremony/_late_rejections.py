@@ -3,38 +3,45 @@
 
 They are derived from the journal, so every window, command and report shows the same ones. A
 rejection is late if it applies to the operation, refers to a request or token that existed at
-the execution, and was recorded after the execution began. One that the operation overrode, or
-that was lifted, is not late. Each is open until someone closes it with a reason.
+the execution, and was recorded after the execution began. One that the operation overrode is
+not late. Each is open until someone closes it with a reason, even if it cannot be verified or
+the execution's outcome is unknown.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import ClassVar
+from typing import TYPE_CHECKING, ClassVar
 
-from approver_gui.errors import ApproverError, FileAccessError, RefusedError, TokenFileError
-from approver_gui.flows.ceremony._unverified_rejections import stored_unverified
-from approver_gui.flows.ceremony.record import CoordinatorRecord, RecordedRejection, index_of
-from approver_gui.flows.ceremony.rejection_store import (
-    RejectionOutcome,
-    RejectionStore,
-    rejection_id,
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError
+from approver_gui.flows.ceremony._unverified_rejections import stored_unverified, unverified_id
+from approver_gui.flows.ceremony.final_check import (
+    FinalReader,
+    damaged_rejection_error,
+    unreadable_words,
 )
+from approver_gui.flows.ceremony.record import CoordinatorRecord, RecordedRejection, index_of
+from approver_gui.flows.ceremony.rejection_store import RejectionOutcome, RejectionStore
 from approver_gui.flows.exchange.places import reply_places
-from approver_gui.flows.exchange.watched_folder import FolderContent, scan_folders
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
+from approver_gui.tokens.content import RejectionScope
+
+if TYPE_CHECKING:
+    from approver_gui.tokens.rejection import RejectionFile
 
 LATE_STATUS = say("Executed, then rejected")
 LATE_ADVICE = say("Do not use the result until you have talked to this approver.")
 MAX_REASON_CHARACTERS = 500
 RECENT_PERIOD, RECENT_EXECUTIONS = timedelta(days=30), 200
 """The age and number of the executions whose folders are still read."""
+_STEPS = (
+    *(Act.EXECUTION_BEGUN, Act.EXECUTION_DONE, Act.EXECUTION_REFUSED),
+    *(Act.EXECUTION_UNKNOWN, Act.EXECUTION_UNPROVEN, Act.OUTCOME_SETTLED),
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,9 +52,23 @@ class LateRejection:
     operation_id: str
     recorded: RecordedRejection
     closed: Entry | None
+    is_executed: bool  # False if the outcome is unknown
+
+    @property
+    def is_verified(self) -> bool:
+        return self.recorded.added.act == Act.REJECTION_ADDED
 
     def words(self) -> Sentence:
         message = say("{name} rejected operation {id}, which has been executed: {reason}")
+        if not self.is_verified:
+            message = say(
+                "A rejection in the name of {name} arrived too late for operation {id}, and"
+                " cannot be verified: {reason}"
+            )
+        elif not self.is_executed:
+            message = say(
+                "{name} rejected operation {id}, which may have been executed: {reason}"
+            )
         recorded = self.recorded
         return message.put(name=recorded.username, id=self.operation_id, reason=recorded.reason)
 
@@ -58,13 +79,14 @@ class LateRejection:
         message = say("The warning was closed at {time} with this reason: {reason}")
         return message.put(time=self.closed.at, reason=self.closed.text("reason"))
 
-    def fields(self) -> dict[str, str | None]:
+    def fields(self) -> dict[str, str | bool | None]:
         """Return the value for JSON output."""
         return {
             "ceremony": self.ceremony,
             "operation_id": self.operation_id,
             "username": self.recorded.username,
             "reason": self.recorded.reason,
+            "verified": self.is_verified,
             "closed_reason": self.closed.text("reason") if self.closed else None,
         }
 
@@ -73,41 +95,61 @@ def late_verdict(late: Iterable[LateRejection]) -> Verdict:
     return Verdict.DOUBT if all(rejection.closed for rejection in late) else Verdict.STOP
 
 
+def late_status(late: Iterable[LateRejection]) -> Sentence:
+    """Return the status of an operation that has late rejections."""
+    verified = [rejection for rejection in late if rejection.is_verified]
+    if not verified:
+        return say("Late rejection that cannot be verified")
+    is_executed = any(rejection.is_executed for rejection in verified)
+    return LATE_STATUS if is_executed else say("Possibly executed, then rejected")
+
+
+def _execution(entries: Sequence[Entry]) -> tuple[int, bool]:
+    """Return the journal position of a ceremony's execution, and whether it surely succeeded.
+
+    The position is 0 if nothing was executed.
+    """
+    steps = [entry for entry in entries if entry.act in _STEPS]
+    begun = [entry.number for entry in steps if entry.act == Act.EXECUTION_BEGUN]
+    if not begun:
+        return 0, False
+    was_done = steps[-1].facts.get("was_done")
+    if steps[-1].act == Act.EXECUTION_REFUSED or was_done is False:
+        return 0, False
+    return begun[-1], steps[-1].act == Act.EXECUTION_DONE or was_done is True
+
+
 def late_in_record(
     record: CoordinatorRecord, ceremony_id: str, entries: Sequence[Entry]
 ) -> tuple[LateRejection, ...]:
     """Return a ceremony's late rejections, given the journal entries that name it."""
-    token = record.token(ceremony_id) if record.rejections else None
-    if token is None or token.ended is None or not token.is_executed:
+    rejections = (*record.rejections, *record._unverified)  # noqa: SLF001
+    token = record.token(ceremony_id) if rejections else None
+    if token is None:
         return ()
-    begun = next((it for it in entries if it.act == Act.EXECUTION_BEGUN), token.ended).number
-    closed = {it.text("rejection"): it for it in entries if it.act == Act.LATE_REJECTION_CLOSED}
-    digests = _digests_before(record, begun)
+    begun, is_executed = _execution(entries)
+    closings = [it for it in entries if it.act == Act.LATE_REJECTION_CLOSED]
     parts = (it for it in record.tokens if it.operation_id == token.operation_id)
     overridden = {name for part in parts for name in part.overridden}
-    return tuple(
-        LateRejection(ceremony_id, token.operation_id, rejection, closed.get(rejection.id))
-        for rejection in record.rejections
-        if rejection.added.number > begun
-        and rejection.rejected in digests
-        and rejection.id not in overridden
-        and rejection.approved is None
-    )
-
-
-def _digests_before(record: CoordinatorRecord, position: int) -> set[str]:
-    """Return the digests of the requests and tokens that precede a position in the journal."""
-    digests = {it.digest for it in record.requests if it.created.number < position}
-    return digests | {it.digest for it in record.tokens if it.issued.number < position}
+    late = []
+    for rejection in rejections:
+        since, ids = rejection._since, rejection._ids  # noqa: SLF001
+        if 0 < since < begun < rejection.added.number and overridden.isdisjoint(ids):
+            closed = next((it for it in closings if it.text("rejection") in ids), None)
+            late.append(
+                LateRejection(ceremony_id, token.operation_id, rejection, closed, is_executed)
+            )
+    return tuple(late)
 
 
 class ExecutionEntries:
-    """A journal summary with the entries that start executions and close their warnings."""
+    """A journal summary with the entries about executions and the closing of their warnings."""
 
     ACTS: ClassVar[Collection[str]] = (
-        *(Act.EXECUTION_BEGUN, Act.LATE_REJECTION_CLOSED),
+        *_STEPS,
+        Act.LATE_REJECTION_CLOSED,
         # These only outdate the cached result.
-        *(Act.EXECUTION_DONE, Act.REJECTION_ADDED, Act.REJECTION_SYNCED, Act.FILES_ADDED),
+        *(Act.REJECTION_ADDED, Act.REJECTION_UNVERIFIED, Act.FILES_ADDED),
     )
 
     def __init__(self) -> None:
@@ -116,7 +158,7 @@ class ExecutionEntries:
         self.cached: tuple[int, tuple[LateRejection, ...]] = (0, ())  # with its ``count``
 
     def add(self, entry: Entry) -> None:
-        if entry.act in (Act.EXECUTION_BEGUN, Act.LATE_REJECTION_CLOSED):
+        if entry.act in _STEPS or entry.act == Act.LATE_REJECTION_CLOSED:
             self.entries.setdefault(entry.text("ceremony"), []).append(entry)
         self.count += 1
 
@@ -164,69 +206,64 @@ def close_late_rejections(journal: Journal, late: Iterable[LateRejection], reaso
 
 
 class RecentFolders:
-    """A watcher for rejections in the folders of recently executed operations.
+    """Reads the places of recently executed operations, as the final check does.
 
     A rejection is kept until it has been recorded, even if its drive is removed. Its methods
     raise JournalError, and must not run at the same time.
     """
 
     def __init__(self, journal: Journal) -> None:
-        self._journal, self._is_new = journal, True
-        self._watches: list[FolderContent] = []
+        self._journal, self._store = journal, RejectionStore(journal)
+        self._reader: tuple[Sequence[Path], FinalReader] | None = None  # with its roots
         self._found: set[RejectionFile] = set()  # may also be about waiting operations
-        self._unchecked: dict[RejectionFile, str] = {}  # with the operation's ID
+        self._recorded: set[RejectionFile] = set()
+        self._unchecked: list[RejectionFile] = []
+        self._lasting: list[Path] = []  # damaged in two scans, so not just being written
+        self.damaged: list[Path] = []  # the files that may be a rejection
 
     def scan(self, roots: Sequence[Path], drives: Sequence[Path], now: datetime) -> bool:
-        """Read the new files, and return whether there are rejections for :meth:`record`."""
+        """Read the places, and return whether there are rejections for :meth:`record`."""
         index, executions = index_of(self._journal), self._journal.summary(ExecutionEntries)
-        latest = [*executions.entries.items()][-RECENT_EXECUTIONS:]
-        recent = (name for name, entries in latest if now - entries[0].at <= RECENT_PERIOD)
-        ids = {*map(index.operation_id_of, recent)} - {""}
-        destinations = {op_id: index.destinations(op_id) for op_id in sorted(ids)}
-        folders = reply_places(destinations, roots, drives).folders if ids else ()
-        scans = scan_folders(folders, self._watches)
-        if self._is_new:  # Their drives may no longer be connected.
-            self._is_new = False
-            self._found |= {
-                file for file, _ in stored_unverified(RejectionStore(self._journal))
-            }
-        self._watches = [scan.watch for scan in scans]
-        for _path, untrusted in (file for scan in scans for file in scan.fresh):
-            with suppress(TokenFileError):
-                if is_rejection(untrusted):
-                    self._found.add(parse_rejection(untrusted))
-        self._unchecked = {}
-        for file in self._found:
-            digest, name = file.rejection.token.hex(), rejection_id(file)
-            record = index.record_of(digest)
-            if any(known.id == name for known in record.rejections):
-                continue
-            for token in record.tokens:
-                is_late = token.is_executed and name not in token.overridden
-                if (
-                    is_late
-                    and token.ended
-                    and digest in _digests_before(record, token.ended.number)
-                ):
-                    self._unchecked[file] = token.operation_id
+        begun: dict[str, int] = {}  # journal positions, by operation ID
+        passed: set[str] = set()  # the findings that were shown before the executions
+        settled = {it.recorded.id for it in late_rejections(self._journal) if it.closed}
+        for name, entries in [*executions.entries.items()][-RECENT_EXECUTIONS:]:
+            op_id, position = index.operation_id_of(name), _execution(entries)[0]
+            if op_id and position and now - entries[0].at <= RECENT_PERIOD:
+                begun[op_id] = position
+                passed.update(text for entry in entries for text in entry.texts("findings"))
+                settled.update(text for entry in entries for text in entry.texts("overridden"))
+        if self._reader is None:  # Their drives may no longer be connected.
+            self._found |= {file for file, _ in stored_unverified(self._store)}
+        if self._reader is None or self._reader[0] != roots:
+            self._reader = roots, FinalReader(None, watched=roots)
+        ids = sorted({related for op_id in begun for related in index.related_ids(op_id)})
+        places = reply_places(
+            {op_id: index.destinations(op_id) for op_id in ids}, roots, drives
+        )
+        files, damaged = self._reader[1]._read(places, ()) if ids else ((), ())  # noqa: SLF001
+        self._lasting = [path for path in damaged if path in self.damaged]
+        self.damaged = [path for path in damaged if str(unreadable_words(path)) not in passed]
+        self._found |= {file for file, _listing in files}
+        self._unchecked = []
+        for file in self._found - self._recorded:
+            digest = file.rejection.token.hex()
+            if (since := index._positions.get(digest)) and unverified_id(file) not in settled:  # noqa: SLF001
+                related = index.ids_in(RejectionScope(index.record_of(digest).key))
+                if any(since < begun.get(op_id, 0) for op_id in related):
+                    self._unchecked.append(file)
         return bool(self._unchecked)
 
-    def record(self, load_roster: Callable[[], Roster]) -> dict[str, ApproverError]:
-        """Verify and record the rejections. Returns an error for each of the others, by ID."""
-        store, errors = RejectionStore(self._journal), dict[str, ApproverError]()
-        for file, op_id in self._unchecked.items():
-            with suppress(RefusedError, FileAccessError):  # The login reports these.
-                outcome = store.add_returned(file, load_roster())
-                if outcome in (RejectionOutcome.ADDED, RejectionOutcome.KNOWN):
-                    self._found.discard(file)
-                    continue
-            message = say(
-                "A rejection in the name of {name} refers to operation {id}, which has been"
-                " executed. No key that this computer has loaded verifies it."
-            )
-            errors[rejection_id(file)] = RefusedError(
-                say("Cannot verify a rejection"),
-                message.put(name=file.rejection.username, id=op_id),
-                say("Log in or update the roster. Ask the approver before you use the result."),
-            )
-        return errors
+    def errors(self) -> dict[str, ApproverError]:
+        """Return an error for each file that may be a rejection, by its path."""
+        return {str(path): damaged_rejection_error([path]) for path in self._lasting}
+
+    def record(self, load_roster: Callable[[], Roster]) -> None:
+        """Record the rejections, verified or not. Also raises FileAccessError."""
+        try:
+            roster = load_roster()
+        except (RefusedError, FileAccessError):  # The login reports these.
+            roster = Roster()
+        for file in self._unchecked:
+            if self._store.add_returned(file, roster) is not RejectionOutcome.UNVERIFIED:
+                self._recorded.add(file)

@@ -2,7 +2,7 @@
 """Rejections that this computer's roster could not verify.
 
 They are stored, because a newer roster or an executor may verify them after their drive has
-been removed. Until then, the final check reports them.
+been removed. Until then, the final check reports them, or they are shown as late.
 """
 
 import hashlib
@@ -15,6 +15,7 @@ from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.files import make_private_folder, write_atomically
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.receipts.receipt_file import RejectedFile
+from approver_gui.journal import Act
 from approver_gui.keys._rejection_signers import as_typed
 from approver_gui.keys.roster import Roster
 from approver_gui.tokens.content import RejectionScope, rejection_scope
@@ -44,6 +45,22 @@ def keep_unverified(
         with writing(path):
             make_private_folder(store.folder)
             write_atomically(path, as_typed(file).data, replace=True)
+    if path.exists() and not is_journalled(store, file):
+        facts, scope = as_typed(file).rejection, rejection_scope(rejected.statement.sheet)
+        store._journal.record(  # noqa: SLF001
+            Act.REJECTION_UNVERIFIED,
+            content=scope.content,
+            rejection=unverified_id(file),
+            username=facts.username,
+            reason=facts.reason,
+            **{"token" if rejected.token else "review_request": facts.token.hex()},
+            **scope.facts(),
+        )
+
+
+def is_journalled(store: "RejectionStore", file: RejectionFile) -> bool:
+    """Return whether the journal lists a rejection as unverified."""
+    return unverified_id(file) in store.index._unverified  # noqa: SLF001
 
 
 def discard_unverified(store: "RejectionStore", file: RejectionFile) -> None:
@@ -71,7 +88,7 @@ def unverified_in(
 ) -> Iterator[RejectionFile]:
     """Yield the stored rejections in these scopes that no execution has overridden."""
     for file, rejected in stored_unverified(store):
-        index, rejection_id = store.index, hashlib.sha256(file.encoding).hexdigest()
+        index, rejection_id = store.index, unverified_id(file)
         own = index.scope_of(rejection_scope(rejected.statement.sheet))
         if related := [scope for scope in map(index.scope_of, scopes) if own.overlaps(scope)]:
             tokens = (it for scope in (own, *related) for it in index.record_for(scope).tokens)

@@ -107,19 +107,14 @@ class FinalFindings:
 
         ``reason`` is the coordinator's reason for executing despite a rejection, if any.
         """
-        blocks = any(
-            c.who.is_executor or (c.tally.policy.rejection_blocks and not reason)
-            for c in self.ceremonies
-        )
-        if self.unread or not blocks:
+        blocks = not reason and any(c.tally.policy.rejection_blocks for c in self.ceremonies)
+        if self.unread:
             return self.unread
-        if self.unreadable:
+        if self.unreadable and (blocks or any(c.who.is_executor for c in self.ceremonies)):
             return damaged_rejection_error(self.unreadable)
         # An executor has judged the unverified ones, so only the policy makes them block.
-        if self.unverified and any(c.tally.policy.rejection_blocks for c in self.ceremonies):
+        if self.unverified and blocks:
             hint = say("Import the current roster, or give a reason for executing anyway.")
-            if any(c.who.is_executor for c in self.ceremonies):
-                hint = say("Ask the approver about it. If it is not theirs, remove the file.")
             detail = unverified_words(self.unverified[0], self._cause)
             return RefusedError(say("A rejection cannot be verified"), detail, hint)
         return None
@@ -202,8 +197,7 @@ class FinalReader:
         unreadable = self.record(flow.rejections, flow.require_login().roster, sheets, places)
         state, index = flow.refresh_rejections(), flow.rejections.index
         store = flow.rejections
-        if not state.who.is_executor:  # Without an override, removing the file must help.
-            self._unverified += unverified_in(store, [*map(rejection_scope, sheets)])
+        self._unverified += unverified_in(store, [*map(rejection_scope, sheets)])
         unverified = tuple(
             file
             for file in dict.fromkeys(map(as_typed, self._unverified))

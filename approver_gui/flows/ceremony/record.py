@@ -12,7 +12,7 @@ time, and an approver's offline computer may have the wrong time.
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import ClassVar
 
@@ -84,6 +84,13 @@ class RecordedRejection:
     approved: Entry | None = None
     overridden: Entry | None = None  # the execution that overrode it with a reason
     is_delivered: bool = False  # whether an executor has recorded it
+    # the journal position of the rejected request or token; 0 if it is another computer's
+    _since: int = field(default=0, kw_only=True, compare=False)
+
+    @property
+    def _ids(self) -> set[str]:
+        """Its ID and, if it could not be verified at first, the ID that it had then."""
+        return {self.id, self.added.text("was_unverified")} - {""}
 
     @property
     def stands(self) -> bool:
@@ -116,6 +123,7 @@ class CoordinatorRecord:
     requests: tuple[RecordedRequest, ...] = ()
     tokens: tuple[RecordedToken, ...] = ()
     rejections: tuple[RecordedRejection, ...] = ()
+    _unverified: tuple[RecordedRejection, ...] = field(default=(), kw_only=True)
 
     def token(self, ceremony_id: str) -> RecordedToken | None:
         return next((token for token in self.tokens if token.ceremony == ceremony_id), None)
@@ -157,7 +165,7 @@ class CoordinatorIndex:
         *(Act.EXECUTION_BEGUN, Act.EXECUTION_DONE, Act.EXECUTION_UNKNOWN),
         *(Act.EXECUTION_UNPROVEN, Act.RECEIPT_SAVED, Act.REJECTION_ADDED),
         *(Act.REVIEW_HANDED_OUT, Act.TOKEN_HANDED_OUT, Act.DESTINATION_DISMISSED),
-        *(Act.LOGGED_IN, Act.REJECTION_SYNCED),
+        *(Act.LOGGED_IN, Act.REJECTION_SYNCED, Act.REJECTION_UNVERIFIED),
     )
 
     def __init__(self) -> None:
@@ -172,6 +180,8 @@ class CoordinatorIndex:
         self._signing: dict[str, tuple[str, ...]] = {}  # content digests by signed digest
         self._contents: dict[str, str] = {}  # content digests by operation ID
         self._rejected: set[str] = set()  # the content digests that have rejections
+        self._unverified: dict[str, RecordedRejection] = {}  # by ID, until they are verified
+        self._positions: dict[str, int] = {}  # in the journal, by request or token digest
         self._login = 0
 
     @property
@@ -210,6 +220,9 @@ class CoordinatorIndex:
     def record_for(self, scope: RejectionScope) -> CoordinatorRecord:
         """Return the record for a scope's content, which need not be in the journal yet."""
         record, related = self._own(scope.content), self._related(scope)
+        stored = tuple(self._unverified.values())
+        if unverified := tuple(it for it in stored if it.added.text("content") in related):
+            record = replace(record, _unverified=unverified)
         if self._rejected.isdisjoint(related[1:]):
             return record
         rejections = [it for content in related for it in self._own(content).rejections]
@@ -300,6 +313,7 @@ class CoordinatorIndex:
         if entry.act == Act.LOGGED_IN:
             self._login = entry.number
         elif entry.act == Act.REVIEW_REQUESTED:
+            self._positions.setdefault(request, entry.number)
             self._keys[request] = key = entry.text("content") or request
             self._contents[operation_id(request)], record = key, self._own(key)
             self._put(
@@ -313,7 +327,7 @@ class CoordinatorIndex:
             self._dismiss(entry.text("operation_id"), entry.text("destination"))
         elif entry.act == Act.TOKEN_ISSUED:
             self._add_token(entry)
-        elif entry.act == Act.REJECTION_ADDED:
+        elif entry.act in (Act.REJECTION_ADDED, Act.REJECTION_UNVERIFIED):
             self._add_rejection(entry)
         elif entry.act == Act.REJECTION_SYNCED:
             self._sync_rejection(entry)
@@ -380,10 +394,20 @@ class CoordinatorIndex:
             token, operation_id=op_id, number=number, needed=needed, login=self._login
         )
         self._contents[op_id] = key
+        self._positions.setdefault(token.digest, entry.number)
         self._put(replace(record, tokens=(*record.tokens, token)))
 
     def _add_rejection(self, entry: Entry) -> None:
         record, rejection = self._own(entry.text("content")), RecordedRejection(entry)
+        rejection = replace(rejection, _since=self._positions.get(rejection.rejected, 0))
+        if entry.act == Act.REJECTION_UNVERIFIED:
+            self._unverified.setdefault(rejection.id, rejection)
+            return
+        if earlier := self._unverified.pop(entry.text("was_unverified"), None):
+            related = map(self._own, self._related(RejectionScope(record.key)))
+            tokens = (token for it in related for token in it.tokens if token.is_executed)
+            ends = (token.ended for token in tokens if earlier.id in token.overridden)
+            rejection = replace(rejection, overridden=next(ends, None))
         self._rejected.add(record.key)
         if all(known.id != rejection.id for known in record.rejections):
             self._put(replace(record, rejections=(*record.rejections, rejection)))
@@ -393,7 +417,7 @@ class CoordinatorIndex:
             if rejection.id != entry.text("rejection"):
                 return rejection
             if entry.facts.get("stands"):
-                return RecordedRejection(rejection.added, is_delivered=True)
+                return replace(rejection, approved=None, overridden=None, is_delivered=True)
             return replace(rejection, approved=rejection.approved or entry, is_delivered=True)
 
         for record in map(self._own, self._rejected):

@@ -26,7 +26,7 @@ from approver_gui.files import (
     make_public_folder,
     sync_folder,
 )
-from approver_gui.flows.ceremony._late_rejections import LATE_STATUS, late_in_record
+from approver_gui.flows.ceremony._late_rejections import late_in_record, late_status
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
@@ -71,7 +71,7 @@ _COLUMNS = (
 )
 _INDEX, _SUMS, _README, _JOURNAL = "index.csv", "SHA256SUMS", "README.txt", "journal.jsonl"
 _MAX_LIST_BYTES = 256 * 1024 * 1024
-_LATE = Sentence("{status}. {words} ({advice})").put(status=LATE_STATUS)
+_LATE = Sentence("{status}. {words} ({advice})")
 _ABOUT = Sentence("{name}: {note}")
 _JOINED = Sentence("{first} {second}")
 _NO_RECEIPT = say("No receipt is stored, so only the journal shows who approved.")
@@ -164,8 +164,12 @@ class _ExportWriter:
                 own_notes = [*self._add_receipt(row, cells)]
             self._add_report(row, cells, journals, own_notes)
             if late := late_in_record(row.record, row.subject.id, row.entries):
-                own_notes += (_LATE.put(words=it.words(), advice=it.advice()) for it in late)
-                cells["rejections"] += " (executed, then rejected)"
+                own_notes += (
+                    _LATE.put(status=late_status([it]), words=it.words(), advice=it.advice())
+                    for it in late
+                )
+                status = f"({str(late_status(late)).lower()})"
+                cells["rejections"] = f"{cells.get('rejections', '')} {status}".lstrip()
             notes += (_ABOUT.put(name=row.subject.id, note=note) for note in own_notes)
             lines.append([_plain(cells.get(column, "")) for column in _COLUMNS])
         self._put(_INDEX, spreadsheet(_COLUMNS, lines, escape=escape_formulas))

@@ -133,3 +133,15 @@ def test_rejected_request_from_version_0_2_is_listed(coordinator, evidence):
     )
     status, _verdict, html = evidence()[digest[:12]]
     assert (status, "user3: forged" in html) == ("request rejected", True)
+
+
+def test_late_rejection_that_cannot_be_verified_is_in_the_list_and_report(
+    coordinator, evidence
+):
+    stored = coordinator.create()
+    ceremony = coordinator.approve(coordinator.issue(stored), "user1", "user2")
+    coordinator.execute(ceremony)
+    coordinator.add_replies(stored, rejection_of(stored.request, "user3", "stranger"))
+    status, verdict, html = evidence()[ceremony.id]
+    assert ("cannot be verified" in status, verdict.value) == (True, "doubt")
+    assert "cannot be verified: wrong account" in html

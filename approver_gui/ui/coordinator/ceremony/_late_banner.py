@@ -11,12 +11,12 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony._late_rejections import (
     LATE_ADVICE,
-    LATE_STATUS,
     MAX_REASON_CHARACTERS,
     LateRejection,
     RecentFolders,
     close_late_rejections,
     late_rejections,
+    late_status,
 )
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.ui.controls.dialogs import TaskDialog
@@ -81,7 +81,7 @@ class LateRejectionBanner(QWidget):
     def _record(self, has_unchecked: bool) -> None:
         context, state = self._context, self._context.state
         if not has_unchecked:
-            self._read({})
+            self._read()
             return
         load = (lambda: state.roster) if isinstance(state, LoggedIn) else context.keeper.load
         # The roster and the rejection store belong to the session's thread.
@@ -90,9 +90,9 @@ class LateRejectionBanner(QWidget):
     def _fail(self, error: ApproverError) -> None:
         self._take({"journal": error}, self.rejections)
 
-    def _read(self, errors: dict[str, ApproverError]) -> None:
+    def _read(self, _recorded: None = None) -> None:
         job = partial(late_rejections, self._context.journal)
-        self._worker.run(job, partial(self._take, errors), self._fail)
+        self._worker.run(job, partial(self._take, self._folders.errors()), self._fail)
 
     def _take(self, errors: dict[str, ApproverError], late: tuple[LateRejection, ...]) -> None:
         self._is_looking, before = False, self._errors
@@ -115,11 +115,12 @@ class LateRejectionBanner(QWidget):
         return groups
 
     def _render(self) -> None:
-        groups, caption, text = [*self._open().values()], translate(LATE_STATUS), ""
+        groups, caption, text = [*self._open().values()], "", ""
         if groups:
+            caption = translate(late_status(groups[-1]))
             text = f"{translate(groups[-1][0].words())}\n{translate(LATE_ADVICE)}"
         if len(groups) > 1:
-            caption = tr("Executed, then rejected (1 of {total})").format(total=len(groups))
+            caption = tr("{status} (1 of {total})").format(status=caption, total=len(groups))
         self.panel.tell(text, caption=caption)
         self.setVisible(bool(groups) or not self.trouble.isHidden())
 

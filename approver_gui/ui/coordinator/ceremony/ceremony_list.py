@@ -8,8 +8,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony._late_rejections import (
-    LATE_STATUS,
     LateRejection,
+    late_status,
     late_verdict,
 )
 from approver_gui.flows.ceremony.batch import (
@@ -63,7 +63,7 @@ class CeremonyList(QWidget):
                 )
                 ids = {row.id, *(member.id for member in members)}
                 if own := [it for it in late if it.ceremony in ids]:
-                    status, verdict = LATE_STATUS, late_verdict(own)
+                    status, verdict = late_status(own), late_verdict(own)
             name, how = translate(what), translate(status)
             op_id = board.operation_id(row.id)
             item, text = self.list.item(at), f"{safe_text(name)}\n{how}\n{op_id}".rstrip()

@@ -125,6 +125,7 @@ class OutcomeView(ScrolledView):
         super().show_late(late)
         if late:
             self._mark.draw(late_verdict(late).value)
+        if any(rejection.is_executed for rejection in late):
             self.panel.tell(self.panel.words.text(), "note")  # Green would suggest using it.
 
     def show_outcome(

@@ -20,8 +20,8 @@ from PySide6.QtWidgets import (
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.ceremony._late_rejections import (
-    LATE_STATUS,
     LateRejection,
+    late_status,
     late_verdict,
 )
 from approver_gui.flows.ceremony._missing_sheets import excused, excused_words, unexcused
@@ -597,7 +597,7 @@ class ScrolledView(QWidget):
         lines = (f"{translate(it.words())}\n{translate(it.advice())}" for it in late)
         self.late_panel.tell("\n".join(dict.fromkeys(lines)), late_verdict(late).value)
         if late:
-            self.headline.show_text(translate(LATE_STATUS))
+            self.headline.show_text(translate(late_status(late)))
 
     def show_log(self, event_log: CeremonyEventLog) -> None:
         self.event_table.show_event_log(event_log)

@@ -2,6 +2,7 @@
 """Tests for the coordinator's window when the session goes through a real executor."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from dataclasses import replace
 
 import pytest
@@ -13,12 +14,15 @@ from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster.cluster_connection import ViaExecutor, parse
 from approver_gui.flows.cluster.roster_keeper import read_roster
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
 from approver_gui.hsm.answers import ExecutorUser, Signature
 from approver_gui.hsm.executor_protocol import UnrecordedSignature
 from approver_gui.journal import Act
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import dump
 from approver_gui.text import say
+from approver_gui.tokens.voters import Policy
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.cluster.connect_page import EXECUTOR, ConnectionForm
 from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SETUP
@@ -363,3 +367,27 @@ def test_unrecorded_signature_is_shown_with_its_warning_and_journalled(altered_w
     assert "Disk full." in told(window.controller.executor_notice)
     (done,) = window.context.journal.find(Act.EXECUTION_DONE)
     assert done.text("warning") == "Disk full."
+
+
+def test_dropped_rejection_that_no_roster_verifies_needs_a_reason(
+    qtbot, tmp_path, make_executor
+):
+    policy = Policy(requires_sheet=True, rejection_blocks=True)
+    host = make_executor(policy=policy)
+    window = ExecutorWindow(qtbot, tmp_path, host)
+    window.open_window(parse(host.via)).log_in()
+    context = window.context
+    with closing(window):
+        changing = PolicyChanging(context.keeper, context.journal, context.clock)
+        changing.create(WantedPolicy(policy, "owner"))
+        window.do(lambda flow: flow.reload_roster())
+        (ceremony,) = window.request_tokens("a.txt")
+        window.add(rejected(ceremony.token, "user9"))
+        window.approve("user1", "user2")
+        window.press(window.controller.ceremony.view.act)
+        dialog = window.dialog(ConfirmExecutionDialog)
+        assert (bool(window.signed), dialog.primary.isEnabled()) == (False, False)
+        dialog.reason.setText("Not one of us")
+        window.press(dialog.primary)
+        (begun,) = context.journal.find(Act.EXECUTION_BEGUN)
+        assert (bool(window.signed), begun.text("override_reason")) == (True, "Not one of us")
