@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
+from approver_gui.flows.approving._pending_receipts import is_unfinished
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import (
     CLUSTER_FIELD,
@@ -496,7 +497,7 @@ def _check_differences(
 ) -> tuple[Finding, ...]:
     """Return the differences between a sheet and the review that it most resembles.
 
-    Only requests that are waiting for a token, or that have the same payload, are compared.
+    Only requests that are unfinished, or that have the same payload, are compared.
     A difference is a warning, unless the sheet is for another file with another name.
     """
     name = sheet.payload.name if sheet.payload else ""
@@ -510,7 +511,7 @@ def _check_differences(
         if not has_other_payload:
             return True
         is_alike = count == 1 or bool(name and not has_other_name)
-        return is_alike and records.of(review.content).awaiting_token(now) is not None
+        return is_alike and is_unfinished(records, review, now)
 
     review = min(filter(is_similar, reversed(reviews)), key=distance, default=None)
     if review is None:

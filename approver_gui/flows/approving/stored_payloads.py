@@ -17,6 +17,7 @@ from pathlib import Path
 
 from approver_gui.errors import JournalError, TokenFileError
 from approver_gui.files import make_private_folder, read_limited, write_atomically
+from approver_gui.flows.approving._pending_receipts import LONGEST_WAIT, awaits_receipt
 from approver_gui.flows.approving.folder_search import is_exchange_file
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles, preview_for
@@ -171,8 +172,8 @@ class ReviewedPayloads:
         return related
 
     def sweep(self, journal: Journal, now: datetime) -> None:
-        """Delete the copies whose operations have expired or ended."""
-        self.discard(now)
+        """Delete the copies whose operations have ended, or expired with no receipt due."""
+        self.discard(now - LONGEST_WAIT)  # even if the journal cannot be read
         # The folders are listed first, in case another instance is accepting a request.
         names, scans = _names(self._folder), list(self._scans())
         if not names and not scans:
@@ -180,7 +181,10 @@ class ReviewedPayloads:
         with suppress(JournalError):  # Opening a file reports it.
             known = records_of(journal)
             for digest in {name.partition(".")[0] for name in names} - {""}:
-                if not any(record.needs_payload(now) for record in known.with_payload(digest)):
+                if not any(
+                    record.needs_payload(now) or awaits_receipt(known, record, now)
+                    for record in known.with_payload(digest)
+                ):
                     self._delete(name for name in names if name.startswith(digest))
             for place, scan in scans:
                 _sweep_scan(place, scan, known, now)
@@ -220,7 +224,10 @@ def _sweep_scan(place: Path, scan: _Scan, known: OperationRecords, now: datetime
     def is_over(payload: _ScannedPayload) -> bool:
         owners = [*map(known.of, payload.contents)] or known.with_payload(payload.sha256)
         has_ended = bool(owners) and all(it.has_ended_since(scanned_at) for it in owners)
-        return has_ended or now >= payload.until
+        is_expired = now >= payload.until
+        return has_ended or (
+            is_expired and not any(awaits_receipt(known, it, now) for it in owners)
+        )
 
     if over := [payload for payload in scan.payloads if is_over(payload)]:
         with suppress(OSError):  # The next sweep tries again.

@@ -7,7 +7,9 @@ import pytest
 
 from approver_gui.flows.approving.code_exchange import CodeContent, keep_received
 from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.inbox import close_without_receipt
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
+from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.stored_payloads import delete_scanned, unrecorded_files
 from approver_gui.flows.receipts.receipt_file import dump
 from tests.flows.approving.operation import WAY
@@ -50,6 +52,11 @@ def receive(approver, received, receipt):
     path.write_bytes(dump(receipt))
     match = match_receipt(path, approver.journal, approver.store.cards(), received=received)
     return record_match(match, approver.journal, received)
+
+
+def close_pending(approver):
+    pending = records_of(approver.journal).pending()
+    close_without_receipt([it.digest for it in pending], approver.journal)
 
 
 def copies(approver):
@@ -121,6 +128,26 @@ def test_stored_payload_verifies_a_receipt_and_is_deleted_only_after_the_match(
         flow.sweep()
         assert len(copies(approver)) == 1
     assert (receive(approver, received, honest).is_match, copies(approver)) == (True, [])
+
+
+@pytest.mark.parametrize("is_scanned", [False, True])
+@pytest.mark.parametrize("ending", ["receipt", "closing", "limit"])
+def test_payload_is_kept_after_expiry_while_an_approval_waits_for_its_receipt(
+    approver, received, is_scanned, ending
+):
+    signed = approve_with_sha384(approver, received, is_scanned=is_scanned)
+    receipt = receipt_for(approver, signed)
+    approver.clock.move(days=29)
+    approver.flow.sweep()
+    assert len(copies(approver)) == 1
+    if ending == "receipt":
+        assert receive(approver, received, receipt).is_match
+    elif ending == "closing":
+        close_pending(approver)
+    else:
+        approver.clock.move(days=1)
+    approver.flow.sweep()
+    assert copies(approver) == []
 
 
 def test_only_the_same_receipt_still_matches_after_its_payload_is_deleted(approver, received):
