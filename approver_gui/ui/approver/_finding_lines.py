@@ -1,14 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The findings that accompany a banner's main finding: further warnings, and notes."""
+"""The findings that accompany a banner's main finding: rejections, warnings and notes."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.signing.checks import Finding
+from approver_gui.text import Sentence
 from approver_gui.ui.controls.help_links import check_link
 from approver_gui.ui.controls.layouts import clear, hbox, vbox, widget_of
+from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import translate
 from approver_gui.ui.controls.widgets import ElidedLabel, Label
 
@@ -18,9 +20,29 @@ _REJECTED_BY_COLLEAGUE = "V6"
 
 
 def note_lines(notes: Sequence[Finding]) -> list[Line]:
-    """Return a line for each note, starting with the rejections by other approvers."""
-    ordered = sorted(notes, key=lambda note: note.check_id != _REJECTED_BY_COLLEAGUE)
-    return [(note.check_id, translate(note.words)) for note in ordered]
+    """Return a line for each note, except those that a ``RejectionPanel`` shows."""
+    others = (note for note in notes if note.check_id != _REJECTED_BY_COLLEAGUE)
+    return [(note.check_id, translate(note.words)) for note in others]
+
+
+def finding_text(finding: Finding) -> str:
+    """Translate a finding. In P1, the words of each new key start a new line."""
+    message, keys = finding.words, dict(finding.words.values).get("keys")
+    if finding.check_id == "P1" and isinstance(keys, tuple):
+        message = message.put(keys=tuple(Sentence("\n{key}").put(key=key) for key in keys))
+    return translate(message)
+
+
+class RejectionPanel(MessagePanel):
+    """A panel with the rejections by other approvers, hidden if there are none."""
+
+    def __init__(self) -> None:
+        super().__init__("doubt")
+
+    def show_findings(self, findings: Iterable[Finding]) -> None:
+        rejections = [it for it in findings if it.check_id == _REJECTED_BY_COLLEAGUE]
+        self.link_checks(it.check_id for it in rejections[:1])
+        self.tell("\n".join(dict.fromkeys(translate(it.words) for it in rejections)))
 
 
 class FindingLines(QWidget):

@@ -17,7 +17,7 @@ from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
 from approver_gui.text import local_time
-from approver_gui.ui.approver._finding_lines import FindingLines, note_lines
+from approver_gui.ui.approver._finding_lines import FindingLines, RejectionPanel, note_lines
 from approver_gui.ui.approver.approve_dialogs import BatchApproval, OwnKeys, secret_caption
 from approver_gui.ui.approver.token_facts import (
     DecodedToken,
@@ -126,11 +126,12 @@ class ConfirmationView(QWidget):
         self._is_working = False
         self._issued: datetime | None = None
         self._is_low = False
-        self.banner = MessagePanel("good")
+        self.rejections, self.banner = RejectionPanel(), MessagePanel("good")
+        self._advice = Label(role="doubt", wrap=True, focus=True)
         self._entries = vbox(spacing=_SPACING)
         self.limit = Label(role="small", wrap=True, focus=True)
         self._match = FindingLines(are_notes=True)
-        parts = (self.banner, self._match, self._entries, self.limit, None)
+        parts = (self.rejections, self.banner, self._match, self._entries, self.limit, None)
         self._summary = vbox(None, *parts, spacing=_SPACING)
         self.area = ScrollArea(self._summary)
         self.repeat = CheckBox(tr("I have approved this before and want to approve it again"))
@@ -144,7 +145,7 @@ class ConfirmationView(QWidget):
         buttons = FlowLayout(
             self.countdown, self.review_again, self.reject, self.approve, apart=3
         )
-        fields = (self.repeat, self._caption, self.passphrase, self.status)
+        fields = (self._advice, self.repeat, self._caption, self.passphrase, self.status)
         self._answer = vbox(None, *fields, buttons, spacing=4)
         self._card = Surface()
         self._card.setParent(self)
@@ -199,7 +200,8 @@ class ConfirmationView(QWidget):
     def start_reading(self) -> None:
         """Focus the passphrase field if there is one. The Approve button is never focused."""
         self.area.verticalScrollBar().setValue(0)
-        (self.banner if self.passphrase.isHidden() else self.passphrase).setFocus()
+        first = self.banner if self.rejections.isHidden() else self.rejections
+        (first if self.passphrase.isHidden() else self.passphrase).setFocus()
 
     def _render_tokens(self, review: AcceptedRequest) -> None:
         tokens, is_alone = self.tokens, len(self.tokens) == 1
@@ -216,7 +218,7 @@ class ConfirmationView(QWidget):
         self.limit.show_text("\n".join(dict.fromkeys(map(approval_limit, tokens))))
         # Below a long list, the limit would be out of sight.
         self._summary.removeWidget(self.limit)
-        self._summary.insertWidget(3 if is_alone else 2, self.limit)
+        self._summary.insertWidget(4 if is_alone else 3, self.limit)
         for single in (self.review_again, self.reject):
             single.setVisible(is_alone)
         several = tr("Approve all {count}").format(count=len(tokens))
@@ -246,6 +248,9 @@ class ConfirmationView(QWidget):
             title = title.format(count=sum(len(t.parts) for t in tokens if t.repeat_warning))
             title = translate(repeats[0].words) if is_alone else title
             text = tr("First ask the coordinator what happened.")
+        self.rejections.show_findings(it for opened in tokens for it in opened.findings)
+        # Rejections can be long enough to push the banner out of view.
+        self._advice.tell(text if repeats and not self.rejections.isHidden() else "")
         if self._is_low:
             title, text = "", f"{text} {title}" if repeats else title
         if count > len(tokens):

@@ -7,11 +7,15 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.flow import PendingSignature, TokenSigned
+from approver_gui.flows.approving.flow import (
+    PendingSignature,
+    TokenSigned,
+    confirmable_together,
+)
 from approver_gui.flows.approving.overview import operation_facts
 from approver_gui.journal import Act
 from approver_gui.signing import approval
-from approver_gui.signing.checks import good
+from approver_gui.signing.checks import good, note
 from approver_gui.text import first_words, say
 from approver_gui.tokens import policy
 from approver_gui.tokens.sheet import SheetKey
@@ -19,7 +23,16 @@ from approver_gui.tokens.statements import sheet_statements
 from tests.builders import ISSUED_AT, a_file, a_service_token, approval_data
 from tests.flows.approving.operation import AT_ANY_RATE, a_sheet, key_token, lay
 from tests.flows.approving.test_inbox import Approver
-from tests.flows.approving.test_reviews import accept, marks, new_folder, open_token, warnings
+from tests.flows.approving.test_record import KEY
+from tests.flows.approving.test_reviews import (
+    HONEST,
+    accept,
+    marks,
+    new_folder,
+    open_token,
+    warnings,
+)
+from tests.flows.approving.test_stored_payloads import close_pending, receipt_for, receive
 from tests.flows.harness import USER1
 from tests.keys.stand_ins import a_key, secret
 from tests.tokens.policies import STRICT, a_change, a_policy_token, people, terms
@@ -59,6 +72,7 @@ def test_sharing_is_signed_and_recorded_without_a_reason(approver, is_reviewed):
     opened = open_sharing(approver)
     assert (marks(opened, "T4"), warnings(opened)) == (["note"], set())
     assert "export the key" in text(opened, "T4")
+    assert all(it.is_featured for it in opened.findings if it.check_id == "T4")
     assert opened.is_confirmation is is_reviewed
     batch = [PendingSignature(opened, USER1)]
     (signed,) = approver.flow.approve_all(batch, secret(), keep_unlocked=False)
@@ -115,12 +129,36 @@ def test_approval_without_a_sheet_is_compared_only_with_tokens_without_one(appro
     assert marks(open_bare(approver, key_token(hsms=2)), "T13") == ["note"]
 
 
-def test_another_payload_is_compared_only_with_a_waiting_request(approver):
-    accept(approver, b"Release 1.0\n")
-    assert marks(open_token(approver, b"Release 1.1\n"), "V2") == ["doubt"]
-    approver.approve(open_token(approver, b"Release 1.0\n"))
-    assert marks(open_token(approver, b"Release 1.1\n"), "V2") == []
-    assert marks(open_token(approver, b"Release 1.0\n", requester="user8"), "V2") == ["doubt"]
+@pytest.mark.parametrize("ending", ["receipt", "closing", "expiry"])
+def test_another_payload_is_compared_until_the_request_is_finished(approver, ending):
+    def check(payload=b"Release 1.1\n", **changes):
+        return marks(open_token(approver, payload, key=KEY, **changes), "V2")
+
+    accept(approver, key=KEY)
+    assert check() == ["doubt"]
+    for _attempt in range(2):  # The first token never gets a receipt.
+        signed = approver.approve(open_token(approver, key=KEY), AT_ANY_RATE)
+        receipt = receipt_for(approver, signed)
+        approver.clock.move(minutes=12)
+        assert check() == ["doubt"]
+    if ending == "receipt":
+        assert receive(approver, None, receipt).is_match
+    elif ending == "closing":
+        close_pending(approver)
+    else:
+        approver.clock.move(days=7)
+    assert check() == []
+    assert check(HONEST, requester="user8") == ([] if ending == "expiry" else ["doubt"])
+
+
+def test_token_that_a_colleague_rejected_is_only_confirmed_alone(approver):
+    payloads = [f"Release {number}\n".encode() for number in range(3)]
+    for payload in payloads:
+        accept(approver, payload)
+    first, second, third = (open_token(approver, payload) for payload in payloads)
+    rejected = replace(second, findings=(*second.findings, note("V6", say("rejected"))))
+    assert confirmable_together([first, rejected, third]) == (first, third)
+    assert confirmable_together([rejected, first, third]) == (rejected,)
 
 
 def test_public_key_is_compared_with_the_last_fingerprint_after_a_sharing(approver):

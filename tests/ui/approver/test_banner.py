@@ -8,11 +8,15 @@ from PySide6.QtCore import QRect
 
 from approver_gui.signing.checks import doubt, note, stop
 from approver_gui.text import say
+from approver_gui.tokens import policy
 from approver_gui.tokens.findings import featured
 from approver_gui.ui.controls.theme import set_text_size, tr
 from approver_gui.ui.controls.widgets import Label
 from tests.builders import a_service_token
+from tests.flows.approving.test_reviews import accept, open_token
+from tests.flows.harness import Harness
 from tests.payloads.real_life import payments
+from tests.tokens.policies import STRICT, a_policy_token, people, terms
 from tests.ui.approver.test_profile_dialogs import offer_baseline, open_salaries
 from tests.ui.findings import told
 from tests.ui.payload.test_content_view import staff
@@ -52,14 +56,69 @@ def test_changed_account_is_followed_by_its_explanation_and_instruction(approver
     assert str(EARLIER.words) in told(banner.notes)
 
 
-def test_colleagues_rejection_is_the_first_note_and_outside_the_frame(approver):
+def test_colleagues_rejection_has_its_own_panel(approver):
     open_salaries(approver)
     add_findings(approver, EARLIER, HARMLESS, REJECTED)
     banner = approver.page.review.warning
     assert banner.title == str(HARMLESS.words)
     assert "rejected" not in told(banner)
-    assert told(banner.notes).splitlines()[0] == str(REJECTED.words)
-    assert banner.notes.isVisible()
+    assert "rejected" not in told(banner.notes)
+    assert str(REJECTED.words) in told(approver.page.review.rejections)
+    dialog = approver.ask_to_approve()
+    assert str(REJECTED.words) in told(dialog)
+    dialog.reject()
+
+
+def is_in_view(view, text) -> bool:
+    """Return whether a label with the text is visible in full, without scrolling."""
+    return any(
+        text in label.text().replace("\u200b", "")
+        and label.visibleRegion().boundingRect() == label.rect()
+        for label in view.findChildren(Label)
+    )
+
+
+@pytest.mark.parametrize("is_confirmation", [False, True])
+def test_rejection_and_advice_are_in_view_at_double_text_size(
+    approver, qapp, tmp_path, is_confirmation
+):
+    (tmp_path / "other").mkdir()
+    harness = Harness(tmp_path / "other")
+    accept(harness)
+    harness.approve(open_token(harness))
+    opened = open_token(harness)
+    opened = replace(opened, findings=(*opened.findings, REJECTED))
+    approver.page.show_state(opened, confirming=(opened,) * is_confirmation)
+    view = approver.page.confirmation if is_confirmation else approver.page.review
+    try:
+        set_text_size(qapp, 200)
+        for size in ((1024, 600), (1366, 768), (1920, 1080)):
+            approver.window.resize(*size)
+            approver.settle()
+            view.start_reading()
+            approver.settle()
+            assert is_in_view(view, str(REJECTED.words)), size
+            assert is_in_view(view, "First ask" if is_confirmation else "Before you sign"), size
+    finally:
+        set_text_size(qapp, 100)
+
+
+def test_advice_below_the_scrolling_part_names_its_warning(approver):
+    open_salaries(approver)
+    add_findings(approver, HARMLESS, REJECTED)
+    review = approver.page.review
+    labels = (it for it in review.findChildren(Label) if not review.area.isAncestorOf(it))
+    assert str(HARMLESS.words) in [it.text() for it in labels if it.isVisible()]
+
+
+def test_words_of_each_new_key_start_a_line(approver):
+    added = [
+        replace(people()[0], username=f"new{n}", fingerprint=bytes([n]) * 32) for n in (1, 2)
+    ]
+    after = replace(terms(STRICT), people=(*added, *people()))
+    approver.open(policy.dump(a_policy_token(after=after)))
+    lines = told(approver.page.review.warning).splitlines()
+    assert [line[:5] for line in lines[1:3]] == ["new1:", "new2:"]
 
 
 def test_stop_comes_before_an_urgent_warning(approver):
