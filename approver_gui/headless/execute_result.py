@@ -23,6 +23,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
+from approver_gui.headless._late_result import late_fields
 from approver_gui.headless.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import finding_fields, show_rows
@@ -153,7 +154,7 @@ def show(
     late = [rejection for rejection in _late if rejection.ceremony in ids]
     if arguments.json:
         head = {"format": FORMAT, "exit_code": int(code), "words": words}
-        head["late_rejections"] = [rejection.fields() for rejection in late]
+        head["late_rejections"] = [late_fields(rejection) for rejection in late]
         terminal.show_json(
             {**head, **_fields(arguments, result), "warnings": terminal.said.warnings}
         )

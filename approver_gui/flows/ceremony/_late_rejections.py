@@ -79,17 +79,6 @@ class LateRejection:
         message = say("The warning was closed at {time} with this reason: {reason}")
         return message.put(time=self.closed.at, reason=self.closed.text("reason"))
 
-    def fields(self) -> dict[str, str | bool | None]:
-        """Return the value for JSON output."""
-        return {
-            "ceremony": self.ceremony,
-            "operation_id": self.operation_id,
-            "username": self.recorded.username,
-            "reason": self.recorded.reason,
-            "verified": self.is_verified,
-            "closed_reason": self.closed.text("reason") if self.closed else None,
-        }
-
 
 def late_verdict(late: Iterable[LateRejection]) -> Verdict:
     return Verdict.DOUBT if all(rejection.closed for rejection in late) else Verdict.STOP

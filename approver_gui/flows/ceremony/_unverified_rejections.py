@@ -9,36 +9,48 @@ import hashlib
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.ceremony.record import CoordinatorIndex
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.receipts.receipt_file import RejectedFile
-from approver_gui.journal import Act
+from approver_gui.journal import Act, Journal
 from approver_gui.keys._rejection_signers import as_typed
 from approver_gui.keys.roster import Roster
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import MAX_FILE_BYTES, RejectionFile, parse_rejection
 
-if TYPE_CHECKING:
-    from approver_gui.flows.ceremony.rejection_store import RejectionStore
-
 _ENDING = ".unverified.json"
 _MAX_STORED = 200  # Anyone can write such files. Further ones are reported from their folder.
+
+
+class _Store(Protocol):
+    """The part of ``RejectionStore`` that is used here."""
+
+    folder: Path
+    _journal: Journal
+
+    @property
+    def index(self) -> CoordinatorIndex: ...
+
+    def keep(self, file: RejectedFile) -> None: ...
+
+    def rejected_file(self, digest: str) -> RejectedFile | None: ...
+
+    def add_returned(self, file: RejectionFile, roster: Roster) -> object: ...
 
 
 def unverified_id(file: RejectionFile) -> str:
     return hashlib.sha256(file.encoding + file.signature).hexdigest()
 
 
-def _path(store: "RejectionStore", file: RejectionFile) -> Path:
+def _path(store: _Store, file: RejectionFile) -> Path:
     return store.folder / f"{unverified_id(file)}{_ENDING}"
 
 
-def keep_unverified(
-    store: "RejectionStore", file: RejectionFile, rejected: RejectedFile
-) -> None:
+def keep_unverified(store: _Store, file: RejectionFile, rejected: RejectedFile) -> None:
     path = _path(store, file)
     if not path.exists() and len([*store.folder.glob(f"*{_ENDING}")]) < _MAX_STORED:
         store.keep(rejected)
@@ -58,17 +70,17 @@ def keep_unverified(
         )
 
 
-def is_journalled(store: "RejectionStore", file: RejectionFile) -> bool:
+def is_journalled(store: _Store, file: RejectionFile) -> bool:
     """Return whether the journal lists a rejection as unverified."""
     return unverified_id(file) in store.index._unverified  # noqa: SLF001
 
 
-def discard_unverified(store: "RejectionStore", file: RejectionFile) -> None:
+def discard_unverified(store: _Store, file: RejectionFile) -> None:
     with suppress(OSError):
         _path(store, file).unlink()
 
 
-def stored_unverified(store: "RejectionStore") -> Iterator[tuple[RejectionFile, RejectedFile]]:
+def stored_unverified(store: _Store) -> Iterator[tuple[RejectionFile, RejectedFile]]:
     """Yield each stored rejection with the request or token that it refers to."""
     for path in sorted(store.folder.glob(f"*{_ENDING}")):
         with suppress(FileAccessError, TokenFileError):
@@ -77,15 +89,13 @@ def stored_unverified(store: "RejectionStore") -> Iterator[tuple[RejectionFile, 
                 yield file, rejected
 
 
-def check_again(store: "RejectionStore", roster: Roster) -> None:
+def check_again(store: _Store, roster: Roster) -> None:
     """Record the stored rejections that a roster verifies."""
     for file, _rejected in stored_unverified(store):
         store.add_returned(file, roster)
 
 
-def unverified_in(
-    store: "RejectionStore", scopes: Sequence[RejectionScope]
-) -> Iterator[RejectionFile]:
+def unverified_in(store: _Store, scopes: Sequence[RejectionScope]) -> Iterator[RejectionFile]:
     """Yield the stored rejections in these scopes that no execution has overridden."""
     for file, rejected in stored_unverified(store):
         index, rejection_id = store.index, unverified_id(file)

@@ -44,7 +44,7 @@ def states(coordinator):
     """Return each late rejection's user and closing reason, also as read after a restart."""
     late = late_rejections(coordinator.journal)
     assert late == late_rejections(Journal(coordinator.journal.path, coordinator.clock))
-    return [(it.recorded.username, it.fields()["closed_reason"]) for it in late]
+    return [(it.recorded.username, it.closed and it.closed.text("reason")) for it in late]
 
 
 def test_closing_needs_a_reason_and_does_not_cover_a_further_rejection(coordinator, executed):
