@@ -198,8 +198,14 @@ class Ledger:
 
     def operation_of(self, operation_id: str, name: str) -> Operation | None:
         """Return the operation of a row in the inbox. The files of a batch can share an ID."""
-        for digest, handout in self._by_digest.items():
-            if operation_id and digest.startswith(operation_id):
+        # The ID is that of the first token, which may have ended before it was copied.
+        later = [
+            (at.relative.name, self._by_digest[facts.digest])
+            for at, facts in self.files.items()
+            if facts.digest in self._by_digest
+        ]
+        for label, handout in (*self._by_digest.items(), *later):
+            if operation_id and label.startswith(operation_id):
                 payload = name if name in handout.job.subject.payloads else handout.payload
                 return replace(handout.operation, payload=payload)
         return None
