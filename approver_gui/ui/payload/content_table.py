@@ -640,8 +640,12 @@ class ContentTable(QTableView):
         if model.entries.is_transaction:
             self._fit_transaction(positions)
         else:
+            width = self.viewport().width()
             self._fit()
             self._fit_heights(positions)
+            if self.viewport().width() != width:  # the scroll bar appeared or disappeared
+                self._fit()
+                self._fit_heights(positions)
 
     def _fit_transaction(self, positions: range) -> None:
         """Set the column widths, and wrap addresses and amounts that do not fit on one line."""
