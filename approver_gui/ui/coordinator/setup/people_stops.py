@@ -391,7 +391,7 @@ class TokenView(StopView[TokenStop]):
 
     def _add(self, paths: Sequence[Path]) -> None:
         if paths:
-            self.answer(lambda runner: runner.add_files(paths))
+            self.controller._offer_files(paths)  # noqa: SLF001
 
     def act_words(self) -> str:
         return tr("Request a new token") if self.stop.token.is_expired else ""

@@ -72,6 +72,7 @@ class SetupController(QObject):
         self.plan: SetupPlan | None = None
         self.progress: Progress | None = None  # None until the cluster has been queried
         self.error: ApproverError | None = None  # the result of the user's last action
+        self._was_offer = False  # whether that action was :meth:`_offer_files`
         self.drives = FolderWatch(context.worker, context.drives, self)
         self._chosen: tuple[Path, bool] | None = (
             None  # the tokens' folder, and if it is a drive
@@ -216,6 +217,11 @@ class SetupController(QObject):
 
         self.work(partial(job, self.runner), self._take_outcome, secrets)
 
+    def _offer_files(self, paths: Sequence[Path]) -> None:
+        """Answer the open token with files that the user chose or dropped."""
+        self.answer(lambda runner: runner.add_files(paths))
+        self._was_offer = True
+
     def _take_outcome(self, outcome: tuple[Progress, ApproverError | None]) -> None:
         progress, error = outcome
         self._take(progress)
@@ -243,7 +249,7 @@ class SetupController(QObject):
             self._jobs -= 1
             self.fail(error)
 
-        self._jobs, self.error = self._jobs + 1, None
+        self._jobs, self.error, self._was_offer = self._jobs + 1, None, False
         self.context.worker.run(job, finished, failed, secrets)
         self.changed.emit()
 
@@ -258,8 +264,8 @@ class SetupController(QObject):
         def polled(progress: Progress) -> None:
             self.poll_ended.emit(None)
             if runner is self._runner and progress != self.progress:
-                # The error stays for as long as the stop that it refers to.
-                self.error = self.error if type(progress.stop) is type(self.stop) else None
+                if self._is_error_outdated(progress.stop):
+                    self.error = None
                 self._take(progress)
                 self.changed.emit()
 
@@ -271,6 +277,14 @@ class SetupController(QObject):
                 partial(_poll, runner, self.drives.media), polled, self.poll_ended.emit
             )
             self.drives.look()
+
+    def _is_error_outdated(self, stop: Stop | None) -> bool:
+        """Return whether the stop has ended, or a valid reply has replaced refused files."""
+        before = self.stop
+        if isinstance(stop, RegistrationStop) and isinstance(before, RegistrationStop):
+            has_new_key = stop.key_fingerprint not in (None, before.key_fingerprint)
+            return self._was_offer and has_new_key
+        return type(stop) is not type(before)
 
     def close(self) -> None:
         """Stop waiting for the cluster, cancel open tokens and wipe the secrets."""
