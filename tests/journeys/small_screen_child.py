@@ -103,7 +103,13 @@ def test_practice(qtbot, tmp_path, size):
 
 @needs_coordinator
 @pytest.mark.parametrize(
-    "name", ["every_page", "every_transaction_page", "every_people_dialog"]
+    "name",
+    [
+        "every_page",
+        "every_late_rejection_page",
+        "every_transaction_page",
+        "every_people_dialog",
+    ],
 )
 def test_coordinator(qtbot, tmp_path, size, name):
     knows_clusters = name == "every_people_dialog"
