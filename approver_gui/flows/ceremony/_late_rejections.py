@@ -235,7 +235,7 @@ class RecentFolders:
         self.damaged = [path for path in damaged if str(unreadable_words(path)) not in passed]
         self._found |= {file for file, _listing in files}
         self._unchecked = []
-        for file in self._found - self._recorded:
+        for file in sorted(self._found - self._recorded, key=unverified_id):
             digest = file.rejection.token.hex()
             if (since := index._positions.get(digest)) and unverified_id(file) not in settled:  # noqa: SLF001
                 related = index.ids_in(RejectionScope(index.record_of(digest).key))
