@@ -653,8 +653,13 @@ class Team:
         for operation, row in rows:
             self.require(operation, Invariant.NO_FALSE_ALARM, f"an unknown row; {context}")
             if row.is_done:
+                # An unsent rejection also ends an acceptance under another ID. Its row waits.
+                is_elsewhere = any(
+                    reply.rejection and reply.handout.operation == operation
+                    for reply in ledger.replies_by(approver)
+                ) and any(other == operation and not it.is_done for other, it in rows)
                 self.require(
-                    ledger.may_be_done(approver, operation, now),
+                    ledger.may_be_done(approver, operation, now) or is_elsewhere,
                     Invariant.DONE_IS_TRUE,
                     f"{row.operation_id} has not ended; {context}",
                 )
