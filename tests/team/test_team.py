@@ -514,6 +514,26 @@ def test_late_rejection_is_shown_and_misnamed_one_blocks(tmp_path, fate):
     assert team.counts[Invariant.LATE_IS_SHOWN.name] == 2 * len(job.signed)
 
 
+@pytest.mark.long
+def test_late_rejection_reaches_the_other_coordinator_through_the_executor(tmp_path):
+    with closing(ExecutorTeam(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
+        job, red = team.new_job("north", RENT, has_request=False), team.drives[0]
+        team.issue_token(job, FrontEnd.COMMAND, [red])
+        (token,) = team.ledger.latest(job)
+        team.reply("user4", token, rejects=True, front_end=FrontEnd.COMMAND, fate=Fate.LATE)
+        for approver in APPROVERS[:2]:
+            team.reply(approver, token, front_end=FrontEnd.FLOW)
+        team.connect(red, "north")
+        team.execute(job, overrides=False)
+        team.scan("north")
+        team.deliver(team.delayed[0], by_hand=False)
+
+        again = team.new_job("south", RENT, has_request=False)
+        team.issue_token(again, FrontEnd.WINDOW, [team.shared])
+
+    assert team.counts[ExecutorInvariant.REJECTION_IS_SHOWN.name] == 1
+
+
 def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
     with closing(Team(tmp_path, rejection_blocks=False, shares_mount=True)) as team:
         job, (red, blue) = team.new_job("north", RENT, has_request=True), team.drives

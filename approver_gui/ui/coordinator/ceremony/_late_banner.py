@@ -105,6 +105,16 @@ class LateRejectionBanner(QWidget):
             self.changed.emit()
             if self._open().keys() - known.keys():
                 alert_user(self, self.panel.words.text())
+                self._send_to_executor()
+
+    def _send_to_executor(self) -> None:
+        """Pass new rejections on now, so that other coordinators are shown them too."""
+        state = self._context.state
+        if isinstance(state, LoggedIn) and state.who.is_executor:
+            self._context.do(
+                lambda flow: isinstance(flow.state, LoggedIn) and flow.refresh_rejections(),
+                failed=self.trouble.add_trouble,
+            )
 
     def _open(self) -> dict[tuple[str, str], list[LateRejection]]:
         """Group the open rejections, which the signatures of a transaction repeat."""
