@@ -226,15 +226,17 @@ def test_inbox_lists_each_operation_in_its_state(computer, drive):
     assert "not listed" not in user.text
 
 
-@pytest.mark.parametrize(("days", "is_kept"), [(0, True), (7, False)])
-def test_stored_payloads_are_kept_until_their_requests_expire(computer, days, is_kept):
+@pytest.mark.parametrize(
+    ("days", "kept"), [(0, (True, True)), (7, (False, True)), (31, (False, False))]
+)
+def test_stored_payloads_are_kept_while_a_token_or_receipt_may_arrive(computer, days, kept):
     computer.clock.move(days=days)
     user = WindowUser(computer.open_window(), Effort(), by_keyboard=False)
     user.read("march.xml")
 
     scanned = [*computer.places.data.glob("received/*/july.xml")]
     reviewed = [*computer.places.state.glob("reviewed/*")]
-    assert (bool(scanned), bool(reviewed)) == (is_kept, is_kept)
+    assert (bool(scanned), bool(reviewed)) == kept
 
 
 def test_key_accepts_a_request_without_a_warning(console, drive, tmp_path):
