@@ -28,6 +28,7 @@ from approver_gui.errors import (
 )
 from approver_gui.files import make_backup_copy, write_atomically
 from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster._roster_errors import MissingRosterError
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.cluster.cluster_identity import (
     MOST_USERS,
@@ -107,7 +108,9 @@ class ClusterRecognition:
         """The ``FileRosterKeeper`` that loads and saves the selected cluster's roster."""
         from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 
-        return FileRosterKeeper(self._places.roster_file, self.journal)
+        keeper = FileRosterKeeper(self._places.roster_file, self.journal)
+        keeper._last_users = lambda: (self.face and self.face.users) or ()  # noqa: SLF001
+        return keeper
 
     @property
     def known_keys(self) -> "KnownKeysStore":
@@ -489,6 +492,10 @@ class ClusterRecognition:
             return
         if not cluster_state.users:
             return  # The cluster is not set up yet; try again when it lists its users.
+        try:
+            self.keeper.load()
+        except MissingRosterError:
+            return  # The earlier roster does not replace one that was lost.
         earlier = FileRosterKeeper(self._places.roster_file, self.journal).load()
         taken = {
             member.ident
@@ -504,7 +511,6 @@ class ClusterRecognition:
             for entry in self.journal.find(fingerprint=member.key.fingerprint().hex())
         )
         roster = first_roster(earlier, cluster_state.users, cluster.idents, sent, taken)
-        self.keeper.load()
         self.keeper.save(roster, {member.ident for member in roster.members})
         self.journal.record(
             Act.PEOPLE_TAKEN_OVER,

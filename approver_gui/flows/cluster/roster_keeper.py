@@ -20,11 +20,18 @@
    of the previous policy counts only if it matches the journal or the stored roster.
 
 7. Every version of a roster is kept, so that a receipt can be verified with that of its time.
+
+8. A missing file is not an empty policy. It is refused if the journal records a policy.
+
+9. Two histories are joined by an ordinary change that gives one the other's exact terms, and
+   names the other's digest in its reason. The history with the higher number can then replace
+   the other, because that drops no requirement.
 """
 
 import json
 import os
-from collections.abc import Collection, Iterator, Mapping
+import re
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -39,6 +46,7 @@ from approver_gui.errors import (
     RefusedError,
 )
 from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.cluster._roster_errors import ForkedPolicyError, MissingRosterError
 from approver_gui.flows.files import changing, read_file, write_and_record, writing
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
@@ -59,7 +67,13 @@ from approver_gui.keys.roster import (
 )
 from approver_gui.signing import rsa_key
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.policy import QuorumPolicy, is_same_cluster, named, terms_fields
+from approver_gui.tokens.policy import (
+    LEAST_TO_CHANGE,
+    QuorumPolicy,
+    is_same_cluster,
+    named,
+    terms_fields,
+)
 from approver_gui.tokens.sheet import SheetCluster
 
 # --- The latest policy of each cluster seen on this computer ---
@@ -75,6 +89,7 @@ class SeenPolicy:
     at: datetime
     # SHA-256 of its rules, quorum and approvers, in hex; empty if an earlier version saw it
     terms_digest: str = ""
+    _joins: str = ""  # the digest of the policy that it joined, if any
 
 
 class PolicyMemory:
@@ -91,7 +106,9 @@ class PolicyMemory:
         for entry in self._journal.find(Act.RULES_SEEN, Act.POLICY_RESET):
             whose = _cluster_in(entry)
             number, digest = entry.amount("rules_number"), entry.text("rules_sha256")
-            seen = SeenPolicy(whose, number, digest, entry.at, entry.text("terms_sha256"))
+            seen = SeenPolicy(
+                whose, number, digest, entry.at, entry.text("terms_sha256"), entry.text("joins")
+            )
             if last and entry.text("old_sha256") == last.digest:
                 last = seen
             elif not is_same_cluster(whose, cluster):
@@ -153,7 +170,7 @@ class PolicyMemory:
                 last = replace(last, terms_digest=_terms_digest(held.change.after))
         if number < last.number:
             raise _older(last, number)
-        if not _continues_from(roster, last.number, last.digest, last.terms_digest):
+        if not _continues_from(roster, last):
             message = say(
                 "This roster has approval policy number {number}, which is not derived from"
                 " number {known}, the policy in effect on this computer on {date} (P8)."
@@ -161,7 +178,7 @@ class PolicyMemory:
             raise _not_latest(
                 say("The roster has a different approval policy"), message, last, number
             )
-        return step if number > last.number else None, last
+        return step if step and step.digest.hex() != last.digest else None, last
 
 
 def _cluster_in(entry: Entry) -> SheetCluster:
@@ -196,25 +213,75 @@ def policy_facts(step: PolicyStep) -> dict[str, Fact]:
 
 
 def _seen_facts(step: PolicyStep) -> dict[str, Fact]:
-    return {**policy_facts(step), "terms_sha256": _terms_digest(step.change.after)}
+    facts = {**policy_facts(step), "terms_sha256": _terms_digest(step.change.after)}
+    return {**facts, "joins": joined} if (joined := _joined_digest(step)) else facts
 
 
 def _terms_digest(terms: QuorumPolicy) -> str:
     return _hex(json.dumps(terms_fields(terms), sort_keys=True).encode())
 
 
-def _continues_from(roster: Roster, number: int, digest: str, terms_digest: str) -> bool:
+def _continues_from(roster: Roster, known: SeenPolicy) -> bool:
     """Return whether a roster's verified history leads on from a known policy.
 
     It must include that policy, or start directly after it. In the second case, the first
     change was verified against its own ``before``, which must therefore be the known terms.
+    Otherwise, the two histories must have been joined.
     """
     if not roster.steps:
         return False
     first = roster.steps[0].change
     claimed = (first.number - 1, first.present.hex(), _terms_digest(first.before))
-    is_included = any(step.digest.hex() == digest for step in roster.steps)
-    return is_included or claimed == (number, digest, terms_digest)
+    is_included = any(step.digest.hex() == known.digest for step in roster.steps)
+    is_next = claimed == (known.number, known.digest, known.terms_digest)
+    return is_included or is_next or _is_joined(roster, known)
+
+
+def _joined_digest(step: PolicyStep) -> str:
+    """Return the digest of the policy that a change joins, as its signed reason gives it."""
+    match = re.match(r"Joins policy ([0-9a-f]{64})", step.change.reason)
+    return match[1] if match else ""
+
+
+def _is_joined(roster: Roster, known: SeenPolicy) -> bool:
+    """Return whether a policy of the roster joins the known one, or is joined by it."""
+    for step in roster.steps if roster.policy_number >= known.number else ():
+        terms = step.change.after
+        if _terms_digest(terms) != known.terms_digest:
+            continue
+        # Anyone can write a history, so the known approvers must have signed the join.
+        if step.digest.hex() == known._joins or (  # noqa: SLF001
+            _joined_digest(step) == known.digest
+            and len(votes(step.token, step.keys, terms).approvers) >= LEAST_TO_CHANGE
+        ):
+            return True
+    return False
+
+
+def _has_forked(own: Roster, other: Roster) -> bool:
+    """Return whether both rosters have a policy of some number, and neither leads on."""
+    numbers = {step.change.number for step in own.steps}
+    return any(step.change.number in numbers for step in other.steps) and not (
+        _derives_from(own, other) or _derives_from(other, own)
+    )
+
+
+def _fork_error(own: Roster, other: Roster, *, is_executor: bool) -> ForkedPolicyError:
+    message = say(
+        "This computer has approval policy number {own} and the file has number {other}, but"
+        " neither is derived from the other (P8)."
+    )
+    hint = say(
+        "Nothing was changed. Join the policies with the usual approvals: import the file on"
+        " the People page, or run roster policy change --join FILE."
+    )
+    if is_executor:
+        hint = say(
+            "Nothing was changed. Have the coordinators join the two policies, then pin the"
+            " roster of the computer on which that change was approved."
+        )
+    detail = message.put(own=own.policy_number, other=other.policy_number)
+    return ForkedPolicyError(say("The approval policy has forked"), detail, hint)
 
 
 def _not_latest(
@@ -260,8 +327,11 @@ def require_lawful(old: Roster, new: Roster) -> None:
 def _derives_from(old: Roster, new: Roster) -> bool:
     terms = present_terms(old)
     if old.steps:
-        digest = old.steps[-1].digest.hex()
-        return _continues_from(new, old.policy_number, digest, _terms_digest(terms))
+        step = old.steps[-1]
+        digests = _terms_digest(terms), _joined_digest(step)
+        change, digest = step.change, step.digest.hex()
+        known = SeenPolicy(change.cluster, change.number, digest, change.made_at, *digests)
+        return _continues_from(new, known)
     if terms.is_free:
         return True
     if not new.steps:
@@ -321,11 +391,15 @@ class FileRosterKeeper:
         self._memory = PolicyMemory(journal)
         self._journal = journal
         self._loaded: bytes | None = None
+        # Returns the names of the cluster's users at the last connection, if they are known.
+        self._last_users: Callable[[], Collection[str]] = tuple
 
     def load(self) -> Roster:
-        """Return the roster. Raises RefusedError if its policy is outdated."""
+        """Return the roster. Raises RefusedError if its policy is outdated or lost."""
         roster = self.stored()
-        if self._loaded is not None:
+        if self._loaded is None:
+            self._require_no_policy()
+        else:
             self._memory.require_latest(roster, self.cluster or self._recorded_cluster())
         return roster
 
@@ -437,6 +511,36 @@ class FileRosterKeeper:
             say("Reload the roster, check what changed, and repeat your change."),
         )
 
+    def _require_no_policy(self) -> None:
+        """Raise MissingRosterError if the journal records a policy that was not waived."""
+        cluster = self.cluster or self._recorded_cluster()
+        if cluster is None:
+            return
+        acts = (Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED, Act.RULES_SEEN, Act.ROSTER_WAIVED)
+        entries = self._journal.find(*acts, cluster=cluster.known_as)
+        if entries and entries[-1].act == Act.ROSTER_WAIVED:
+            return
+        saved = next((it.text("sha256") for it in reversed(entries) if it.text("sha256")), "")
+        copy, kept = earlier_rosters_folder(self.path) / f"{saved}.json", None
+        with suppress(ApproverError):
+            kept = parse(read_file(copy, MAX_FILE_BYTES)) if saved else None
+        # The journal does not record a policy that has no number, but the kept copy has it.
+        had_policy = isinstance(kept, Roster) and not present_terms(kept).is_free
+        if not (had_policy or self._memory.last(cluster)):
+            return
+        hint = say("Import the latest roster on the People page, or copy it to that path.")
+        if kept:
+            hint = say("{hint} The last one saved here is {copy}.").put(
+                hint=hint, copy=str(copy)
+            )
+        message = say(
+            "The journal records an approval policy for this cluster, but {path} is missing"
+            " (P7)."
+        )
+        raise MissingRosterError(
+            say("The roster is missing"), message.put(path=str(self.path)), hint
+        )
+
     def _recorded_cluster(self) -> SheetCluster | None:
         entries = self._journal.find(Act.RULES_SEEN, Act.POLICY_RESET) if self._is_only else ()
         return (
@@ -451,6 +555,9 @@ class FileRosterKeeper:
         self._journal.record(Act.POLICY_RESET, **facts, reason=reason)
 
     def _require_policy(self, old: Roster, new: Roster) -> None:
+        _require_cluster(new, self.cluster)
+        if _has_forked(old, new):
+            raise _fork_error(old, new, is_executor=self._is_only)
         self._memory.check(new, self.cluster, old)
         # otherwise there is no one who could approve a change
         if self.cluster or old.steps or new.steps:

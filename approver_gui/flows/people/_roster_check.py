@@ -53,7 +53,7 @@ def check_roster(
     leaving: Collection[str] = (),
     registering: Collection[str] = (),
 ) -> RosterCheck:
-    """Compare the roster with the cluster's users, or with their names. None means unknown.
+    """Compare the roster with the cluster's users, or with their names. No users means unknown.
 
     ``leaving`` and ``registering`` are the users, as ``role/username``, whom the change itself
     removes or gives a key.

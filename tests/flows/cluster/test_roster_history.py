@@ -431,11 +431,11 @@ def test_import_keeps_only_local_proofs_of_the_same_key(env):
     assert [it.proven_at for it in env.keeper.review(path).new.members] == [NOW, None, None]
 
 
-def test_missing_file_is_an_empty_roster_but_a_restored_copy_is_refused(env):
+def test_missing_file_and_a_restored_copy_are_refused(env):
     env.keeper.cluster = PAYMENTS
     env.keep(version(2))
     env.path.unlink()
-    assert env.keeper.load() == Roster()
+    assert "is missing (P7)" in refusal(env.keeper.load)
     env.path.write_bytes(dump(version(0)))
     assert "(P7)" in refusal(env.keeper.load)
     assert "(P7)" in refusal(env.keeper.export, env.folder / "out.json")
@@ -475,7 +475,7 @@ def test_successor_is_saved_if_only_the_stored_roster_has_the_terms(env):
 def test_saved_policy_continues_the_history_of_the_known_cluster(env):
     env.journal.record(SEEN, **seen(version(1), cluster="", hsms=("new",)))
     env.keeper.cluster = replace(PAYMENTS, hsms=("new",))
-    env.keep(version(2))
+    env.keeper.save(version(2), IDENTS)
     assert facts_of(env, SEEN)[1:] == [seen(version(2), old_sha256=digest(version(1)))]
 
 

@@ -161,7 +161,7 @@ def test_review_refuses_a_roster_that_is_outdated_diverged_or_for_another_cluste
     with pytest.raises(RefusedError, match="P8"):
         other.keeper.review(coordinator.path)
     other.journal.set_aside()  # the roster still contains its own policy
-    with pytest.raises(RefusedError, match="P11"):
+    with pytest.raises(RefusedError, match="has forked"):
         other.keeper.review(coordinator.path)
 
 

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.operations import join_names
 from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.people._roster_check import check_roster, names_of
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
 from approver_gui.flows.setup.config import UserConfig
@@ -22,7 +23,7 @@ from approver_gui.flows.setup.people_change import (
 )
 from approver_gui.flows.setup.stops import PartState
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster import RosterUser
+from approver_gui.keys.roster import RosterUser, present_terms
 from approver_gui.text import Sentence
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import CheckList, ComboBox
@@ -101,6 +102,11 @@ class PeopleChangeDialog(TaskDialog):
             self._add_newcomer_fields()
         self.executor = self.check_box(tr("An executor has the key owner's password"), on=False)
         self.executor.setToolTip(tr("The steps then include the commands for its host."))
+        self._deleted = self._deleted_users()
+        text = tr("Also remove {users}, whom the cluster no longer has")
+        names = translate(names_of(user.ident for user in self._deleted))
+        self.removes_deleted = self.check_box(text.format(users=names), on=False)
+        self.form.setRowVisible(self.removes_deleted, bool(self._deleted))
         self.stops = MessagePanel("stop", tr("What would be lost"))
         self.warnings, self.steps = MessagePanel("doubt"), Label(role="small", wrap=True)
         self.put_below(self.stops, self.warnings, self.steps)
@@ -112,6 +118,20 @@ class PeopleChangeDialog(TaskDialog):
     @property
     def _lacks_name(self) -> bool:
         return self._has_newcomer and not self.name.text().strip()
+
+    def _deleted_users(self) -> tuple[UserConfig, ...]:
+        """Return the other users that the policy names, but the cluster no longer has."""
+        terms = present_terms(self._overview.roster)
+        deleted = check_roster(self._overview.roster, self._cluster_state.users).deleted
+        if self._member and self._kind in (PeopleAction.REMOVE, PeopleAction.REPLACE):
+            deleted -= {self._member.ident}
+        return tuple(
+            UserConfig(it.username, Role(it.role))
+            for it in terms.people
+            if not terms.is_free
+            and f"{it.role}/{it.username}" in deleted
+            and it.role in (Role.ADMIN, Role.CRYPTO_USER)
+        )
 
     def _add_newcomer_fields(self) -> None:
         member = self._member
@@ -147,9 +167,10 @@ class PeopleChangeDialog(TaskDialog):
             keys = tuple(self._keys[name].reference for name in ticked)
             joining = (Newcomer(user, keys, self.person.text().strip()),)
         old_key = member.key.fingerprint().hex() if member and member.key else ""
+        leaving = users if kind in (PeopleAction.REMOVE, PeopleAction.REPLACE) else ()
         return PeopleChange(
             joining,
-            leaving=users if kind in (PeopleAction.REMOVE, PeopleAction.REPLACE) else (),
+            leaving=(*leaving, *(self._deleted if self.removes_deleted.isChecked() else ())),
             lost=tuple(
                 LostKey(user, old_key) for user in users if kind is PeopleAction.LOST_KEY
             ),
@@ -197,6 +218,8 @@ class PeopleChangeDialog(TaskDialog):
     def lacks(self) -> str:
         if self._lacks_name:
             return tr("Enter the newcomer's HSM user name.")
+        if self._deleted and not self.removes_deleted.isChecked():
+            return tr("Import a newer roster first, or also remove the deleted users.")
         if (result := self._preview()) is None:
             return tr("Checking the change...")
         return tr("This change cannot be started.") if result.stops else ""
