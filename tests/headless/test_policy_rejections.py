@@ -89,6 +89,31 @@ def test_rejection_that_cannot_be_checked_blocks_until_a_reason_is_given(blockin
     assert blocking.last(Act.RULES_CHANGED).text("override_reason") == OVERRIDE[1]
 
 
+def test_rejection_applies_after_a_person_is_renamed(blocking):
+    reply = blocking.rejected(blocking.propose("first"))
+    blocking.policy("adopt", reply)
+    reply.unlink()
+    blocking.keep(blocking.kept.with_key("crypto-user/user1", key_of("user1").public, "Ann"))
+    assert blocking.adopt(blocking.propose("second")).code == REFUSED
+
+
+def test_rejection_does_not_end_with_approval_by_a_new_holder_of_the_user_name(blocking):
+    first = blocking.propose("first")
+    reply = blocking.rejected(first)
+    blocking.policy("adopt", reply)
+    reply.unlink()
+    blocking.keep(blocking.kept.with_key("crypto-user/user1", key_of("new").public))
+    assert blocking.adopt(blocking.ask(name="renewal.json")).code == DONE
+    blocking.keep(blocking.kept.with_key("crypto-user/user1", key_of("user1").public))
+    again = blocking.propose(
+        "again"
+    )  # the rejected rules and keys, but "new" approves as user1
+    blocking.keep(blocking.kept.with_key("crypto-user/user1", key_of("new").public))
+    files = blocking.signed(again, "user1", "new"), blocking.signed(again, "user2")
+    ended = blocking.policy("adopt", *files)
+    assert (ended.code, REASON in output_of(ended)) == (REFUSED, True)
+
+
 def test_rejection_does_not_apply_to_other_rules(blocking):
     blocking.policy("adopt", blocking.rejected(blocking.propose("first")))
     assert blocking.adopt(blocking.ask("--count", "persons")).code == DONE

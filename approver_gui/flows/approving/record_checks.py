@@ -47,15 +47,23 @@ from approver_gui.signing.checks import (
 from approver_gui.signing.token_file import RegistrationToken, ServiceToken
 from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.codec import Token, digests
-from approver_gui.tokens.content import content_facts
+from approver_gui.tokens.content import content_facts, json_digest
 from approver_gui.tokens.findings import featured
-from approver_gui.tokens.policy import PolicyChange, change_of, outdated
+from approver_gui.tokens.policy import (
+    PolicyChange,
+    _same_number,
+    change_of,
+    is_same_cluster,
+    outdated,
+    terms_fields,
+)
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import (
     SERVICES,
     OperationRequest,
     PayloadFacts,
+    SheetCluster,
     approved_before,
     own_request,
 )
@@ -107,7 +115,10 @@ def change_facts(change: PolicyChange) -> dict[str, Fact]:
     return {
         "service": POLICY,
         "cluster": change.cluster.known_as,
+        "hsms": change.cluster.hsms,
         "rules_number": change.number,
+        # ``to_change`` depends on who was logged in, so it can differ in a repeated request.
+        "proposal_sha256": json_digest(terms_fields(replace(change.after, to_change=0))),
         "requester": change.requester,
         "issued_at": utc(change.made_at),
     }
@@ -190,19 +201,37 @@ def check_earlier_entries(journal: Journal, token: Token) -> Iterator[Finding]:
 
 
 def check_policy_is_current(journal: Journal, token: Token) -> Iterator[Finding]:
-    """Yield a stop if the journal shows that a newer policy was already approved."""
+    """Yield a finding if the journal has a newer policy, or another with the same number."""
     if not isinstance(token, PolicyToken):
         return
     change = change_of(token)
-    cluster = change_facts(change)["cluster"]
-    later = [
-        (number, entry.at)
-        for entry in records_of(journal).latest_approvals(POLICY)
-        if entry.facts.get("cluster") == cluster
-        if isinstance(number := entry.facts.get("rules_number"), int) and number > change.number
-    ]
-    if later:
-        yield outdated(change, *max(later))
+    facts, digest = change_facts(change), hashlib.sha256(token.body).hexdigest()
+
+    def is_for_cluster(entry: Entry) -> bool:
+        cluster = SheetCluster("", entry.text("cluster"), entry.texts("hsms"))
+        return cluster.ident == facts["cluster"] or is_same_cluster(cluster, change.cluster)
+
+    approvals = [*filter(is_for_cluster, records_of(journal).latest_approvals(POLICY))]
+    numbers = [(entry.amount("rules_number"), entry.at) for entry in approvals]
+    if numbers and max(numbers)[0] > change.number:
+        yield outdated(change, *max(numbers))
+        return
+    adopted: dict[int, Entry] = {}
+    for entry in filter(is_for_cluster, journal.find(Act.RULES_SEEN, Act.POLICY_RESET)):
+        if entry.act == Act.POLICY_RESET:
+            adopted.clear()
+        adopted[entry.amount("rules_number")] = entry
+    if seen := adopted.get(change.number):
+        if seen.text("rules_sha256") != digest:
+            yield _same_number(change, seen.at, is_adopted=True)
+        return
+    # An expired change may have been applied in time, so only the same terms are harmless.
+    for entry in approvals:
+        is_same = entry.text("proposal_sha256") == facts["proposal_sha256"]
+        is_same = is_same or digest in entry.texts("digests")
+        if entry.amount("rules_number") == change.number and not is_same:
+            yield _same_number(change, entry.at, is_adopted=False)
+            return
 
 
 def operation_facts(enclosed: AttachedSheet | None) -> dict[str, Fact]:

@@ -475,7 +475,11 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
     terms, policy, members = team.terms, team.terms.policy, list(team.members())
     persons = {it.fingerprint: it.person for it in terms.people if it.person}
     by_key = [(it.key.fingerprint(), it) for it in members if it.key]
-    members = [replace(it, person=persons.get(mark, it.person)) for mark, it in by_key]
+    reserved = policy.required_persons.intersection(persons.values())
+    members = [
+        replace(it, person=persons.get(mark, "" if it.person in reserved else it.person))
+        for mark, it in by_key
+    ]
     if absent := _shortfall(members, policy)[1]:
         words = _POLICY_NEEDS.put(people=join_names(absent))
         yield QuorumSubject.POLICY, Consequence(QuorumSubject.POLICY, Verdict.DOUBT, words)

@@ -17,6 +17,7 @@ from approver_gui.errors import (
     TokenFileError,
     UnexpectedAnswerError,
 )
+from approver_gui.flows.ceremony._rejection_keys import is_in_roster
 from approver_gui.flows.ceremony._unverified_rejections import (
     discard_unverified,
     stored_unverified,
@@ -125,8 +126,9 @@ class ExecutorRejections:
                     SendRejection(self._store.file(rejection).data, statement, scope.to_text())
                 )
             except HsmRefusedError as error:
-                names = {user.username.lower() for user in roster.members if user.key}
-                if error.code == "E1" and names and rejection.username.lower() not in names:
+                users = [user for user in roster.members if user.key]
+                has_left = users and not is_in_roster(self._store.file(rejection), users)
+                if error.code == "E1" and has_left:
                     self._mark(rejection, stands=False)  # Its user has left both rosters.
                 else:
                     warning = not_delivered(self._store, rejection, error.detail)

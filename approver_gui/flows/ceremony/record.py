@@ -80,7 +80,7 @@ class RecordedRejection:
     """A verified rejection of a request or token."""
 
     added: Entry
-    # the same user's approval of a later token, or an executor's report that it has ended
+    # the same key's approval of a later token, or an executor's report that it has ended
     approved: Entry | None = None
     overridden: Entry | None = None  # the execution that overrode it with a reason
     is_delivered: bool = False  # whether an executor has recorded it
@@ -483,7 +483,10 @@ def _after(
     if entry.act == Act.FILES_ADDED and rejection.added.number < token.issued.number:
         names = {*map(str.lower, entry.texts("approvers"))}
         names -= {*map(str.lower, entry.texts("token_only"))}
-        if rejection.username.lower() in names.union(entry.texts("sheet_signers")):
+        is_answered = rejection.username.lower() in names.union(entry.texts("sheet_signers"))
+        if "answered" in entry.facts:  # Earlier versions recorded only user names.
+            is_answered = rejection.id in entry.texts("answered")
+        if is_answered:
             return replace(rejection, approved=rejection.approved or entry)
     return rejection
 

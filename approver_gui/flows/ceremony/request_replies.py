@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.keys._rejection_signers import attributed
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import Sentence, say
+from approver_gui.tokens._persons import same_person_name
 from approver_gui.tokens.operation_file import encoding
 from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
 from approver_gui.tokens.request_file import ReviewRequest, is_request, parse_request
@@ -147,13 +148,14 @@ def review_status(stored: StoredRequest, roster: Roster) -> ReviewStatus:
     rejections = sorted((file.rejection for file in stored.rejections), key=lambda it: it.at)
     reasons = {it.username.lower(): it.reason for it in rejections}  # each user's latest
     eligible = {voter.name for voter in roster.can_approve(sheet.service, reference)}
+    persons = {voter.name: same_person_name(voter) or f"/{voter.name}" for voter in voters}
     if policy.excludes_requester:
         requester = sheet.requester.lower()
-        persons = {voter.person for voter in voters if voter.name == requester} - {None, ""}
-        eligible -= {requester, *(voter.name for voter in voters if voter.person in persons)}
+        eligible -= {name for name in persons if persons[name] == persons.get(requester)}
     rows: list[ReviewerStatus] = []
     counted: list[Approver] = []
-    for voter in sorted(voters, key=lambda v: (v.role not in policy.required_roles, v.name)):
+    ranked = sorted(voters, key=lambda v: (v.role not in policy.required_roles, v.name))
+    for voter in sorted(ranked, key=lambda v: v.person != same_person_name(v)):
         if voter.name in reasons:
             rows.append(ReviewerStatus(voter, ReplyState.REJECTED, reasons.pop(voter.name)))
         elif voter.name not in signed:
@@ -163,7 +165,7 @@ def review_status(stored: StoredRequest, roster: Roster) -> ReviewStatus:
             rows.append(ReviewerStatus(voter, ReplyState.NOT_COUNTED, _NOT_ELIGIBLE))
         elif any(
             signed[other.name] == signed[voter.name]
-            or (policy.one_vote_a_person and voter.person and other.person == voter.person)
+            or (policy.one_vote_a_person and persons[other.name] == persons[voter.name])
             for other in counted
         ):
             rows.append(ReviewerStatus(voter, ReplyState.NOT_COUNTED, _DUPLICATE))

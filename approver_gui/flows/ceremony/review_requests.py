@@ -30,6 +30,7 @@ from approver_gui.flows.approving.code_exchange import (
 )
 from approver_gui.flows.approving.sheet import AttachedSheet, preview_for
 from approver_gui.flows.ceremony import operations, sheets
+from approver_gui.flows.ceremony._rejection_keys import is_made_by
 from approver_gui.flows.ceremony._unverified_rejections import check_again
 from approver_gui.flows.ceremony.artefacts import require_finishable
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
@@ -159,8 +160,8 @@ class ReviewRequests:
     def with_standing_rejections(self, stored: StoredRequest, roster: Roster) -> StoredRequest:
         """Return a request for display, with the rejections that apply to its operation.
 
-        A rejection is left out if its user accepted this request, and the request was created
-        after the rejection arrived. It still applies to the token until that user approves.
+        A rejection is left out if its key accepted this request, and the request was created
+        after the rejection arrived. It still applies to the token until that key approves.
         """
         check_again(self.rejections, roster)
         record = self.rejections.record_for(stored.sheet)
@@ -168,7 +169,8 @@ class ReviewRequests:
         created = next((r.created.number for r in record.requests if r.digest == digest), 0)
         earlier = [entry for entry in record.rejections if entry.added.number < created]
         names = accepted_by(stored, roster) if earlier else ()
-        answered = {entry.id for entry in earlier if entry.username.lower() in names}
+        users = [it for it in roster.signers(stored.sheet.service) if it.username in names]
+        answered = {it.id for it in earlier if is_made_by(self.rejections.file(it), users)}
         files = self.rejections.standing(stored.sheet, known=stored.rejections)
         return replace(
             stored, rejections=tuple(f for f in files if rejection_id(f) not in answered)

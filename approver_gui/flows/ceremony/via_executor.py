@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, HsmSessionLostError
+from approver_gui.flows.ceremony._rejection_keys import is_in_roster
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn, VoidReason
 from approver_gui.flows.ceremony.objections import blocked_words
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
@@ -87,19 +88,18 @@ def binding_rejections(
 ) -> tuple[RejectionFile, ...]:
     """Return the rejections that apply in a session.
 
-    An executor has no override, so a rejection ends if its user has no key in the roster. For
-    those that the executor has recorded, its own roster decides.
+    An executor has no override, so a rejection ends if its user and key leave the roster.
+    For those that the executor has recorded, its own roster decides.
     """
     if not state.who.is_executor:
         return rejections
-    names = {user.username for user in state.roster.members if user.key}
     is_asked = rejections and _is_current(state.who)
     standing = index_of(journal).standing_rejections if journal and is_asked else ()
     delivered = {rejection.id for rejection in standing if rejection.is_delivered}
     return tuple(
         file
         for file in rejections
-        if file.rejection.username.lower() in names or rejection_id(file) in delivered
+        if is_in_roster(file, state.roster.members) or rejection_id(file) in delivered
     )
 
 

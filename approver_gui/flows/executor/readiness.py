@@ -38,6 +38,7 @@ from approver_gui.keys.roster import Roster
 from approver_gui.signing.token_file import Approval, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import approval_count
+from approver_gui.tokens._persons import same_person_name
 
 _USAGE = Service.KEY_USAGE
 _JOINED = Sentence("{first} {second}")
@@ -111,7 +112,7 @@ def users_of(coordinator: str, config: ExecutorConfig, roster: Roster) -> frozen
     one word of a person's name, unless the coordinator is declared not to be an approver.
     """
     persons = {(user.username, user.person) for user in roster.members}
-    persons |= {(voter.name, voter.person or "") for voter in roster.voters(_USAGE, None)}
+    persons |= {(it.name, same_person_name(it) or "") for it in roster.voters(_USAGE, None)}
     named = {(name, _words(person)) for name, person in persons}
     wanted = _words(coordinator)
     found = {
@@ -184,8 +185,10 @@ def quorum_fault(
     able = [voter for voter in roster.can_approve(_USAGE, key.reference) if voter.name in keys]
     voters = [replace(v, verify=lambda *_: True) for v in able if v.name not in excluded]
     if policy.excludes_requester:  # The count would read the owner's name from a real token.
-        persons = {v.person for v in roster.voters(_USAGE, None) if v.name == owner} - {None}
-        voters = [v for v in voters if v.name != owner and v.person not in persons]
+        persons = {same_person_name(v) for v in roster.voters(_USAGE, None) if v.name == owner}
+        voters = [
+            v for v in voters if v.name != owner and same_person_name(v) not in persons - {None}
+        ]
     # A fingerprint stands in for a signature, because equal keys make equal signatures.
     approvals = tuple(Approval(v.username, v.role, keys[v.name].fingerprint()) for v in voters)
     token = ServiceToken(_USAGE.value, key.reference, b"", b"", approvals, "{}")

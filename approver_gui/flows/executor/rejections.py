@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from approver_gui.errors import TokenFileError
+from approver_gui.flows.ceremony._rejection_keys import is_in_roster
 from approver_gui.flows.ceremony.record import RecordedRejection
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
 from approver_gui.flows.executor.folder import ExecutorRefusalError
@@ -59,11 +60,13 @@ class PinnedRejections:
     def standing(self, scope: RejectionScope) -> list[RecordedRejection]:
         """Return the rejections that apply in a scope.
 
-        A rejection ends when its user approves a later token or leaves the pinned roster.
+        A rejection ends when its key approves a later token. It does not apply while neither
+        its key nor its user is in the pinned roster.
         """
-        names = {user.username.lower() for user in self.users}
-        standing = self._store.index.record_for(scope).standing()
-        return [*{it.id: it for it in standing if it.username.lower() in names}.values()]
+        standing = {it.id: it for it in self._store.index.record_for(scope).standing()}
+        return [
+            it for it in standing.values() if is_in_roster(self._store.file(it), self.users)
+        ]
 
     def files(self, scope: RejectionScope) -> tuple[bytes, ...]:
         """Answer a ``rejections`` request."""

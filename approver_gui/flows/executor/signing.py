@@ -28,12 +28,14 @@ from approver_gui.errors import (
     UnexpectedAnswerError,
 )
 from approver_gui.flows.ceremony import collecting, sheets
+from approver_gui.flows.ceremony._rejection_keys import answered_facts
 from approver_gui.flows.ceremony.ceremony import Executed, VoidReason
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.outcomes import outcome
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, FileSource, of_bytes, payload_of
 from approver_gui.flows.ceremony.receipts import ENDING
-from approver_gui.flows.ceremony.record import ID_DIGITS, index_of
+from approver_gui.flows.ceremony.record import ID_DIGITS
+from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.transactions import (
     padded_signature,
     scope_of,
@@ -296,12 +298,15 @@ class ExecutorSigner:
         """Record the approvals, and refuse if a rejection still applies after them (E4)."""
         scope = scope_of(operation, _without_local_names(file).sheet)
         _, signed = count_sheets(file, [("sheet", file)], rejections.users)
+        store = RejectionStore(self._folder.journal)
+        signers = [user for user in rejections.users if user.username in signed.names]
         self.record(
             Act.FILES_ADDED,
             content=scope.content,
             approvers=tuple(entry.username for entry in approval.approvals),
             sheet_signers=tuple(sorted(signed.names)),
-            **index_of(self._folder.journal).new_scope_facts(scope),
+            **answered_facts(store, store.index.record_for(scope).rejections, signers),
+            **store.index.new_scope_facts(scope),
         )
         if names := [entry.username for entry in rejections.standing(scope)]:
             raise self._rejected(issued, names)

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Rejections of policy changes, which are stored, found and lifted like those of ceremonies.
 
-A rejection applies to every proposal of the same rules and people, whoever requests it.
+A rejection applies to every proposal of the same rules and keys, whoever requests it and
+whatever the persons are called.
 """
 
 import os
@@ -12,6 +13,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
+from approver_gui.flows.ceremony._rejection_keys import answered_facts
 from approver_gui.flows.ceremony._unverified_rejections import (
     _ENDING,
     _MAX_STORED,
@@ -31,11 +33,12 @@ from approver_gui.flows.exchange._returned import without_rejections
 from approver_gui.flows.files import read_file
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys._rejection_signers import as_typed, attributed, unverified_cause
-from approver_gui.keys.policy import PolicyStep
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.policy import PolicyStep, signing_keys
+from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import RejectionScope, json_digest
-from approver_gui.tokens.policy import change_of, terms_fields
+from approver_gui.tokens.operation_file import encoding
+from approver_gui.tokens.policy import PolicyChange, change_of, terms_fields
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.rejection import MAX_FILE_BYTES, RejectionFile, parse_rejection
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
@@ -62,8 +65,14 @@ class _PolicyIndex(CoordinatorIndex):
 
 
 def policy_content(token: PolicyToken) -> str:
-    """Return a change's content digest. It omits ``to_change``, which depends on the login."""
+    """Return a change's content digest. It omits the keys' persons."""
     change = change_of(token)
+    people = tuple(replace(it, person="") for it in change.after.people)
+    return _content(replace(change, after=replace(change.after, people=people)))
+
+
+def _content(change: PolicyChange) -> str:
+    """Return a digest of the new policy without ``to_change``, which depends on the login."""
     return json_digest((change.cluster.ident, terms_fields(replace(change.after, to_change=0))))
 
 
@@ -174,7 +183,13 @@ class PolicyRejections:
         """
         content, digest = policy_content(token), PolicyStep(token).digest.hex()
         scopes = content, digest  # The content of another computer's change may be unknown.
-        tokens = [it for key in scopes for it in self._index.record(key).tokens]
+        named_content = _content(change_of(token))  # Earlier versions included the persons.
+        for earlier in self._index.record(named_content).standing():
+            if not self._index.has_rejection(RejectionScope(content), earlier.id):
+                self._store.record(self._store.file(earlier), RejectionScope(content))
+        tokens = [
+            it for key in (*scopes, named_content) for it in self._index.record(key).tokens
+        ]
         paths = (Path(it.issued.text("file")) for it in tokens if not it.ended)
         saved = [path for path in paths if path.is_absolute()]
         folders = dict.fromkeys(path.parent for path in saved)
@@ -199,10 +214,10 @@ class PolicyRejections:
             and unverified_id(file) not in overridden
             and not self.add(file, roster, content)
         )
-        if any(
-            it.username.lower() in approvers for it in self._index.record(content).standing()
-        ):
-            facts: dict[str, Fact] = {"rules_sha256": digest, "approvers": approvers}
+        pending = self._index.record(content).standing()
+        facts = answered_facts(self._store, pending, _signers(token, roster) if pending else ())
+        if facts.get("answered"):
+            facts |= {"rules_sha256": digest, "approvers": approvers}
             if not any(entry.act == Act.FILES_ADDED for entry in self._journal.find(**facts)):
                 self._journal.record(Act.FILES_ADDED, **facts)
         standing = {it.id: it for key in scopes for it in self._index.record(key).standing()}
@@ -215,3 +230,13 @@ class PolicyRejections:
         return PolicyObjections(
             rejections, findings, roster.policy.rejection_blocks, tuple(absent)
         )
+
+
+def _signers(token: PolicyToken, roster: Roster) -> list[RosterUser]:
+    """Return the policy's approvers who signed a change, with the keys that they used."""
+    known = [user.key for user in roster.members if user.key]
+    known += [key for step in roster.steps for key in step.keys]
+    signed = signing_keys(encoding(token.body), token.signatures, known)
+    keys = {key.fingerprint(): key for key in signed if key}
+    people = (it for it in change_of(token).before.people if it.fingerprint in keys)
+    return [RosterUser(it.username, it.role, key=keys[it.fingerprint]) for it in people]

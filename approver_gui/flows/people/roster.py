@@ -24,14 +24,18 @@ from approver_gui.flows.ceremony.operations import LEAST_M, join_names
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.files import read_file
+from approver_gui.flows.people._held_keys import require_new_keys
+from approver_gui.flows.people._persons import approved_person, require_assignable
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import (
+    MAX_FILE_BYTES,
     Changes,
     Roster,
     RosterUser,
     changes,
+    parse,
 )
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -107,7 +111,9 @@ class RosterChanges:
                 message.put(path=str(path), user=member.username),
                 say("No action is needed."),
             )
-        return _reviewed(old, base.with_key(member.ident, key), state)
+        new = base.with_key(member.ident, key)
+        require_new_keys(old, new, {member.ident}, self._keeper._journal)  # noqa: SLF001
+        return _reviewed(old, new, state)
 
     def review_file(self, state: CoordinateState, path: Path) -> RosterReview:
         """Return the changes that importing a roster file would cause."""
@@ -115,6 +121,8 @@ class RosterChanges:
         new = self._keeper.review(path).new
         if isinstance(state, LoggedIn):
             new = _with_cluster_roles(new, state.roster)
+        if not isinstance(parse(read_file(path, MAX_FILE_BYTES)), Roster):  # keys added by hand
+            require_new_keys(old, new, changes(old, new).to_be_named, self._keeper._journal)  # noqa: SLF001
         return _reviewed(old, new, state, path)
 
     def accept(
@@ -128,6 +136,8 @@ class RosterChanges:
         if self._keeper.stored() != review.old:
             raise self._keeper.changed_meanwhile()
         if review.source is None:
+            proposed = review.proposed
+            require_new_keys(review.old, proposed.new, proposed.to_be_named, flow.journal)
             self._keeper.save(review.proposed.new, named)
         else:
             self._keeper.take(review.proposed, named, review.source)
@@ -137,6 +147,8 @@ class RosterChanges:
         _, base = self._with(member)
         stored = next(user for user in base.members if user.ident == member.ident)
         shortened = person.strip()[:MAX_PERSON_CHARACTERS]
+        if self._keeper.cluster:  # Otherwise the policy cannot be given a number.
+            require_assignable(base, stored, shortened)
         return self._keep(base.with_key(member.ident, stored.key, shortened), flow)
 
     def remove_key(self, member: RosterUser, flow: CoordinateFlow) -> Roster:
@@ -151,6 +163,7 @@ class RosterChanges:
         if self._keeper.cluster is None and roster.policy == Policy():
             return self._keep(replace(roster, policy=policy), flow)
         changing = PolicyChanging(self._keeper, flow.journal, flow.clock)
+        changing._list_users(flow)  # noqa: SLF001
         changing.put_into_force(changing.draft(policy_request(policy, flow.state)))
         return self._counted(flow)
 
@@ -161,6 +174,7 @@ class RosterChanges:
         flow: CoordinateFlow,
         acknowledged: Acknowledgement | None = None,
     ) -> Roster:
+        changing._list_users(flow)  # noqa: SLF001
         changing.put_into_force(token, acknowledged)
         return self._counted(flow)
 
@@ -228,7 +242,7 @@ def _warnings(state: CoordinateState, roster: Roster) -> Iterator[Sentence]:
         )
         yield message.put(users=unknown)
     yield from _shared_keys(roster)
-    able = {member.person for member in roster.members if member.key}
+    able = {approved_person(roster, member) for member in roster.members if member.key}
     lost = sorted(roster.policy.required_persons - able)
     if lost:
         message = say(
@@ -251,7 +265,7 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
         if member.key:
             owners[member.key].append(member)
     for members in owners.values():
-        if len({member.person or member.ident for member in members}) > 1:
+        if len({approved_person(roster, member) or member.ident for member in members}) > 1:
             message = say(
                 "{users} have the same key, so one of them could approve for all of them."
             )

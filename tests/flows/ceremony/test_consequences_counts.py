@@ -679,7 +679,11 @@ POLICY_CASES = {
         ],
     ),
     "unknown new key": ([new_key("cy")], NEEDS_CY, [stuck("Cy", "ann bob dan", 2)]),
-    "known new key": ([new_key("cy", "eve")], NEEDS_CY, [stuck("Cy", "ann bob dan", 2)]),
+    "known new key": (
+        [new_key("cy", "eve")],
+        NEEDS_CY,
+        [needs("Cy"), stuck("Cy", "ann bob dan", 2)],
+    ),
     "same key": ([new_key("cy", "cy")], NEEDS_CY, []),
     "first key": ([new_key("ida")], NEEDS_CY, []),
     "two new keys": ([new_key("cy"), new_key("dan")], TWO, [at_risk("ann bob", 2, step=1)]),

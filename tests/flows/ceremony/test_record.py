@@ -20,7 +20,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of, reply
 from tests.flows.cluster_harness import ecdsa, word
-from tests.hsm.approvers import approved, approved_sheet
+from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.ui.coordinator.ceremony.test_objections import rejected
 
 
@@ -194,3 +194,18 @@ def test_final_reader_records_rejections_and_refuses_an_incomplete_file(custodia
     FinalReader(FolderContent(folder)).read(custodian.flow)
     with pytest.raises(RefusedError, match="user3 rejected"):
         custodian.execute(ceremony)
+
+
+@pytest.mark.parametrize(("approver", "names"), [("user3", "user3"), ("user2", "")])
+def test_rejection_ends_only_with_its_key_after_users_exchange_keys(custodian, approver, names):
+    reject_and_restart(custodian)
+    signers = {"user3": "user2", "user2": "user3"}
+    roster = custodian.keeper.load()
+    for name, signer in signers.items():
+        roster = roster.with_key(f"crypto-user/{name}", key_of(signer).public)
+    custodian.keeper.save(roster)
+    custodian.flow.reload_roster()
+    second = custodian.request()
+    deliver(custodian, ("sheet.json", approved_sheet(second.sheet, signers[approver])))
+    assert current(custodian, second).tally.sheet.names == {approver}
+    assert rejected_by([custodian.request()]) == names

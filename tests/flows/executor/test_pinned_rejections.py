@@ -86,7 +86,8 @@ def test_rejection_is_recorded_once_under_the_digest_of_its_claim(journal):
         scope,
     )
     assert (rejections.files(SCOPE), rejections.files(UNRELATED)) == ((file.data,), ())
-    assert pinned(journal, "user2").files(SCOPE) == ()
+    assert pinned(journal, "user2").files(SCOPE) == (file.data,)  # the key has a new user
+    assert pinned(journal, "user2", "user2").files(SCOPE) == ()
 
 
 def test_each_claim_is_recorded_but_its_rejection_is_listed_once(journal):

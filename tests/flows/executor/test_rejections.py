@@ -21,7 +21,7 @@ from tests.flows.executor.served import (
     QUORUM,
     ServedExecutor,
 )
-from tests.hsm.approvers import approved, approved_sheet
+from tests.hsm.approvers import approved, approved_sheet, key_of
 
 pytestmark = pytest.mark.linux_only("the executor requires Linux")
 
@@ -178,6 +178,14 @@ def test_rejection_ends_when_its_user_leaves_the_pinned_roster(host, session):
     others = tuple(user for user in host.roster.members if user.username != "user3")
     host.write_roster(replace(host.roster, members=others))
     session.sign(session.propose().approved())
+
+
+def test_rejection_does_not_end_with_approval_by_a_new_holder_of_the_user_name(host, session):
+    reject(session, "user3")
+    host.write_roster(host.roster.with_key("crypto-user/user3", key_of("outsider").public))
+    proposal = session.propose()
+    sheet = approved_sheet(proposal.sheet, *QUORUM, "outsider")
+    assert "rejected by user3" in session.refusal("E4", proposal.approved(sheet=sheet))
 
 
 def test_rejection_applies_although_its_user_was_deleted_from_the_cluster(host, session):

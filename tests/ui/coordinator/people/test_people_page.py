@@ -21,6 +21,7 @@ from approver_gui.ui.coordinator.people.people_dialogs import (
 from approver_gui.ui.coordinator.people.people_page import PeoplePage, PersonPanel
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import key_of
+from tests.tokens.policies import PAYMENTS
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, rows, told
 
@@ -245,6 +246,24 @@ def test_people_page_can_name_a_person_and_remove_their_key(coordinator_ui, page
     assert rows(page.rows)[-1][::3] == ["key not in roster", "Ann"]
     assert page.panel.add.property("role") == "primary"
     assert not page.panel.remove.isVisible()
+
+
+def test_naming_a_person_under_a_policy_leads_to_a_policy_change(coordinator_ui, page):
+    coordinator_ui.context.keeper.cluster = PAYMENTS
+    page.policy_panel.change.click()
+    asked = coordinator_ui.dialog(PolicyDialog)
+    asked.votes.setChecked(True)
+    coordinator_ui.press(asked.primary)
+    choose(page, USER3)
+    page.panel.person.click()
+    asked = coordinator_ui.dialog(PersonDialog)
+    assert "This is a policy change." in told(asked)
+    asked.typed.setText("Ann")
+    coordinator_ui.press(asked.primary)
+    asked = coordinator_ui.dialog(PolicyDialog)
+    assert "user3: Person user3 (awaiting approval: Ann)" in told(asked)
+    asked.reject()
+    assert rows(page.rows)[-1][3] == "Person user3 (awaiting approval: Ann)"
 
 
 def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):

@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Persons' names that are in the roster, but that the approval policy does not record."""
+
+from collections.abc import Iterator
+
+from approver_gui.errors import RefusedError
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.text import Sentence, say
+
+
+def approved_person(roster: Roster, user: RosterUser) -> str:
+    """Return the person for whom a user's key approves, or "" if there is none."""
+    return roster._person(user)  # noqa: SLF001
+
+
+def awaits_approval(roster: Roster, user: RosterUser) -> bool:
+    """Return whether a user's name in the roster takes effect only with a policy change."""
+    return user.key is not None and user.person != approved_person(roster, user)
+
+
+def person_words(roster: Roster, user: RosterUser) -> Sentence | str:
+    """Return a user's person, followed by any name that awaits approval."""
+    if not awaits_approval(roster, user):
+        return user.person
+    return say("{person} (awaiting approval: {new})").put(
+        person=approved_person(roster, user) or say("no one"), new=user.person or say("no one")
+    )
+
+
+def person_changes(roster: Roster) -> Iterator[Sentence]:
+    """Yield a message with the names that the next policy change would record, if any."""
+    names = tuple(
+        Sentence("{user}: {person}").put(user=user.username, person=person_words(roster, user))
+        for user in roster.members
+        if awaits_approval(roster, user)
+    )
+    if names:
+        yield say("The next policy change includes new names. {names}.").put(names=names)
+
+
+def person_warnings(roster: Roster) -> Iterator[Sentence]:
+    """Yield a warning if the roster's names differ from those in the approval policy."""
+    message = say(
+        "{changes} The new names apply once they are approved. Choose Change policy... or run"
+        " roster policy change."
+    )
+    return (message.put(changes=changes) for changes in person_changes(roster))
+
+
+def require_assignable(roster: Roster, user: RosterUser, person: str) -> None:
+    """Raise RefusedError if a name would move a required approver without any approval.
+
+    That is possible only under an earlier version's policy, which records no persons.
+    """
+    required = roster.policy.required_persons
+    is_met = required <= {member.person for member in roster.members if member.key}
+    if not roster.steps and is_met and required & {user.person, person}:
+        raise RefusedError(
+            say("Cannot change a required approver's name"),
+            say("The approval policy does not record its approvers' keys yet."),
+            say(
+                "Choose Change policy... and save the policy unchanged. Then assign the person"
+                " again."
+            ),
+        )

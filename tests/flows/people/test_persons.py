@@ -1,0 +1,139 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a key's person is the one that the approved policy records."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.record_checks import asked_facts, check_policy_is_current
+from approver_gui.flows.people._persons import person_warnings, require_assignable
+from approver_gui.flows.people.policy import WantedPolicy
+from approver_gui.journal import Act
+from approver_gui.tokens import codec
+from approver_gui.tokens.approval_count import count
+from approver_gui.tokens.policy import change_of, differences, new, question
+from approver_gui.tokens.voters import Policy
+from tests.flows.approving.operation import key_token
+from tests.flows.cluster_harness import a_roster
+from tests.flows.people.test_policy import TEST, PolicyEnv
+from tests.hsm.approvers import approved, key_of
+from tests.tokens.policies import PAYMENTS, a_change, terms
+
+BOB, ONCE = Policy(2, required_persons=frozenset({"Bob"})), Policy(2, one_vote_a_person=True)
+
+
+def named(roster, **persons):
+    members = (replace(it, person=persons.get(it.username, "")) for it in roster.members)
+    return replace(roster, members=tuple(members))
+
+
+@pytest.fixture
+def env(tmp_path):
+    return PolicyEnv(tmp_path)
+
+
+def adopt(env, policy, *signers, **persons):
+    env.keep(named(env.keeper.load(), **persons))
+    return env.change(policy, *signers)
+
+
+def is_enough(roster, *names):
+    token = key_token()
+    files = [("", codec.parse(approved(codec.dump(token), *names)))]
+    voters = roster.voters("key-usage", None)
+    return count(token, files, voters, roster.policy, roster.diagnose).is_complete
+
+
+@pytest.mark.parametrize("is_once", [False, True])
+@pytest.mark.parametrize("is_listed", [False, True])
+def test_assigned_name_does_not_replace_a_required_approver(env, is_once, is_listed):
+    if not is_listed:
+        env.keep(env.without("user2"))
+    roster = adopt(env, replace(BOB, one_vote_a_person=is_once), user3="Bob")
+    roster = named(replace(roster, members=a_roster().members), user2="Bob")
+    assert not is_enough(roster, "user1", "user2")
+    assert is_enough(roster, "user1", "user2", "user3")
+
+
+def test_new_key_under_a_required_approvers_user_name_has_no_person(env):
+    roster = adopt(env, BOB, user3="Bob").with_key("crypto-user/user3", key_of("new").public)
+    assert {voter.person for voter in roster.voters("key-usage", None)} == {None}
+
+
+def test_renaming_does_not_split_a_person_even_if_a_key_leaves_the_policy(env):
+    roster = adopt(env, ONCE, user2="Ann", user3="Ann")
+    assert not is_enough(named(roster, user2="Ann", user3="Cy"), "user2", "user3")
+    env.keep(env.without("user3"))
+    roster = replace(env.change(ONCE, "user1", "user2"), members=a_roster().members)
+    assert not is_enough(named(roster, user2="Ann", user3="Cy"), "user2", "user3")
+
+
+def test_policy_of_unnamed_users_stays_usable_and_names_can_be_approved(env):
+    roster = named(adopt(env, ONCE), user2="Ann", user3="Bob")
+    assert is_enough(roster, "user2", "user3")
+    assert not is_enough(named(roster, user2="Ann", user3="Ann"), "user2", "user3")
+    assert "user3: no one (awaiting approval: Bob)" in str(*person_warnings(roster))
+    roster = adopt(env, BOB, "user1", "user2", user2="Ann", user3="Bob")
+    assert (is_enough(roster, "user2", "user3"), [*person_warnings(roster)]) == (True, [])
+
+
+def test_naming_is_free_after_the_policy_is_removed(env):
+    adopt(env, ONCE, user2="Ann")
+    roster = named(env.change(Policy(), "user1", "user2"), user2="Cy")
+    assert {voter.person for voter in roster.voters("key-usage", None)} == {None, "Cy"}
+
+
+@pytest.mark.parametrize(
+    ("persons", "words", "is_looser"),
+    [
+        ({"user2": "Bob", "user3": "Robert"}, "user2 belongs to Bob instead of Ann", True),
+        ({"user1": "Bob"}, "user1, which had no person, belongs to Bob", True),
+        ({"user2": "Cy"}, "user2 belongs to Cy instead of Ann", True),
+        ({"user1": "Cy"}, "user1, which had no person, belongs to Cy", False),
+        ({"user1": "Ann"}, "user1, which had no person, belongs to Ann", False),
+        ({"user2": "Anne", "admin": "Anne"}, "user2 belongs to Anne instead of Ann", False),
+    ],
+)
+def test_renewal_shows_each_changed_name(env, persons, words, is_looser):
+    before = {"admin": "Ann", "user2": "Ann", "user3": "Bob"}
+    env.keep(named(adopt(env, BOB, **before), **before | persons))
+    change = change_of(env.changing.draft(WantedPolicy(BOB, "user1")))
+    assert words in str(question(change))
+    assert differences(change.before, change.after)[0].is_looser is is_looser
+
+
+def test_required_name_is_not_assignable_under_an_unnumbered_policy():
+    roster = replace(named(a_roster(), user3="Bob"), policy=BOB)
+    with pytest.raises(RefusedError, match="required approver's name"):
+        require_assignable(roster, roster.members[0], "Bob")
+    require_assignable(roster, roster.members[0], "Ann")
+    require_assignable(named(roster), roster.members[0], "Bob")
+
+
+def check_ids(env, change):
+    return [finding.check_id for finding in check_policy_is_current(env.journal, new(change))]
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({"reason": "Requested again"}, []),
+        ({"after": terms(ONCE)}, ["P14"]),
+        ({"after": terms(ONCE), "cluster": replace(PAYMENTS, name="", ident="other")}, ["P14"]),
+        ({"after": terms(ONCE), "cluster": TEST}, []),
+        ({"after": terms(ONCE), "number": 5}, []),
+        ({"number": 3}, ["P3"]),
+    ],
+)
+def test_approver_is_warned_of_a_different_policy_with_the_same_number(env, fields, expected):
+    token = new(a_change())
+    digests = tuple(digest.hex() for digest in codec.digests(token))
+    env.journal.record(Act.TOKEN_SIGNED, digests=digests, **asked_facts(token))
+    assert check_ids(env, a_change(**fields)) == expected
+
+
+def test_approver_is_warned_if_this_computer_adopted_another_policy_with_the_number(env):
+    adopted = env.change(ONCE).steps[-1].change
+    assert check_ids(env, adopted) == []
+    assert check_ids(env, a_change(number=1)) == ["P14"]
