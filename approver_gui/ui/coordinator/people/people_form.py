@@ -168,12 +168,15 @@ class PeopleChangeDialog(TaskDialog):
             joining = (Newcomer(user, keys, self.person.text().strip()),)
         old_key = member.key.fingerprint().hex() if member and member.key else ""
         leaving = users if kind in (PeopleAction.REMOVE, PeopleAction.REPLACE) else ()
+        owners = {name for key in self._keys.values() for name in key.owners}
+        # A key's owner cannot be deleted, so another person takes over the account.
+        needs_new_key = kind is PeopleAction.LOST_KEY or any(
+            user.role is Role.CRYPTO_USER and user.username in owners for user in leaving
+        )
         return PeopleChange(
             joining,
             leaving=(*leaving, *(self._deleted if self.removes_deleted.isChecked() else ())),
-            lost=tuple(
-                LostKey(user, old_key) for user in users if kind is PeopleAction.LOST_KEY
-            ),
+            lost=tuple(LostKey(user, old_key) for user in users if needs_new_key),
             has_executor=self.executor.isChecked(),
         )
 
