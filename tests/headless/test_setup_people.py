@@ -116,3 +116,20 @@ def test_with_an_executor_the_command_waits_until_the_hosts_commands_are_confirm
         assert "done   Delete the user user3" in ended.out
     last = ended.out.split("--host-done ")[1].split()[0]
     assert site.run("--host-done", last).code == ExitCode.DONE
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("newcomer", ["user4", "user3"])
+def test_a_newcomer_cannot_register_the_leavers_key(tmp_path, newcomer):
+    site = finished(tmp_path)
+    original = site.plan.read_text()
+    state(site, 'leaving = ["user3"]')
+    if newcomer == "user3":
+        assert site.run().code == ExitCode.DONE
+        site.plan.write_text(original)
+    else:
+        add(site)
+        site.edit_plan(('key = "user4"', 'key = "user3"'))
+    ended = site.run()
+    assert ended.code == ExitCode.REFUSED
+    assert f"The key for {newcomer} belongs to crypto-user/user3" in ended.err

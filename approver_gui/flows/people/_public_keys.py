@@ -9,8 +9,10 @@ from pathlib import Path
 from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError
 from approver_gui.flows.ceremony.ceremony import CoordinateState
 from approver_gui.flows.files import read_file
-from approver_gui.flows.people.roster import RosterReview, _reviewed, _shared_keys, shown
+from approver_gui.flows.people._held_keys import held_key_error
+from approver_gui.flows.people.roster import RosterReview, _reviewed, shown
 from approver_gui.incoming.file_types import FileKind, identify_file
+from approver_gui.journal import Journal
 from approver_gui.keys._loose_files import name_in
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterUser, parse
@@ -97,7 +99,9 @@ def read_keys(
     return keys, errors
 
 
-def review_keys(files: Iterable[KeyFile], state: CoordinateState, old: Roster) -> KeysReview:
+def review_keys(
+    files: Iterable[KeyFile], state: CoordinateState, old: Roster, journal: Journal
+) -> KeysReview:
     """Return the changes that trusting the files would cause in the stored roster ``old``."""
     unique = tuple({(it.key, it.user_id or it.name): it for it in files}.values())
     users, members = shown(state, old).members, {user.ident: user for user in old.members}
@@ -115,14 +119,16 @@ def review_keys(files: Iterable[KeyFile], state: CoordinateState, old: Roster) -
                 new = replace(new, members=(*new.members, RosterUser(user.username, user.role)))
             new = new.with_key(user.ident, file.key)
     review = _reviewed(old, new, state)
-    shared = [warning for warning in _shared_keys(new) if warning not in _shared_keys(old)]
+    for ident in sorted(review.proposed.to_be_named):
+        if not obstacle and (error := held_key_error(old, new, ident, journal)):
+            obstacle = say("{said} {meaning}").put(said=error.detail, meaning=error.hint)
+    message = say("The cluster reports that {user} has no registered key.")
     unregistered = [
-        by_id[it].username for it in sorted(chosen) if by_id[it].is_registered is False
+        message.put(user=by_id[it].username)
+        for it in sorted(chosen)
+        if by_id[it].is_registered is False
     ]
-    if unregistered:
-        message = say("The cluster reports that {user} has no registered key.")
-        shared += [message.put(user=name) for name in unregistered]
     if not (obstacle or review.proposed.to_be_named):
         obstacle = say("Add a public key that is not in the roster yet.")
-    review = replace(review, warnings=(*shared, *review.warnings))
+    review = replace(review, warnings=(*unregistered, *review.warnings))
     return KeysReview(unique, users, review, obstacle)

@@ -35,6 +35,7 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.key_file import Secret
 from approver_gui.signing.token_file import with_signatures
 from approver_gui.text import Sentence, say, to_pgp_words
@@ -293,20 +294,54 @@ def test_registration_deadline_has_a_fallback_if_tokens_cannot_be_listed(env):
     begun.abort()  # normally called from another thread
 
 
-def test_registration_warns_if_the_key_already_belongs_to_another_person(env):
+def assert_held(env, name, key, holder):
+    sent, roster = env.asked_for(requests.RegisterQuorumKey), env.keeper.load()
+    begun = env.founding.begin_registration(login(name))
+    assert f"belongs to {holder}," in str(begun.doubts(key_of(key).public))
+    with pytest.raises(RefusedError, match="used before"):
+        finish(begun, key)
+    begun.cancel()
+    assert (env.asked_for(requests.RegisterQuorumKey), env.keeper.load()) == (sent, roster)
+
+
+def test_key_is_shared_only_by_the_two_roles_of_one_named_person(env):
     again(env)
-    (caution,) = again(env, "officer1", "user1").cautions
-    assert "crypto-user/user1" in str(caution)
+    assert_held(env, "officer1", "user1", "crypto-user/user1")
+    members = (env.member("user1"), RosterUser("officer1", "admin"))
+    env.keeper.save(Roster(tuple(replace(member, person="Ann") for member in members)))
+    again(env, "officer1", "user1")
+    assert env.member("officer1").key == env.member("user1").key
 
-    roster = env.keeper.load()
-    same = tuple(replace(member, person="Person 1") for member in roster.members)
-    env.keeper.save(replace(roster, members=same))
-    assert again(env, "officer1", "user1").cautions == ()
 
+def test_current_key_can_be_registered_again_but_a_replaced_key_cannot(env):
+    again(env)
+    again(env)
     env.pass_time(60)
     again(env, key="another")
     member = env.member("user1")
     assert (member.key, member.proven_at) == (key_of("another").public, env.clock())
+    assert_held(env, "user1", "user1", "crypto-user/user1")
+
+
+@pytest.mark.parametrize("newcomer", ["user1", "officer1"])
+def test_leavers_key_is_refused_under_any_user_name(env, newcomer):
+    again(env)
+    env.keeper.load()
+    env.keeper.save(Roster())
+    assert_held(env, newcomer, "user1", "crypto-user/user1")
+
+
+@pytest.mark.parametrize("error", [a_refusal(), unknown()])
+@pytest.mark.parametrize("is_replacement", [False, True])
+def test_failed_registration_can_be_repeated_with_the_same_key(env, error, is_replacement):
+    if is_replacement:
+        again(env, key="another")
+    env.troubles[requests.RegisterQuorumKey] = before(error)
+    with pytest.raises(type(error)):
+        again(env)
+    env.troubles.clear()
+    again(env)
+    assert env.member("user1").key == key_of("user1").public
 
 
 def test_invalid_reply_is_refused_before_anything_is_sent(env, begun):

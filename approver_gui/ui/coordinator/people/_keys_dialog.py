@@ -139,7 +139,7 @@ class PublicKeysDialog(TaskDialog):
                 self.users[keys.files.index(focus)].setFocus()
 
         def step(flow: CoordinateFlow) -> KeysReview:
-            return review_keys(files(flow), flow.state, self._people.load())
+            return review_keys(files(flow), flow.state, self._people.load(), flow.journal)
 
         self._is_reading = True
         self.refresh()

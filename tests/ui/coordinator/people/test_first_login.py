@@ -117,15 +117,16 @@ def test_owner_can_be_corrected_and_a_change_needs_a_new_confirmation(stage):
     assert keys_of(stage) == {name: key_of(name).public for name in ("user2", "user3")}
 
 
-def test_private_key_is_refused_and_a_shared_key_causes_a_warning(stage):
+def test_private_key_is_refused_and_a_shared_key_is_a_stop(stage):
     dialog, user = answer_no(stage), WindowUser(stage, Effort(), by_keyboard=False)
     shared = [(f"{name}.pub", public_pem("user2")) for name in ("user2", "user3")]
     add(stage, dialog, ("user1.pem", pem_of(key_of("user1"))), *shared)
     assert "user1.pem" in told(dialog.refused)
     assert "private key" in told(dialog.refused)
-    assert "have the same key" in told(dialog.warnings)
+    assert "belongs to crypto-user/user3" in user.text
+    assert not dialog.primary.isEnabled()
     user.click("Remove user3.pub")
-    assert "have the same key" not in user.text
+    assert "belongs to" not in user.text
     confirm(stage, dialog)
     assert keys_of(stage) == {"user2": key_of("user2").public}
 

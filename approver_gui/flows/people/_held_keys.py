@@ -1,0 +1,159 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The rule that a user's new approval key must not have been held before on this cluster.
+
+The holders are taken from the roster, its policy history and this computer's journal. There are
+three exceptions:
+
+1. A user may keep their key, unless the account was deleted or the key was replaced.
+2. One named person may use one key as an admin and as a crypto user, because no quorum of the
+   cluster counts both roles.
+3. A key that was assigned to the wrong user by hand can be reassigned, unless it has signed as
+   that user or a policy lists it.
+"""
+
+from collections.abc import Collection, Iterator
+from copy import deepcopy
+from dataclasses import dataclass, field
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.record import ID_DIGITS
+from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.text import say
+
+_BEGUN, _DONE, _REFUSED = (
+    act_of(Task.REGISTRATION, outcome)
+    for outcome in (TaskOutcome.BEGUN, TaskOutcome.DONE, TaskOutcome.REFUSED)
+)
+_CREATED = act_of(Task.USER_CREATION, TaskOutcome.DONE)
+
+
+@dataclass(slots=True)
+class _Holders:
+    """The users, as ``role/username``, who have had one key."""
+
+    assigned: set[str] = field(default_factory=set)
+    confirmed: set[str] = field(default_factory=set)  # by a signature or a policy
+    former: set[str] = field(default_factory=set)  # left the roster, or replaced the key
+    deleted: set[str] = field(default_factory=set)  # the user name may be in use again
+
+    def add(self, entry: Entry, fingerprint: str) -> None:
+        user, new = _user_in(entry), _new_key_in(entry)
+        if new == fingerprint:
+            self.assigned.add(user)
+            self.former.discard(user)
+            if entry.act == _BEGUN:
+                self.deleted.discard(user)
+            elif entry.act == _DONE:
+                self.confirmed.add(user)
+        elif user not in self.assigned:
+            self.confirmed |= self.assigned & {*entry.texts("proved")}
+            changes = entry.texts("changes")
+            # A user without a role is also removed when the role becomes known.
+            known = (it for it in self.assigned if not it.startswith("/"))
+            self.former.update(it for it in known if f"user removed {it}" in changes)
+        elif entry.act == _BEGUN:
+            self.confirmed.add(user)
+        elif entry.act == Act.KEY_CHANGED and new:
+            self.assigned.remove(user)
+            self.former |= self.confirmed & {user}
+        elif entry.text("operation") == "delete-user":
+            self.deleted.add(user)
+        elif entry.act in (_CREATED, Act.OPERATION_FIXED):  # it was deleted elsewhere
+            self.deleted |= self.confirmed & {user}
+
+
+def held_key_error(
+    old: Roster, new: Roster, ident: str, journal: Journal
+) -> RefusedError | None:
+    """Return the error if the key that ``new`` gives a user was held before, otherwise None."""
+    user = next(member for member in new.members if member.ident == ident)
+    if user.key is None:
+        return None
+    holders = _holders(user.key.fingerprint(), old, journal)
+    own = {ident, f"/{user.username}"}  # a plain list of keys has no roles
+    current = {member.ident for member in old.members if member.key == user.key}
+    held = holders.deleted & own
+    if ident not in current:
+        sharing = [member for member in new.members if member.key == user.key]
+        own.update(member.ident for member in sharing if _is_other_role(member, user))
+        held |= (holders.confirmed | {member.ident for member in sharing}) - own
+        held |= holders.deleted | (holders.former - (own & current))
+    if not held:
+        return None
+    message = say("The key for {user} belongs to {users}, or did so earlier.")
+    return RefusedError(
+        say("This key has been used before"),
+        message.put(user=user.username, users=", ".join(it.lstrip("/") for it in sorted(held))),
+        say(
+            "Anyone with a copy of it could approve as {user}. Have {user} create a new key,"
+            " even if the user name or the computer is the same."
+        ).put(user=user.username),
+    )
+
+
+def require_new_keys(
+    old: Roster, new: Roster, users: Collection[str], journal: Journal
+) -> None:
+    """Raise RefusedError if ``new`` gives one of these users a key that was held before."""
+    for ident in sorted(users):
+        if error := held_key_error(old, new, ident, journal):
+            raise error
+
+
+def _is_other_role(member: RosterUser, user: RosterUser) -> bool:
+    roles = {member.role, user.role}
+    return (
+        bool(user.person) and member.person == user.person and roles == {"admin", "crypto-user"}
+    )
+
+
+def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
+    fingerprint, cluster = key.hex(), getattr(journal, "cluster_id", "")
+    scope: dict[str, Fact] = {"cluster": cluster} if cluster else {}
+    entries = journal.find(Act.KEY_CHANGED, _BEGUN, _DONE, _REFUSED, _CREATED, **scope)
+    policies = [
+        {f"{it.role}/{it.username}" for it in terms.people if it.fingerprint == key}
+        for step in roster.steps
+        for terms in (step.change.before, step.change.after)
+    ]
+    listed = set[str]().union(*policies)
+    members = [it for it in roster.members if it.key and it.key.fingerprint() == key]
+    arrived = {_user_in(it) for it in entries if _new_key_in(it) == fingerprint}
+    users = listed | arrived | {it.ident for it in members}
+    users.update(_user_in(it) for it in entries if it.text("old_fingerprint") == fingerprint)
+    if not users:
+        return _Holders()
+    proven = {it.ident for it in members if it.proven_at} - arrived
+    holders = before = _Holders(users - arrived, listed | proven)
+    entries += journal.find(Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED, **scope)
+    for entry in sorted(
+        (*entries, *_executed(users, journal, scope)), key=lambda it: it.number
+    ):
+        if entry.act == _BEGUN:
+            before = deepcopy(holders)
+        if entry.act == _REFUSED:  # the roster was restored
+            holders = before
+        else:
+            holders.add(entry, fingerprint)
+    holders.former |= listed - set[str]().union(*policies[-1:])
+    return holders
+
+
+def _executed(users: set[str], journal: Journal, scope: dict[str, Fact]) -> Iterator[Entry]:
+    """Yield the operations that created or deleted one of the users."""
+    for kind in ("create-user", "delete-user"):
+        for entry in journal.find(Act.OPERATION_FIXED, operation=kind, **scope):
+            if _user_in(entry) in users and any(
+                outcome.act == Act.EXECUTION_DONE or outcome.holds({"was_done": True})
+                for outcome in journal.find(ceremony=entry.seal[:ID_DIGITS])
+            ):
+                yield entry
+
+
+def _user_in(entry: Entry) -> str:
+    return entry.text("user") or f"{entry.text('role')}/{entry.text('username').lower()}"
+
+
+def _new_key_in(entry: Entry) -> str:
+    return entry.text("new_fingerprint") or entry.text("fingerprint")

@@ -1,0 +1,87 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a key that was held before cannot be added to the roster."""
+
+import json
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.operations import CreateUserOperation, DeleteUserOperation
+from approver_gui.flows.cluster.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.people._held_keys import held_key_error
+from approver_gui.flows.people._public_keys import KeyFile, review_keys
+from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.tokens.sheet import SheetCluster
+from approver_gui.tokens.voters import Policy
+from tests.flows.cluster_harness import a_roster, word
+from tests.flows.people.test_roster import USER3, RosterEnv
+from tests.hsm.approvers import key_of
+
+USER2, KEY = "crypto-user/user2", key_of("user3").public
+
+
+@pytest.fixture
+def env(tmp_path):
+    env = RosterEnv(tmp_path)
+    env.keep(a_roster())
+    return env
+
+
+def error_for(env, ident, journal=None):
+    old = env.keeper.load()
+    return held_key_error(old, old.with_key(ident, KEY), ident, journal or env.journal)
+
+
+def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
+    pem = env.pem_of("user3")
+    with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
+        env.people.review_key(env.member(USER2), pem)
+    plain_list = env.lay(json.dumps({"user2": pem.name}).encode())
+    with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
+        env.people.review_file(env.flow.state, plain_list)
+    keys = review_keys([KeyFile("a.pem", KEY, USER2)], env.flow.state, a_roster(), env.journal)
+    assert f"belongs to {USER3}" in str(keys.obstacle)
+    with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
+        env.people.accept(keys.review, {USER2}, env.flow)
+
+
+@pytest.mark.parametrize("has_signed", [False, True])
+def test_wrong_assignment_can_be_corrected_until_the_key_has_signed(env, has_signed):
+    if has_signed:
+        env.keep(a_roster().proved({USER3}, env.clock()))
+    env.people.remove_key(env.member(USER3), env.flow)
+    assert error_for(env, USER3) is None
+    assert bool(error_for(env, USER2)) == has_signed
+
+
+def test_key_in_a_policy_is_refused_without_the_journal(env, tmp_path):
+    env.desk.log_in()
+    env.keeper.cluster = SheetCluster("", "cluster-1")
+    env.people.set_policy(Policy(requires_sheet=True), env.flow)
+    env.people.remove_key(env.member(USER3), env.flow)
+    empty = ClusterJournal(tmp_path / "empty.jsonl", env.clock)
+    assert error_for(env, USER3, empty) is None
+    assert USER3 in str(error_for(env, USER2, empty))
+
+
+def test_deleted_users_key_is_refused_for_a_new_user_of_the_same_name(env):
+    env.desk.log_in("admin")
+    assert error_for(env, USER3) is None
+    env.flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER), abandon=("release-key",))
+    env.flow.run(CreateUserOperation("user3", Role.CRYPTO_USER, word("user3")))
+    assert env.keeper.load().members == a_roster().members
+    assert USER3 in str(error_for(env, USER3))
+
+
+def test_key_that_was_held_on_another_cluster_is_accepted(env, tmp_path):
+    journal = ClusterJournal(tmp_path / "shared.jsonl", env.clock)
+    journal.cluster_id = "test"
+    keeper = FileRosterKeeper(tmp_path / "test.json", journal)
+    keeper.save(Roster((RosterUser("ann", "admin", key=KEY),)), {"admin/ann"})
+    keeper.save(Roster())
+    env.keep(a_roster().with_key(USER3, None))
+    assert "admin/ann" in str(error_for(env, USER3, journal))
+    journal.cluster_id = "production"
+    assert error_for(env, USER3, journal) is None
