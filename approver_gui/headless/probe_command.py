@@ -20,7 +20,7 @@ from approver_gui.flows.cluster.cluster_connection import (
 from approver_gui.flows.files import require_writable, write_private_file
 from approver_gui.flows.probe.report import result_file
 from approver_gui.flows.probe.steps import Probe, require_two_hsms, require_unused
-from approver_gui.flows.probe.users import ProbeUsers, unfinished_probes
+from approver_gui.flows.probe.users import ProbeUsers, _SingleAttemptSession, unfinished_probes
 from approver_gui.flows.rehearsal.rehearsal_cluster import ADMIN, Connect
 from approver_gui.flows.setup.cost import price_of
 from approver_gui.flows.setup.login import Login, Sessions
@@ -73,6 +73,7 @@ class ProbeCommand:
     new_key: Callable[[], rsa_key.PrivateKey] = rsa_key.generate
     _transcripts: list[Transcript] = field(default_factory=list, init=False)
     _errors: list[ApproverError] = field(default_factory=list, init=False)
+    _refusals: dict[object, HsmRefusedError] = field(default_factory=dict, init=False)
 
     def run(self, stops: SignalHandler) -> ExitCode:
         """Probe the cluster, or only finish the clean-up of an earlier run on it."""
@@ -178,14 +179,16 @@ class ProbeCommand:
         return ExitCode.CLUSTER if remaining else ExitCode.DONE
 
     def _report(self, error: ApproverError) -> None:
+        if any(error is reported for reported in self._errors):  # a remembered refusal
+            return
         self._errors.append(error)
         self.terminal.warn(f"{error.title}: {error.detail}")
 
     def _open(self) -> HsmSession:
         if self.connect:
-            return self.connect()
+            return _SingleAttemptSession(self.connect(), self._refusals)
         self._transcripts.append(Transcript())
-        return self._driver(self._transcripts[-1])
+        return _SingleAttemptSession(self._driver(self._transcripts[-1]), self._refusals)
 
     def _driver(self, transcript: Transcript | None = None) -> CloudhsmCli:
         remark = lambda message: self.terminal.remark(str(message))  # noqa: E731

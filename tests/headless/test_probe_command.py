@@ -28,8 +28,10 @@ from approver_gui.headless.probe_command import ProbeCommand
 from approver_gui.headless.signals import SignalHandler
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm import requests
+from approver_gui.hsm.answers import KeyPage
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.tool_host import TimeLimits
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.cluster_keys import ClusterKeys
@@ -68,7 +70,7 @@ class Site:
             activated(self.cluster)
         self.folder, self.places = folder, AppFolders.under(folder / "home")
         self.before, self.sent, self.now = lambda _request: None, [], START
-        self.output = io.StringIO()
+        self.output, self.logged_out_answers = io.StringIO(), {}
 
     def probe(self, way="local:", serial=SERIALS[0], secret=PASSWORD, stops=None):
         self.sent, numbers = [], count()
@@ -87,7 +89,12 @@ class Site:
         def watched(request):
             self.sent.append(request)
             self.before(request)
-            return ask(request)
+            try:
+                return ask(request)
+            except HsmRefusedError:
+                if type(request) in self.logged_out_answers:
+                    return self.logged_out_answers[type(request)]
+                raise
 
         hsm.ask = watched
         return hsm
@@ -283,6 +290,46 @@ def test_clean_up_resumes_after_a_kill_at_each_of_its_requests(site):
         site.kill_at(number)
         assert site.probe() == DONE, number
         assert (site.content, site.credentials) == (ORIGINAL, []), number
+
+
+def logins(site, name):
+    return sum(isinstance(it, requests.LogIn) and it.username == name for it in site.sent)
+
+
+def test_clean_up_tries_a_wrong_admin_password_once(site):
+    site.kill_in_use()
+    for _ in range(3):
+        assert (site.probe(secret="mistyped-password"), logins(site, "admin")) == (CLUSTER, 1)
+    assert site.output.getvalue().count("Login failed") == 3
+    assert (site.probe(), site.content) == (DONE, ORIGINAL)
+
+
+def test_password_that_is_refused_in_a_step_is_not_sent_by_later_steps(site):
+    refused = []
+
+    def refuse_after_signing(request):
+        has_signed = any(isinstance(it, requests.Sign) for it in site.sent)
+        if has_signed and isinstance(request, requests.LogIn):
+            refused.append(request.username)
+            raise refusal("Login failed: unknown user or incorrect password")
+
+    site.before = refuse_after_signing
+    assert site.probe() == CLUSTER
+    assert len(refused) == len(set(refused)) > 1
+
+
+@pytest.mark.parametrize(
+    ("answers", "verdict"),
+    [
+        ({requests.ListTokens: ()}, "other"),
+        ({requests.ListTokens: (), requests.ListKeys: KeyPage((), 0, None)}, "unknown"),
+    ],
+)
+def test_session_is_judged_only_by_a_command_that_needs_a_login(site, answers, verdict):
+    site.cluster.set_fault(Fault(FaultKind("password-ends-session")))
+    site.logged_out_answers = answers
+    site.probe()
+    assert "password-ends-session" in having(verdict, site.result)
 
 
 def test_signal_stops_the_steps_but_cleans_up_and_saves_the_result(site):

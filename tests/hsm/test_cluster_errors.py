@@ -77,3 +77,4 @@ def test_connection_failure_is_recognised_in_any_form(tmp_path, script, text, ca
         CloudhsmCli(ToolCommandLine((program,)), PATIENT).ask(ListUsers())
     assert text in str(caught.value.detail)
     assert cause in str(caught.value.detail)
+    assert "configure-cli" in str(caught.value.hint)

@@ -12,7 +12,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from hashlib import sha256
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from approver_gui.errors import (
     ApproverError,
@@ -295,18 +295,22 @@ class Probe:
 
     def _change_password(self) -> None:
         name, new = self._fourth.username, easy_secret()
+        # AWS's pages disagree on whether listing tokens needs a login.
+        controls: list[requests.Request[Any]] = []
+        for request in (requests.ListTokens(), requests.ListKeys()):
+            with Sessions(self._connect).opened() as hsm:
+                if not _is_answered(hsm, request):
+                    controls.append(request)
         for is_repeated in (False, True):
             with Sessions(self._connect).logged_in(self._fourth) as hsm:
-                hsm.ask(requests.ListTokens())  # the control: this needs a login
+                control = next((it for it in controls if _try(hsm, it) is not None), None)
                 change = requests.ChangePassword(name, Role.CRYPTO_USER, Secret(new.reveal()))
                 is_changed = _try(hsm, change) if is_repeated else hsm.ask(change)
                 self._fourth = replace(self._fourth, password=new)
                 if is_repeated:
                     self._judge("same-password-refused", holds=bool(is_changed))
-                tokens = None
-                with suppress(HsmSessionLostError):
-                    tokens = _try(hsm, requests.ListTokens())
-                self._judge("password-ends-session", holds=tokens is not None)
+                if control:
+                    self._judge("password-ends-session", holds=_is_answered(hsm, control))
             self._judge("password-drops-key", holds=REGISTERED in self._fourth_user().quorum)
 
     def _fourth_user(self) -> User:
@@ -354,6 +358,12 @@ def _try(hsm: HsmSession, request: requests.Request[_A]) -> _A | None:
         return hsm.ask(request)
     except HsmRefusedError:
         return None
+
+
+def _is_answered(hsm: HsmSession, request: requests.Request[Any]) -> bool:
+    with suppress(HsmSessionLostError):
+        return _try(hsm, request) is not None
+    return False
 
 
 def _unexpected(what: Sentence) -> RefusedError:

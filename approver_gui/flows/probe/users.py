@@ -13,6 +13,7 @@ import secrets
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field, replace
+from hashlib import sha256
 from pathlib import Path
 from typing import Self
 
@@ -24,7 +25,7 @@ from approver_gui.flows.rehearsal.rehearsal_cluster import NEEDED, Connect, easy
 from approver_gui.flows.setup.login import Login, Sessions
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Key
-from approver_gui.hsm.port import HsmSession
+from approver_gui.hsm.port import A, HsmSession
 from approver_gui.hsm.types import MAX_FILE_BYTES, KeyClass, KeyFilter, Role, Service
 from approver_gui.signing import rsa_key, token_file
 from approver_gui.signing.messages import Secret
@@ -142,6 +143,35 @@ class ProbeUsers:
                 hsm.ask(requests.DeleteUser(name, Role.CRYPTO_USER))
             listed = {user.username for user in hsm.ask(requests.ListUsers())}
             remaining[:] = [name for name in self.names if name in listed]
+
+
+class _SingleAttemptSession:
+    """A session that never sends a refused password again, because five lock an account.
+
+    It raises the first refusal instead. All sessions of a run share ``refusals``.
+    """
+
+    def __init__(self, hsm: HsmSession, refusals: dict[object, HsmRefusedError]) -> None:
+        self._hsm, self._refusals = hsm, refusals
+
+    def ask(self, request: requests.Request[A]) -> A:
+        login = None
+        if isinstance(request, requests.LogIn):
+            login = request.username, request.role, sha256(request.password.reveal()).digest()
+        if login in self._refusals:
+            raise self._refusals[login]
+        try:
+            return self._hsm.ask(request)
+        except HsmRefusedError as error:
+            if login:
+                self._refusals[login] = error
+            raise
+
+    def abort(self) -> None:
+        self._hsm.abort()
+
+    def close(self) -> None:
+        self._hsm.close()
 
 
 @contextmanager
