@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.receipts.receipt_file import dump
+from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_info import ClusterInfo
 from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.registration import (
@@ -39,7 +40,7 @@ class TokenExchange:
 
     def __init__(
         self,
-        pending: Registration | OpenCeremony | PolicyRenewal,
+        pending: Registration | OpenCeremony | PolicyRenewal | MfaLogin,
         cluster: ClusterInfo,
         folder: Path,
         *,

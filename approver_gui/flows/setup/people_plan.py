@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The change of people that a plan asks for once its key exists.
+"""The change of people that a plan asks for once the cluster has a key.
 
 Only additions, ``leaving`` and ``lost_key`` count. A name that the plan omits changes nothing.
 """
@@ -8,13 +8,17 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.people.policy import has_rules
+from approver_gui.flows.setup._signing_key import signing_key
 from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.facts import Facts, KnownKey
+from approver_gui.flows.setup.facts import Facts, KnownKey, known_key
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.people_change import (
     LostKey,
     Newcomer,
     PeopleChange,
+    _incomplete_change,
+    _is_shared,
     pending_change,
 )
 from approver_gui.flows.setup.plan import SetupPlan, fault
@@ -29,10 +33,13 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
 
     Raises RefusedError if the plan does not identify a leaver or a lost key.
     """
-    key, wanted = facts.key, plan.wishes.key
-    if not (key and wanted and facts.is_activated and key.label == wanted.label):
+    wanted, known = plan.wishes.key, flow._known_keys()  # noqa: SLF001
+    key = facts.key or signing_key(None, wanted, known)
+    has_keys = key or (wanted and known.keys and known.covers(wanted.owner, facts.survey))
+    if not (facts.is_activated and (has_keys or known_key(flow.entries()))):
         return None
-    pending = pending_change(flow.means.journal) or PeopleChange()
+    journal = flow.means.journal
+    pending = pending_change(journal) or _incomplete_change(journal) or PeopleChange()
     joining = tuple(_joining(plan, flow, facts, key, pending))
     leaving = tuple(_leaving(plan, facts, pending))
     lost = tuple(_lost(plan, flow, facts, pending))
@@ -43,23 +50,29 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
 
 
 def _joining(
-    plan: SetupPlan, flow: SetupFlow, facts: Facts, key: KnownKey, pending: PeopleChange
+    plan: SetupPlan, flow: SetupFlow, facts: Facts, key: KnownKey | None, pending: PeopleChange
 ) -> Iterator[Newcomer]:
-    saved, noted = facts.wishes, facts.noted
-    # Earlier versions saved a plan's new name, but did not share the key.
-    ever_shared = {name for entry in flow.entries() for name in entry.texts("share_with")}
+    saved, noted, admin = facts.wishes, facts.noted, facts.user(ADMIN)
+    known, journal = flow._known_keys(), flow.means.journal  # noqa: SLF001
     needs_approvals = (facts.survey and facts.survey.quorum_value(Service.USER)) != 1
     for user in plan.wishes.users:
         name = user.username if user.role is Role.CRYPTO_USER else ""
-        keys = (
-            (key.reference,) if plan.wishes.key and name in plan.wishes.key.share_with else ()
-        )
+        is_approver = plan.wishes.key is not None and name in plan.wishes.key.share_with
+        keys = (key.reference,) if key and is_approver else ()
         was_planned = saved.key is not None and name in saved.key.share_with
-        is_settled = name in ever_shared or user.ident in noted.joined | noted.left
-        gains_key = keys and name not in key.share_with and not (was_planned and is_settled)
+        gains_key = (
+            key
+            and is_approver
+            and name not in key.share_with
+            and not (was_planned and user.ident in noted.left)
+            and not (facts.user(user) and _is_shared(journal, known, user, key.reference))
+        )
         # Otherwise, the set-up's own step creates the user.
         is_new = (
-            needs_approvals or not facts.user(ADMIN) or user.ident in noted.left
+            needs_approvals
+            or not (admin and admin.has_mfa is False and not admin.is_locked)
+            or user.ident in noted.left
+            or (user in plan.wishes.to_register and has_rules(facts.roster))
         ) and not (facts.user(user) or (user in saved.users and user.ident in noted.left))
         if gains_key or is_new or any(it.user == user for it in pending.joining):
             yield Newcomer(user, keys, registers=user in plan.wishes.to_register)

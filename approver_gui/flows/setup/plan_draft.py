@@ -558,7 +558,7 @@ def _existing_key(facts: Facts, keys: Sequence[Key]) -> NewKeyConfig | None:
     listed key that requires approvals and is not extractable.
     """
     known, saved = facts.key, facts.wishes.key
-    if facts.needs_new_key:
+    if facts.needs_new_key and not (known and known.was_extractable):
         return None
     label = known.label if known else saved.label if saved else None
     for key in keys:

@@ -282,6 +282,7 @@ def _key(facts: Facts) -> Iterator[Section]:
         (say("Key reference"), key.reference),
         (say("Owner"), key.owner),
         (say("Shared with"), ", ".join(key.share_with) or say("no one")),
+        *([(say("Last listed on this computer"), key.at)] if key.is_listed and key.at else []),
         (say("Approvals needed to manage it"), say("{count}").put(count=key.manage)),
         (say("Approvals needed to use it"), say("{count}").put(count=key.use)),
     ]
@@ -298,7 +299,7 @@ def _key(facts: Facts) -> Iterator[Section]:
             (say("SHA-256 of the signature"), digest_in(done.made_sha256)),
         ]
     note = say(
-        "As reported by the cluster when the key was generated or found. The rehearsal"
+        "As last seen on this computer; other computers may have changed the key. The rehearsal"
         " signature was verified with the public key when it was created. The HSM does not log"
         " signing operations."
     )

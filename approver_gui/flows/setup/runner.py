@@ -21,7 +21,12 @@ from dataclasses import replace
 from pathlib import Path
 from typing import cast
 
-from approver_gui.errors import ApproverError, HsmOutcomeUnknownError, RefusedError
+from approver_gui.errors import (
+    ApproverError,
+    HsmOutcomeUnknownError,
+    RefusedError,
+    UnknownHsmsError,
+)
 from approver_gui.files import make_public_folder
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.final_check import FinalFindings
@@ -37,8 +42,10 @@ from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.people._roster_check import check_roster
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup import steps
+from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_stage import ClusterStage
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
@@ -84,7 +91,11 @@ from approver_gui.flows.setup.stops import (
     VisitStop,
     WaitingStop,
 )
-from approver_gui.flows.setup.tool_setup import quorum_cautions, require_enough_proved
+from approver_gui.flows.setup.tool_setup import (
+    quorum_cautions,
+    require_enough_proved,
+    require_same,
+)
 from approver_gui.hsm.types import Role
 from approver_gui.keys._loose_files import read_signatures
 from approver_gui.signing.messages import Secret
@@ -198,8 +209,14 @@ class SetupRunner(ClusterStage):
     def _advance(self) -> Stop | None:
         if self._token:
             return self._exchange(self._token)
+        if isinstance(error := self.facts.tool_trouble, UnknownHsmsError):
+            raise error
         self.prepare()
         view = self._next_view()
+        if self.facts.is_activated and (state := self.facts.survey):
+            roster = self.flow.means.keeper.load()  # the facts do not report a missing roster
+            if view:
+                check_roster(roster, state.users).require()
         if self.facts.key and (view is None or view.step is SetupStep.REHEARSE):
             record_purpose(self.flow.means.journal, self.facts.key.reference, self.plan.purpose)
         if view is None:
@@ -445,7 +462,9 @@ class SetupRunner(ClusterStage):
 
     # --- Tokens ---
 
-    def _hand_out(self, pending: Registration | OpenCeremony | PolicyRenewal) -> None:
+    def _hand_out(
+        self, pending: Registration | OpenCeremony | PolicyRenewal | MfaLogin
+    ) -> None:
         try:
             self._token = TokenExchange(
                 pending, self.flow, self.folder, removes_replies=not self.options.is_scripted
@@ -583,7 +602,7 @@ class SetupRunner(ClusterStage):
             pending = self._token.pending
             if not isinstance(pending, Registration):
                 is_reply = any(is_rejection(data) for _name, data in files)
-                if isinstance(pending, PolicyRenewal):
+                if isinstance(pending, PolicyRenewal | MfaLogin):
                     is_reply |= any(token_of(data) == pending.digest for _name, data in files)
                 else:
                     loose = {name for name, data in files if read_signatures(data)}
@@ -696,6 +715,19 @@ class SetupRunner(ClusterStage):
                 return KeyStop(key, key_cautions(key, users))
             self.flow.make_key(login)  # an existing key is compared with the plan
         return None
+
+    def _find_key(self, password: Secret) -> None:
+        """List the owner's keys, and accept the plan's key if only its people must change."""
+        plan, config = self.plan, self.plan.wishes.key
+        owner = owner_of(plan.wishes)
+        self._secrets.note_input()
+        with self._secrets.trying(owner, password), self._login(owner) as login:
+            found = config and self.flow.at_tool.find_key(login, config.label)
+        if config and found:
+            shares = found.private.shared_with
+            require_same(replace(config, share_with=shares), found.private)
+            if plan.leaving or plan.lost_keys or {*shares} != {*config.share_with}:
+                self.flow._note(config, found)  # noqa: SLF001
 
     def generate_key(self) -> None:
         with self._answering(KeyStop), self._login(owner_of(self.plan.wishes)) as owner:

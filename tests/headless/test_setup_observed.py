@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that ``cluster setup`` uses the record of keys and reports only what it observed."""
+
+import json
+import shutil
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.flows.setup.flow import open_setup
+from approver_gui.flows.setup.login import Login
+from approver_gui.flows.setup.people_resume import unfinished_change
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.hsm.types import Role
+from approver_gui.settings import AppFolders
+from approver_gui.signing.messages import Secret
+from tests.headless.setup_site import WORD, now
+from tests.headless.test_setup_people import add, changes, finished, state
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+
+def flow_of(site):
+    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    flow.look()
+    return flow
+
+
+def move_to_another_computer(site):
+    """Switch to a computer that has only the roster and the approvers' keys."""
+    roster, earlier = flow_of(site).means.keeper.load(), site.places
+    site.places = AppFolders.under(site.folder / "second")
+    shutil.copytree(earlier.keys_folder, site.places.keys_folder)
+    flow_of(site).means.keeper.save(roster, [it.ident for it in roster.members])
+
+
+def list_keys_later(site):
+    site.clock = lambda: now() + timedelta(seconds=5)
+    flow_of(site).at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(WORD)), "any")
+
+
+def key_step(ended):
+    return next(it for it in json.loads(ended.out)["steps"] if it["step"] == "key")
+
+
+def test_a_plan_adds_and_removes_people_on_computers_that_never_ran_the_setup(tmp_path):
+    site = finished(tmp_path)
+    add(site)
+    move_to_another_computer(site)
+    assert "once the owner has listed the keys" in site.run("--dry-run").out
+    state(site, 'leaving = ["user3"]')
+    ended = site.run("--json")
+    assert ended.code == ExitCode.DONE, ended.err
+    assert "shared with user2, user4." in key_step(ended)["proven"]
+    assert flow_of(site).facts.survey.user("user3", "crypto-user") is None
+    assert "Nothing to do" in site.run().out
+
+
+def test_a_plan_adds_a_person_on_a_computer_that_never_ran_the_setup(tmp_path):
+    site = finished(tmp_path)
+    add(site)
+    move_to_another_computer(site)
+    assert site.run().code == ExitCode.DONE
+    rows = (row for section in flow_of(site).report().sections for row in section.rows)
+    assert "user2, user3, user4" in [value for _name, value in rows]
+
+
+def test_a_new_label_adds_a_second_key_and_both_plans_stay_done(tmp_path):
+    site = finished(tmp_path)
+    first = site.plan.read_text()
+    site.edit_plan(("release-key", "second-key"))
+    assert site.run().code == ExitCode.DONE
+    assert "Nothing to do" in site.run().out
+    site.plan.write_text(first)
+    assert "Nothing to do" in site.run("--dry-run").out
+    known = flow_of(site).means.meeting.known_keys.load()
+    assert sorted(key.label for key in known.keys) == ["release-key", "second-key"]
+
+
+def test_a_confirmed_host_step_is_open_again_if_a_listing_contradicts_it(tmp_path):
+    site = finished(tmp_path)
+    add(site)
+    state(site, "executor = true")
+    code = site.run().out.split("--host-done ")[1].split()[0]
+    ended = site.run("--host-done", code, "--json")
+    assert ended.code == ExitCode.DONE
+    assert "has not seen the key release-key shared with user4" in key_step(ended)["warning"]
+    assert "has not seen the key" in site.run().out
+    where = site.places, now, open_plan(site.plan).target.connection
+    assert unfinished_change(*where) is None
+    list_keys_later(site)
+    assert str(unfinished_change(*where).change.title()) == "Add user4"
+    ended = site.run("--host-done", code)  # the earlier confirmation
+    assert (ended.code, "--share user4" in ended.err) == (ExitCode.TOO_FEW, True)
+
+
+def test_a_share_made_outside_the_plan_is_shown_and_does_not_stop_it(tmp_path):
+    site = finished(tmp_path)
+    text = site.plan.read_text()
+    add(site)
+    assert site.run().code == ExitCode.DONE
+    site.plan.write_text(text)
+    ended = site.run("--json")
+    assert ended.code == ExitCode.DONE
+    assert "also shared with user4" in key_step(ended)["warning"]
+
+
+def test_a_skipped_policy_renewal_is_never_reported_as_done(tmp_path):
+    site = finished(tmp_path, more="[rules]\nrejection_blocks = true\n")
+    members = {it.username: it for it in flow_of(site).facts.roster.members}
+    for name in "user2", "user3":
+        site.give_keys(f"new-{name}")
+        lost = members[name].key.fingerprint().hex()
+        site.edit_plan((f'key = "{name}"\n', f'key = "new-{name}"\nlost_key = "{lost}"\n'))
+    for _ in range(2):
+        ended = site.run("--json")
+        rows = {row["step"]: row["state"] for row in json.loads(ended.out)["people"]}
+        assert (ended.code, rows["policy"]) == (ExitCode.REFUSED, "skipped")
+
+
+def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_path):
+    site = finished(tmp_path)
+    with Cluster.open(site.state) as cluster:
+        cluster.set_fault(Fault(FaultKind.HSM_REPLACED, 2))
+    add(site)
+    before = changes(site)
+    for options in (), ("--dry-run",), ("--json",):
+        ended = site.run(*options)
+        assert (ended.code, "--new-hsms" in ended.err) == (ExitCode.REFUSED, True)
+    assert changes(site) == before
+    ended = site.run("--new-hsms")
+    assert (ended.code, "done   Share" in ended.out) == (ExitCode.DONE, True), ended.err
