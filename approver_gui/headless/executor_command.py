@@ -155,6 +155,8 @@ class _InstallationCommand:
                 say("Specify at least one of them."),
             )
         reason = "" if reason is None else _required_reason(reason)
+        home = self.context.environ.get("HOME", "")
+        self.installation._admitted = authorized_keys._admitted_coordinators(home)  # noqa: SLF001
         lock = frozenset(name.lower() for name in arguments.lock or ())
         self._install(
             InstallationRequest(

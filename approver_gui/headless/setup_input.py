@@ -20,7 +20,7 @@ from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.ceremony.operations import require_new_password
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
-from approver_gui.flows.files import writing
+from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import (
     PlanSecrets,
@@ -44,8 +44,10 @@ from approver_gui.keys.store import KeyStore
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
+from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import first_words, safe_text, say, utc
 from approver_gui.tokens.codec import combined_digest
+from approver_gui.tokens.policy import is_policy
 
 # --- Secrets -----------------------------------------------------------------------------
 
@@ -173,7 +175,7 @@ class SignerCoordinator:
         """Write a token to the shared folder and yield its path.
 
         On an error, the token is cancelled and its files are removed, unless the outcome is
-        unknown.
+        unknown. A policy change is kept if only its approvals are missing, for the next run.
         """
         with writing(self._plan.registrations):
             make_public_folder(self._plan.registrations)
@@ -181,14 +183,19 @@ class SignerCoordinator:
         self._digests = (handed.digest, *handed.others)
         self._written = [] if handed.was_there else [(handed.path, handed.file_digest)]
         self._written += ((path, hashlib.sha256(it).digest()) for path, it in handed.beside)
+        is_policy_change = is_policy(read_file(handed.path, MAX_FILE_BYTES))
         try:
             yield handed.path
         except HsmOutcomeUnknownError:
             raise
-        except BaseException:
+        except BaseException as error:
             with suppress(ApproverError):  # an error here would hide the original error
                 waiting.cancel()
-            self._remove_written_files()
+            if is_policy_change and not isinstance(error, ApproverError):
+                path = safe_text(str(handed.path))
+                self._terminal.remark(f"Kept; its approvals count in the next run: {path}")
+            else:
+                self._remove_written_files()
             raise
 
     def require_keys(self, users: Sequence[UserConfig]) -> None:

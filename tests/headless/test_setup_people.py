@@ -2,12 +2,20 @@
 """Tests of ``cluster setup`` with a finished plan whose people change."""
 
 import json
+from contextlib import closing
 
 import pytest
 
+from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.plan_writer import open_plan, write_plan
 from approver_gui.headless.exit_codes import ExitCode
-from tests.headless.setup_site import DECLINED, USERS, NearSite
+from approver_gui.hsm.requests import FinishMfa, StartMfa
+from approver_gui.hsm.types import Role
+from approver_gui.signing.messages import Secret
+from approver_gui.signing.token_file import with_signatures
+from approver_gui.tokens.codec import digests, dump, parse
+from tests.headless.setup_site import DECLINED, USERS, WORD, NearSite
+from tests.keys.stand_ins import PASSPHRASE
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
@@ -133,3 +141,23 @@ def test_a_newcomer_cannot_register_the_leavers_key(tmp_path, newcomer):
     ended = site.run()
     assert ended.code == ExitCode.REFUSED
     assert f"The key for {newcomer} belongs to crypto-user/user3" in ended.err
+
+
+def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path):
+    site = finished(tmp_path, more="[rules]\nrequires_sheet = true\n")
+    plan = open_plan(site.plan)
+    session = open_setup(plan.target, site.context().ports).at_tool.ceremonies()
+    session.open_session()
+    session.log_in("admin", Role.ADMIN, Secret(WORD))
+    site.give_keys("admin")
+    store = site.store(site.places.keys_folder)
+    with closing(session), closing(store.unlock("admin", Secret(PASSPHRASE))) as key:
+        token = parse(session.ask(StartMfa("admin", Role.ADMIN)).file)
+        reply = dump(with_signatures(token, [key.sign(digest) for digest in digests(token)]))
+        session.ask(FinishMfa(reply, store.card("admin").public.pem()))
+    site.edit_plan(('name = "admin"\n', 'name = "admin"\nkey = "admin"\n'))
+    site.edit_plan(('["user2", "user3"]', '["user2"]'))
+    state(site, 'leaving = ["user3"]')
+    assert "WARNING: admin uses MFA" in site.run("--dry-run").out
+    ended = site.run()
+    assert "done   Delete the user user3" in ended.out, ended.err

@@ -6,20 +6,22 @@ Source: sshd(8), "AUTHORIZED_KEYS FILE FORMAT"; RFC 4253, section 6.6.
 
 import base64
 import os
+import re
 import shlex
 import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.cluster.cluster_connection import own_command
 from approver_gui.flows.files import read_file
 from approver_gui.incoming.text import decode_text
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
 
-_MAX_KEY_BYTES = 16 * 1024
+_MAX_KEY_BYTES, _MAX_FILE_BYTES = 16 * 1024, 1024 * 1024
+_SERVE = re.compile(rb"(?m)^[^#\n]*\bexecutor serve --coordinator[ =](\w+)")
 _FIELD_COUNTS = {
     "ssh-ed25519": 2,
     "ssh-rsa": 3,
@@ -57,6 +59,17 @@ def read_ssh_key(path: Path) -> str:
         detail = say("{path} contains a private key. Specify the public key (.pub) instead.")
     hint = say("Use the .pub file that ssh-keygen created on the coordinator's computer.")
     raise RefusedError(say("Cannot use this SSH key"), detail.put(path=str(path)), hint)
+
+
+def _admitted_coordinators(home: str) -> frozenset[str]:
+    """Return the coordinators in an account's ``authorized_keys``, if it can be read."""
+    try:
+        text = (
+            read_file(Path(home, ".ssh", "authorized_keys"), _MAX_FILE_BYTES) if home else b""
+        )
+    except ApproverError:
+        return frozenset()
+    return frozenset(name.decode().lower() for name in _SERVE.findall(text))
 
 
 def serve_command(

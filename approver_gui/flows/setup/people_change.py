@@ -39,6 +39,7 @@ from approver_gui.flows.cluster.cluster_state import (
     number_in,
 )
 from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.people._roster_check import check_roster
 from approver_gui.flows.people.policy import (
     former_approvers,
     renewed_policy,
@@ -78,7 +79,10 @@ class LostKey:
 
 @dataclass(frozen=True, slots=True)
 class PeopleChange:
-    """The people who join, leave or need a new approval key."""
+    """The people who join, leave or need a new approval key.
+
+    If a key's owner is in both ``leaving`` and ``lost``, someone else takes over the account.
+    """
 
     joining: tuple[Newcomer, ...] = ()
     leaving: tuple[UserConfig, ...] = ()
@@ -150,6 +154,7 @@ def _change_in(entry: Entry) -> PeopleChange | None:
 
 # --- Its record ---
 
+_SKIPPED = "incomplete"  # the outcome if a step was impossible
 _ACTS = (Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_NOTED, Act.PEOPLE_CHANGE_ENDED)
 
 
@@ -171,6 +176,59 @@ def pending_change(journal: ClusterJournal) -> PeopleChange | None:
     return _change_in(entries[0]) if is_open else None
 
 
+def _incomplete_change(journal: ClusterJournal) -> PeopleChange | None:
+    """Return the latest change if it ended with a skipped step, otherwise None."""
+    entries = _latest(journal)
+    return (
+        _change_in(entries[0]) if entries and entries[-1].text("outcome") == _SKIPPED else None
+    )
+
+
+def _confirmed_shares(journal: ClusterJournal) -> set[str]:
+    """Return the ``open_shares`` whose commands for the executor's host were confirmed.
+
+    A confirmation counts only until the key is listed again, which changes these IDs.
+    """
+    confirmed, shown = set[str](), set[str]()
+    for entry in _entries(journal, *_ACTS):
+        if entry.act == Act.PEOPLE_CHANGE_STARTED:
+            users, shown = {*entry.texts("joining"), *entry.texts("leaving")}, set()
+            confirmed = {it for it in confirmed if users.isdisjoint(it.split())}
+        shown.update(entry.texts("listings"))
+        if entry.text("done") == Step(ChangeStep.HOST, False).ident:
+            confirmed |= shown
+    return confirmed
+
+
+def _listing(step: "Step", key: KeyRecord) -> str:
+    return f"{step.ident} {key.listed_at.isoformat()}"
+
+
+def _is_shared(
+    journal: ClusterJournal, known: KnownKeys, user: UserConfig, reference: str
+) -> bool:
+    """Return whether a share was seen, or was confirmed after the key's last listing."""
+    step = Step(ChangeStep.SHARE, False, user, key=KeyName(reference))
+    return all(
+        user.username in key.users or _listing(step, key) in _confirmed_shares(journal)
+        for key in known.keys
+        if number_in(key.reference) == number_in(reference)
+    )
+
+
+def _failed_change(
+    journal: ClusterJournal, known: KnownKeys, users: Collection[str]
+) -> PeopleChange | None:
+    """Return the latest change if a listing contradicts a share that was only confirmed."""
+    entries = _latest(journal)
+    change = _change_in(entries[0]) if entries else None
+    if not (change and change.has_executor) or entries[-1].text("outcome") == "abandoned":
+        return None
+    joined = [it for it in change.joining if it.user.username in users]
+    is_done = all(_is_shared(journal, known, it.user, key) for it in joined for key in it.keys)
+    return None if is_done else change
+
+
 class ChangeRecord:
     """The journal's entries about one change, for what the cluster does not show."""
 
@@ -183,7 +241,7 @@ class ChangeRecord:
 
     @property
     def has_ended(self) -> bool:
-        return any(entry.text("outcome") == "finished" for entry in self._own())
+        return any(entry.text("outcome") in ("finished", _SKIPPED) for entry in self._own())
 
     def start(self, shares: tuple[str, ...]) -> None:
         """Record the start. ``shares`` identifies the steps that end a leaver's shares."""
@@ -194,18 +252,23 @@ class ChangeRecord:
         self._journal.record(Act.PEOPLE_CHANGE_NOTED, **facts)
 
     def end(self, outcome: str) -> None:
-        if self.is_started:
+        if self.is_started or (outcome == "abandoned" and self.has_ended):
             self._journal.record(Act.PEOPLE_CHANGE_ENDED, outcome=outcome)
 
     def done(self) -> frozenset[str]:
-        """Return the IDs of the noted steps."""
+        """Return the IDs of the noted steps, and of the shares that were confirmed."""
         own = self._own()
         shares = own[0].texts("unsharing") if own else ()
-        return frozenset((*shares, *(entry.text("done") for entry in own)))
+        confirmed = _confirmed_shares(self._journal) if self._change.has_executor else ()
+        return frozenset((*shares, *confirmed, *(entry.text("done") for entry in own)))
 
     def listings(self) -> tuple[str, ...]:
         """Return ``open_shares`` as of the first time that the host's commands were shown."""
         return next(filter(None, (entry.texts("listings") for entry in self._own())), ())
+
+    def _policy_request(self) -> Entry | None:
+        """Return the note about the latest policy change that was sent to the approvers."""
+        return next((entry for entry in reversed(self._own()) if "policy" in entry.facts), None)
 
     def rejections(self) -> tuple[tuple[str, str], ...]:
         """Return each rejection that version 0.4.0 noted since the policy last changed."""
@@ -262,7 +325,12 @@ class Step:
     @property
     def title(self) -> Sentence:
         key = self.key.label or self.key.short if self.key else ""
-        return _TITLES[self.kind].put(user=self.user.username, key=key)
+        title = _TITLES[self.kind]
+        if self.kind is ChangeStep.PIN and self.user != _NOBODY:
+            title = say("Delete any SSH key of {user} on the executor's host")
+        elif self.kind is ChangeStep.REGISTER and self.note:
+            title = say("Replace the approval key of {user}")
+        return title.put(user=self.user.username, key=key)
 
     def operation(self, password: Secret) -> Operation:
         """Return the step's operation. Only a creation and a reset use the password."""
@@ -312,6 +380,11 @@ class PeopleSteps:
         self._leaving = [user.ident for user in change.leaving]
         self._admin = self._acting_admin()
         self.all = tuple(self._steps())
+        if any(it.kind in _SHARING and not it.is_done for it in self.all):
+            self.all = tuple(
+                replace(it, is_done=False) if it.kind is ChangeStep.HOST else it
+                for it in self.all
+            )
         policy = next((it for it in self.all if it.kind is ChangeStep.POLICY), None)
         if policy and policy.note and policy.is_possible:
             # A leaver whom the policy requires may be unable to approve the earlier steps.
@@ -345,7 +418,9 @@ class PeopleSteps:
         """The crypto users who list their keys before the first change."""
         named = (UserConfig(name, Role.CRYPTO_USER) for name in self._change.owners)
         owners = (step.actor for step in self.remaining if step.kind in _SHARING)
-        return () if self._change.has_executor else tuple(dict.fromkeys((*named, *owners)))
+        reset = [step.user for step in self.remaining if step.kind is ChangeStep.RESET]
+        users = (user for user in (*named, *owners) if user not in reset)
+        return () if self._change.has_executor else tuple(dict.fromkeys(users))
 
     @property
     def shares_of_leavers(self) -> tuple[str, ...]:
@@ -355,6 +430,7 @@ class PeopleSteps:
         """Return the users whom a policy step omits. An early one only ends requirements."""
         left = {member.ident for member in former_approvers(self._roster)}
         left -= {user.ident for user in self._change.visitors}
+        left |= {user.ident for user in self._change.leaving if not self._exists(user)}
         return left.union(self._leaving if step.user == _NOBODY else ())
 
     @property
@@ -373,7 +449,7 @@ class PeopleSteps:
     def open_shares(self) -> dict[str, Step]:
         """Return the remaining steps that change a key, by their ID and the key's listing."""
         return {
-            f"{step.ident} {key.listed_at.isoformat()}": step
+            _listing(step, key): step
             for step in self.remaining
             if step.kind in _SHARING and step.key and (key := self._key(step.key.reference))
         }
@@ -410,12 +486,18 @@ class PeopleSteps:
                 )
                 remark = say("The key's approvers approve the token as usual.")
                 found.append(Instruction(it.title, (f"mkdir -p {tokens}", line), remark))
+        for it in () if is_first else self.remaining:
+            if it.kind is ChangeStep.PIN and it.user != _NOBODY:
+                remark = _SSH_KEY.put(person=self._person(it.user) or it.user.username)
+                found.append(Instruction(it.title, ("cat ~/.ssh/authorized_keys",), remark))
         return tuple(found)
 
     # --- Checking all steps together ---
 
     def preview(self) -> Preview:
-        if faults := tuple(self._faults()):
+        visitors = [user.ident for user in self._change.visitors]
+        check = check_roster(self._roster, self._state.users, self._leaving, visitors)
+        if faults := (*check.stops, *dict.fromkeys(self._faults())):
             return Preview(self.rows(), (), faults)
         try:
             changes = list(self._changes())
@@ -426,6 +508,8 @@ class PeopleSteps:
         stops = [item.words for item in worst if item.verdict is Verdict.STOP]
         warnings = [item.words for item in worst if item.verdict is not Verdict.STOP]
         warnings += (step.note for step in self.all if step.note and not step.is_done)
+        warnings += (_MFA.put(user=it.username) for it in self._logins() if self._has_mfa(it))
+        warnings += check.warnings
         return Preview(
             self.rows(),
             tuple(dict.fromkeys(warnings)),
@@ -434,13 +518,11 @@ class PeopleSteps:
 
     def _faults(self) -> Iterator[Sentence]:
         change = self._change
-        users = [*change.visitors, *change.leaving]
+        users = [*change.visitors, *(it for it in change.leaving if not self._is_kept(it))]
         yield from filter(None, (name_fault(user.username) for user in users))
         if len(set(users)) < len(users):
             yield say("A user is listed twice.")
-        for user in (*(it.user for it in change.lost), *self.listers):
-            if not self._exists(user):
-                yield say("The cluster has no user {user}.").put(user=user.username)
+        yield from self._login_faults()
         if any(
             step.actor.role is Role.ADMIN for step in self.remaining if step.kind in _BY_ADMIN
         ):
@@ -451,14 +533,40 @@ class PeopleSteps:
             )
             if self._admin == _NOBODY or (self._admin in change.leaving and not has_successor):
                 yield say("An admin who stays must make this change.")
-            elif not self._exists(self._admin):
-                yield say("The cluster has no user {user}.").put(user=self._admin.username)
         for reference in (key for it in change.joining for key in it.keys):
             if self._key(reference) is None:
                 message = say(
                     "This computer has not seen the key {key}. Have its owner log in."
                 )
                 yield message.put(key=reference)
+
+    def _logins(self) -> list[UserConfig]:
+        """Return everyone who must still log in, here or on the executor's host."""
+        actors = (step.actor for step in self.remaining if step.actor != _NOBODY)
+        return list(dict.fromkeys((*self.listers, *actors)))
+
+    def _login_faults(self) -> Iterator[Sentence]:
+        """Yield a message for each user who must log in, but cannot."""
+
+        def users_of(kind: ChangeStep) -> list[UserConfig]:
+            return [step.user for step in self.remaining if step.kind is kind]
+
+        without_mfa = users_of(ChangeStep.REGISTER)
+        if any(step.kind is ChangeStep.HOST for step in self.remaining):
+            without_mfa += (UserConfig(name, Role.CRYPTO_USER) for name in self._to_lock())
+            without_mfa += (step.actor for step in self.remaining if step.kind in _SHARING)
+        for user in (*self._logins(), *without_mfa):
+            listed = self._state.user(user.username, user.role.value)
+            if listed is None and user not in users_of(ChangeStep.CREATE):
+                yield say("The cluster has no user {user}.").put(user=user.username)
+            elif listed and listed.is_locked and user not in users_of(ChangeStep.RESET):
+                yield _LOCKED.put(user=user.username)
+            elif user in without_mfa and self._has_mfa(user):
+                yield _NO_MFA.put(user=user.username)
+
+    def _has_mfa(self, user: UserConfig) -> bool:
+        listed = self._state.user(user.username, user.role.value)
+        return listed is not None and listed.has_mfa is not False
 
     def _changes(self) -> Iterator[Change]:
         """Yield the remaining steps as changes, with stand-ins for new keys and passwords."""
@@ -527,8 +635,10 @@ class PeopleSteps:
 
     def _steps(self) -> Iterator[Step]:
         change = self._change
-        for lost in change.lost:
-            yield from self._new_key_steps(lost)
+        new_keys = [step for lost in change.lost for step in self._new_key_steps(lost)]
+        # A leaver's key is replaced only after it could approve the other steps.
+        late = [it for it in new_keys if it.kind is ChangeStep.REGISTER and it.note]
+        yield from (step for step in new_keys if step not in late)
         for new in change.joining:
             yield Step(ChangeStep.CREATE, self._is_complete(new.user), new.user, self._admin)
             if self._registers(new):
@@ -538,19 +648,32 @@ class PeopleSteps:
                 is_shared = self._exists(new.user) and new.user.username in key.users
                 yield self._sharing(ChangeStep.SHARE, new.user, key, is_done=is_shared)
         yield from self._policy()
-        yield from self._removal_steps()
+        yield from self._removal_steps(late)
 
     def _new_key_steps(self, lost: LostKey) -> Iterator[Step]:
         user, own = lost.user, self._members.get(lost.user.ident)
         is_new = bool(
             own and own.key and own.proven_at and own.key.fingerprint().hex() != lost.key
         )
-        if self._change.has_executor and user.role is Role.CRYPTO_USER:
+        has_executor = self._change.has_executor and user.role is Role.CRYPTO_USER
+        if has_executor or self._is_kept(user):
             reset = self._as_noted(Step(ChangeStep.RESET, False, user, self._admin))
+            if has_executor and (self._owned(user) or not self._known.keys):
+                reset = replace(reset, note=_EXECUTORS_PASSWORD.put(user=user.username))
             yield replace(reset, is_done=reset.is_done or is_new)
-        yield Step(ChangeStep.REGISTER, is_new and self._has_key(user), user, user)
+        note = _TAKE_OVER.put(user=user.username) if self._is_kept(user) else None
+        yield Step(ChangeStep.REGISTER, is_new and self._has_key(user), user, user, note=note)
 
-    def _removal_steps(self) -> Iterator[Step]:
+    def _owned(self, user: UserConfig) -> list[str]:
+        keys = self._known.keys if user.role is Role.CRYPTO_USER else ()
+        return [key.name for key in keys if user.username in key.owners]
+
+    def _is_kept(self, user: UserConfig) -> bool:
+        """Return whether someone else takes over the account of an owner who leaves."""
+        is_lost = any(it.user == user for it in self._change.lost)
+        return is_lost and user in self._change.leaving and bool(self._owned(user))
+
+    def _removal_steps(self, new_keys: Iterable[Step]) -> Iterator[Step]:
         change, has_shares = self._change, False
         for user in (user for user in change.leaving if user.role is Role.CRYPTO_USER):
             for key in self._known.keys:
@@ -559,26 +682,32 @@ class PeopleSteps:
                 if is_shared or step.ident in self._noted:
                     has_shares = True
                     yield step
+        yield from new_keys
         has_host_step = change.has_executor and (has_shares or bool(self._to_lock()))
         if has_host_step:
             yield self._as_noted(Step(ChangeStep.HOST, False))
         for user in change.leaving:
-            owned = [key.name for key in self._known.keys if user.username in key.owners]
             step = Step(ChangeStep.DELETE, not self._exists(user), user, self._admin)
-            if owned and user.role is Role.CRYPTO_USER and not step.is_done:
+            if (owned := self._owned(user)) and not step.is_done:
                 note = _OWNER.put(user=user.username, keys=join_names(owned))
                 yield replace(step, note=note, is_possible=False)
+                listed = self._state.user(user.username, user.role.value)
+                if listed and listed.quorum and not self._is_kept(user):
+                    note = _OWNERS_KEY.put(user=user.username)
+                    yield Step(ChangeStep.REGISTER, False, user, note=note, is_possible=False)
             else:
                 yield step
                 yield Step(ChangeStep.FORGET, user.ident not in self._members, user)
         if change.has_executor and (change.leaving or not has_host_step):
-            yield self._as_noted(Step(ChangeStep.PIN, False))
+            yield (pin := self._as_noted(Step(ChangeStep.PIN, False)))
+            note = _UNCHECKED if pin.is_done else None  # they are confirmed together
+            yield from (replace(pin, user=user, note=note) for user in change.leaving)
 
     def _sharing(
         self, kind: ChangeStep, user: UserConfig, key: KeyRecord, *, is_done: bool
     ) -> Step:
-        is_done = is_done or Step(ChangeStep.HOST, False).ident in self._noted
-        return Step(kind, is_done, user, _owner(key), KeyName(key.reference, key.label))
+        step = Step(kind, is_done, user, _owner(key), KeyName(key.reference, key.label))
+        return replace(step, is_done=is_done or _listing(step, key) in self._noted)
 
     def _policy(self) -> Iterator[Step]:
         roster, change = self._roster, self._change
@@ -592,8 +721,8 @@ class PeopleSteps:
             - renewed_policy(roster, self._leaving).required_persons
         )
         registering = [it.user.ident for it in change.joining if self._registers(it)]
-        registering += (it.user.ident for it in change.lost)
-        lost = {it.key for it in change.lost}
+        registering += (it.user.ident for it in change.lost if it.user not in change.leaving)
+        lost = {it.key for it in change.lost if it.user not in change.leaving}
         is_done = not (dropped or named.keys() & self._leaving) and all(
             ident in keys and named.get(ident) == keys[ident] and keys[ident].hex() not in lost
             for ident in registering
@@ -682,8 +811,35 @@ _AFTER_MODULUS = bytes.fromhex("0203010001")
 _BY_ADMIN = (ChangeStep.CREATE, ChangeStep.RESET, ChangeStep.DELETE)
 _OWNER = say(
     "{user} owns {keys} and cannot be deleted, because a key's owner never changes. The account"
-    " can still use and approve its own keys. Give it to someone else, with a new password and"
-    " approval key, or replace those keys and delete them."
+    " is needed until those keys are replaced and deleted."
+)
+_OWNERS_KEY = say(
+    "The leaver can approve as {user} until the account has a new approval key. A new password"
+    " is not enough. For someone to take over the account, add lost_key to this user in the"
+    " plan, or remove the person on the People tab."
+)
+_TAKE_OVER = say(
+    "Someone who stays takes over the account {user}, with a new password and a new approval"
+    " key. Until then, the leaver's key can approve."
+)
+_EXECUTORS_PASSWORD = say(
+    "The password of {user} is reset. An executor that logs in as {user} then cannot sign until"
+    " the commands on its host have run. Coordinators must not connect meanwhile, because five"
+    " failed logins lock the account."
+)
+_SSH_KEY = say(
+    "If {person} was a coordinator, delete their line from this file. Until then, they can"
+    " request tokens and signatures. Also end any other access that they have to the host."
+)
+_UNCHECKED = say("You confirmed this step. This computer cannot check it.")
+_MFA = say("{user} uses MFA, and must sign a challenge with their MFA key for each login.")
+_NO_MFA = say(
+    "{user} uses MFA, but registering a key and using an executor need a login without it."
+    " Have an admin remove this user's MFA first."
+)
+_LOCKED = say(
+    "{user} must log in, but the account is locked after too many wrong passwords. Have an"
+    " admin reset its password first."
 )
 _TOO_FEW_KEYS = say(
     "{step}: {needed} approvals are required, but the roster has too few registered keys."

@@ -8,6 +8,7 @@ remaining steps are checked again before each later one.
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
+from datetime import datetime
 from hashlib import sha256
 from itertools import chain
 from pathlib import Path
@@ -30,15 +31,22 @@ from approver_gui.flows.cluster.cluster_connection import (
 )
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.cluster.known_keys import KnownKeys
-from approver_gui.flows.exchange.watched_folder import Files
+from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import writing
 from approver_gui.flows.people._policy_rejections import PolicyRejections
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
+from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
-from approver_gui.flows.setup.open_token import TokenExchange
-from approver_gui.flows.setup.people_change import ChangeRecord, PeopleChange, PeopleSteps, Step
+from approver_gui.flows.setup.open_token import TokenExchange, remove_stale_files
+from approver_gui.flows.setup.people_change import (
+    _SKIPPED,
+    ChangeRecord,
+    PeopleChange,
+    PeopleSteps,
+    Step,
+)
 from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.plan import AuthorityConfig, SetupPlan
 from approver_gui.flows.setup.registration import OpenCeremony, Registration
@@ -68,12 +76,16 @@ from approver_gui.journal import Act, Fact, TaskAct
 from approver_gui.keys.roster import RosterUser, dump
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.policy import change_of
+from approver_gui.tokens.codec import digests
+from approver_gui.tokens.policy import CHANGE_LIFE, change_of
+from approver_gui.tokens.policy import new as new_policy_token
+from approver_gui.tokens.policy_token import PolicyToken
 
 if TYPE_CHECKING:
     from approver_gui.hsm.answers import Key
 
 _MOST_ATTEMPTS = 3
+_SIGN_CHALLENGE = say("{user}, sign the login challenge with your MFA key")
 
 
 class _PeopleFlow(SetupFlow):
@@ -139,6 +151,7 @@ class PeopleRunner(SetupRunner):
         self._step: Step | None = None  # the latest one that was begun
         self._session: CoordinateFlow | None = None
         self._record = ChangeRecord(flow.means.journal, change)
+        self._roster_stamp: tuple[int, int] | None = None  # of the file that was last read
         self._known: tuple[Facts, PeopleSteps] | None = None
 
     @property
@@ -166,7 +179,7 @@ class PeopleRunner(SetupRunner):
         steps, is_started = self.steps, self._record.is_started
         if steps.next is None and self._record.has_ended:
             return self._finished()
-        for owner in () if is_started else steps.listers:
+        for owner in () if is_started or any(steps._login_faults()) else steps.listers:  # noqa: SLF001
             if owner.username not in self._listed and self.facts.user(owner):
                 if (stop := self._ask(owner)) is None:
                     self._list_keys(owner)
@@ -183,7 +196,7 @@ class PeopleRunner(SetupRunner):
             why = say("{what}").put(what=review.stops)
             raise RefusedError(say("Cannot make this change"), why, hint)
         if (step := steps.next) is None:
-            self._record.end("finished")
+            self._record.end(_SKIPPED if steps.left_undone else "finished")
             return self._finished()
         if not is_started:
             if not all(map(self._was_shown, review.warnings)):
@@ -198,6 +211,39 @@ class PeopleRunner(SetupRunner):
             raise wrong_state_error(message.put(step=step.title), say("Try again."))
         self._step = step
         return self._take(step)
+
+    def poll(self) -> Progress:
+        """Also check for a roster that was changed elsewhere."""
+        try:
+            if self._stop is not None and self._reload_roster():
+                self._is_answered = True
+        except ApproverError as error:
+            self.cancel_token()
+            self._failed(error)
+            self._is_answered = True
+        return super().poll()
+
+    def offer(self, files: Files) -> bool:
+        self._reload_roster()
+        return super().offer(files)
+
+    def _reload_roster(self) -> bool:
+        """Count the approvals again if the roster's file changed, and return whether it did."""
+        known, token = self._roster_stamp, self._token
+        with suppress(OSError):
+            status = self.flow.means.keeper.path.stat()
+            self._roster_stamp = status.st_ino, status.st_mtime_ns
+        if self._roster_stamp == known:
+            return False
+        self.flow.look_here()
+        pending = token.pending if token and not token.is_expired else None
+        if isinstance(pending, PolicyRenewal) and token and not token.is_superseded:
+            pending._recount()  # noqa: SLF001
+        elif isinstance(pending, OpenCeremony) and pending.ceremony.is_live:
+            pending._flow.reload_roster()  # noqa: SLF001
+            files = WatchedFolder(self.folder).look()
+            pending.take(file for file in files if file[0] in pending._unusable)  # noqa: SLF001
+        return True
 
     def _was_shown(self, warning: Sentence) -> bool:
         """Return whether a warning was confirmed, perhaps with the date of a stored listing."""
@@ -221,9 +267,11 @@ class PeopleRunner(SetupRunner):
                 self.flow.look_here()
             case _:
                 is_new = step.kind in (ChangeStep.CREATE, ChangeStep.RESET)
-                stop = self._ask(step.actor) or (self._ask_visit(step) if is_new else None)
-                if stop:
-                    return stop
+                password, visit = self._ask(step.actor), is_new and self._ask_visit(step)
+                if visit and (not password or self._has_mfa(step.actor)):
+                    return visit  # an MFA challenge must not wait for the visit
+                if password:
+                    return password
                 self._operate(step)
         return None
 
@@ -264,6 +312,7 @@ class PeopleRunner(SetupRunner):
         self.close()
         self.flow.look()
         self._record.end("abandoned")
+        self._remove_stale_files()
 
     def abort(self) -> None:
         super().abort()
@@ -351,17 +400,16 @@ class PeopleRunner(SetupRunner):
             with self._secrets.borrowed(stop.user) as new:
                 require_new_password(new, stop.user.username)
 
+    def _has_mfa(self, user: UserConfig) -> bool:
+        return self.steps._has_mfa(user)  # noqa: SLF001
+
     @contextmanager
-    def _logged_in(self, user: UserConfig) -> Iterator[CoordinateFlow]:
-        """Yield a new session, which ends afterwards unless it has the open token."""
-        session = self._session = self.flow.at_tool.ceremonies()
+    def _new_session(self, mfa: MfaLogin | None = None) -> Iterator[CoordinateFlow]:
+        """Yield a session, which ends afterwards unless it has the open token."""
+        session = self._session = mfa.session if mfa else self.flow.at_tool.ceremonies()
         try:
-            session.open_session()
-            with self._secrets.borrowed(user) as password:
-                state = session.log_in(user.username, user.role, Secret(password.reveal()))
-            if user.role is Role.CRYPTO_USER:
-                self._listed[user.username] = state.survey.keys
-                self.flow.take_keys(user.username, state.survey.keys)
+            if mfa is None:
+                session.open_session()
             yield session
         finally:
             self._session = None
@@ -369,16 +417,37 @@ class PeopleRunner(SetupRunner):
                 with suppress(ApproverError):  # an error here would hide the original error
                     session.close()
 
-    def _list_keys(self, user: UserConfig) -> None:
-        with self._logged_in(user):
-            pass
+    def _log_in(self, session: CoordinateFlow, user: UserConfig, mfa: MfaLogin | None) -> bool:
+        """Log in and return True, or hand out an MFA challenge and return False."""
+        if mfa:
+            state = session.answer_log_in(mfa.signed)
+        else:
+            with self._secrets.borrowed(user) as password:
+                login = user.username, user.role, Secret(password.reveal())
+                if self._has_mfa(user):
+                    challenge = session.log_in_with_mfa(*login).challenge.file
+                    self._hand_out(MfaLogin(session, user, challenge))
+                    if self.options.announce:
+                        self.options.announce(_SIGN_CHALLENGE.put(user=user.username))
+                    return False
+                state = session.log_in(*login)
+        if user.role is Role.CRYPTO_USER:
+            self._listed[user.username] = state.survey.keys
+            self.flow.take_keys(user.username, state.survey.keys)
+        return True
+
+    def _list_keys(self, user: UserConfig, mfa: MfaLogin | None = None) -> None:
+        with self._new_session(mfa) as session:
+            self._log_in(session, user, mfa)
         self.flow.look()
 
     # --- The steps ---
 
-    def _operate(self, step: Step) -> None:
+    def _operate(self, step: Step, mfa: MfaLogin | None = None) -> None:
         """Execute a step's operation, or request its token."""
-        with self._logged_in(step.actor) as session, ExitStack() as stack:
+        with self._new_session(mfa) as session, ExitStack() as stack:
+            if not self._log_in(session, step.actor, mfa):
+                return
             self.flow.look()
             if self.steps.next != step or self.steps.preview().stops:
                 return  # the login has shown a change that was made elsewhere
@@ -410,7 +479,7 @@ class PeopleRunner(SetupRunner):
 
     def _register(self, user: UserConfig) -> None:
         keeper = self.flow.means.keeper
-        for person in (new.person for new in self.change.joining if new.user == user):
+        for person in (it.person for it in self.change.joining if it.user == user):
             roster = keeper.load()
             others = [member for member in roster.members if member.ident != user.ident]
             own = next(
@@ -419,6 +488,13 @@ class PeopleRunner(SetupRunner):
             own = replace(own or RosterUser(user.username, user.role.value), person=person)
             if person:
                 keeper.save(replace(roster, members=(*others, own)))
+        if user in self.change.leaving:  # the account no longer belongs to that person
+            roster = keeper.load()
+            members = (
+                replace(it, person="") if it.ident == user.ident else it
+                for it in roster.members
+            )
+            keeper.save(replace(roster, members=tuple(members)))
         self._begin_registration(user)
 
     def register_key(self) -> None:
@@ -444,12 +520,40 @@ class PeopleRunner(SetupRunner):
         )
         token = changing.draft(wanted, steps.omitted(step))
         PolicyRejections(means.journal).add_released(token, self._record.rejections())
-        pending = PolicyRenewal(changing, token, means.journal)
+        pending = PolicyRenewal(changing, self._earlier_request(token) or token, means.journal)
+        if any(it.rejection.token == pending.digest for it in pending._objections().rejections):  # noqa: SLF001
+            pending = PolicyRenewal(changing, token, means.journal)
         if pending.missing:
+            made_at = change_of(pending.token).made_at.isoformat()
+            self._record.note(policy=pending.digest.hex(), made_at=made_at)
             self._hand_out(pending)
         else:
             self.flow.said = (pending.finish(),)
             self.flow.look_here()
+
+    def _earlier_request(self, draft: PolicyToken) -> PolicyToken | None:
+        """Return the same change as it was sent before a pause, so that its approvals count.
+
+        Returns None if none was sent, or if it differs or has expired.
+        """
+        if entry := self._record._policy_request():  # noqa: SLF001
+            at = datetime.fromisoformat(entry.text("made_at"))
+            token = new_policy_token(
+                replace(change_of(draft), made_at=at, valid_until=at + CHANGE_LIFE)
+            )
+            is_same = digests(token)[0].hex() == entry.text("policy")
+            return token if is_same and self._clock() < at + CHANGE_LIFE else None
+        return None
+
+    def _remove_stale_files(self) -> None:
+        """Keep an open policy change and its approvals, which do not depend on a session."""
+        with suppress(ApproverError):  # the next token's request tries again
+            entry, keep = self._record._policy_request(), b""  # noqa: SLF001
+            if entry and self._record.is_started:
+                steps = self.flow.means.keeper.load().steps
+                keep = bytes.fromhex(entry.text("policy"))
+                keep = b"" if any(step.digest == keep for step in steps) else keep
+            remove_stale_files(self.flow, with_replies=not self.options.is_scripted, keep=keep)
 
     @property
     def host_code(self) -> str:
@@ -492,7 +596,16 @@ class PeopleRunner(SetupRunner):
             or stop.findings
         ):
             return stop
+        if isinstance(pending, MfaLogin):
+            self._token = None
+            if step:
+                self._operate(step, pending)
+            else:
+                self._list_keys(pending.user, pending)
+            return None
         try:
+            if isinstance(pending, PolicyRenewal):
+                self.flow.look()  # the change is compared with the cluster's users
             if token.is_superseded:
                 step = None
             else:
@@ -507,6 +620,10 @@ class PeopleRunner(SetupRunner):
 
     def _token_stop(self, token: TokenExchange) -> Stop:
         pending, step = token.pending, self._step
+        if isinstance(pending, MfaLogin):
+            user, tally = pending.user, SimpleTally(1, pending.missing)
+            stop = ApprovalsStop(SetupStep.USERS, (user,), (), tally, token.view())
+            return replace(stop, operation=_SIGN_CHALLENGE.put(user=user.username))
         if isinstance(pending, Registration) or step is None:
             return super()._token_stop(token)
         if isinstance(pending, PolicyRenewal):

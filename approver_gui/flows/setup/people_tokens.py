@@ -2,6 +2,7 @@
 """The policy change within a change of people."""
 
 from collections.abc import Iterable
+from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 
@@ -35,8 +36,11 @@ class PolicyRenewal:
     def _objections(self) -> PolicyObjections:
         """Return the objections. With enough approvals, the final check runs again first."""
         if not self.missing:
-            self.approvals = self._changing.collect(self._files)
+            self._recount()
         return self.approvals._objections  # noqa: SLF001
+
+    def _recount(self) -> None:
+        self.approvals = self._changing.collect(self._files)
 
     @property
     def missing(self) -> int:
@@ -53,6 +57,9 @@ class PolicyRenewal:
 
     def hand_out(self, folder: Path) -> HandedOutToken:
         saved = write_token_files(self.file, folder, self._journal, "policy", about="policy")
+        if saved.was_there:
+            with suppress(OSError):  # so that it is listed as the newest file again
+                saved.path.touch()
         self._changing.record_request(self.token, saved.path)
         return saved
 
@@ -64,7 +71,7 @@ class PolicyRenewal:
         known = {data for _name, data in self._files}
         if new := [(name, data) for name, data in fresh if name in names and data not in known]:
             self._files += new
-            self.approvals = self._changing.collect(self._files)
+            self._recount()
 
     def tick(self, now: datetime) -> bool:
         return now < self.ends_at

@@ -159,3 +159,19 @@ def test_archive_command_needs_a_reason_and_makes_a_broken_journal_usable(host):
     ended = host.run("archive-journal", "--reason", "Disk fault")
     assert (ended.code, ended.out, warnings(ended)) == (DONE, "", [])
     assert host.run("update", "--roster", host.roster).code == DONE
+
+
+@pytest.mark.parametrize(
+    ("admitted", "is_told"), [("", True), ("dave", True), ("user2", False)]
+)
+def test_update_asks_to_delete_an_ssh_key_unless_it_is_seen_to_be_gone(
+    executor, admitted, is_told
+):
+    assert executor.init("--coordinator", "dave").code == DONE
+    (executor.base / ".ssh").mkdir()
+    line = f'restrict,command="approver-gui executor serve --coordinator {admitted}" key\n'
+    (executor.base / ".ssh/authorized_keys").write_text(line if admitted else "")
+    ended = executor.run(
+        "update", "--not-an-approver", "erin", environ={"HOME": str(executor.base)}
+    )
+    assert (ended.code, "If dave has left, delete their SSH" in ended.err) == (DONE, is_told)

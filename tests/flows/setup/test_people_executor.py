@@ -71,6 +71,8 @@ def test_the_commands_work_as_shown_and_the_newcomer_can_then_approve(tmp_path):
     team, home = SheetTeam(tmp_path, ("admin", "admin2")), tmp_path / "host"
     team.set_policy(Policy(requires_sheet=True))
     home.mkdir(0o700)
+    (home / ".ssh").mkdir()
+    (home / ".ssh/authorized_keys").touch()
     program = home / "approver-gui"
     program.write_text(f'#!/bin/sh\nexec {shlex.quote(sys.executable)} -m approver_gui "$@"\n')
     program.chmod(0o700)

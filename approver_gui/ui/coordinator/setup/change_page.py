@@ -173,7 +173,10 @@ class _ChangeFinishedView(StopView[stops.FinishedStop]):
             "Click Finish to see who can approve now. If other computers use the roster, export"
             " it for them."
         )
-        super().__init__(controller, stop, tr("The change is complete"), about)
+        rows = controller.progress.changes if controller.progress else ()
+        is_whole = all(row.state is not PartState.SKIPPED for row in rows)
+        title = tr("The change is complete") if is_whole else tr("Some steps were not done")
+        super().__init__(controller, stop, title, about)
         self.fill(MessagePanel("doubt", words=first_lines(stop.warnings)))
 
     def act_words(self) -> str:
@@ -205,7 +208,7 @@ class _StepsCard(Surface):
         if rows == self._shown:
             return
         self._shown = rows
-        done = sum(row.state in (PartState.DONE, PartState.SKIPPED) for row in rows)
+        done = sum(row.state is PartState.DONE for row in rows)
         heading = tr("Steps done: {done} of {all}").format(done=done, all=len(rows))
         self._heading.tell(heading if rows else "")
         first = max(0, min(done - _ROWS_BEFORE, len(rows) - _MOST_ROWS))

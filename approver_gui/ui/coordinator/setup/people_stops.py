@@ -399,6 +399,8 @@ class TokenView(StopView[TokenStop]):
     def note(self) -> str:
         if self.stop.token.is_expired:
             return super().note()
+        if getattr(self.stop, "kind", None) is stops.ChangeStep.POLICY:
+            return tr("Approvals in this folder still count after a pause.")
         return tr("Pausing or closing the window cancels this token.")
 
     def act(self) -> None:
@@ -420,6 +422,8 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
                 "Your signature was verified. Register the key only if your own computer shows"
                 " the same eight words for it."
             )
+        if stop.warning:
+            title, about = tr("This key has been used before"), ""
         phrase = ComparisonPhrase(
             tr("Words of the received key") if stop.key_fingerprint else ""
         )
@@ -427,11 +431,11 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         super().__init__(controller, stop, title.format(user=stop.user.username), phrase)
         _introduce(self, stop)
         self.about.tell(about)
-        warnings = _cautions([stop.warning] if stop.warning else [])
-        self.act_role = "stop" if stop.warning else "primary"
+        warnings = [MessagePanel("stop", words=translate(stop.warning))] if stop.warning else []
         self.fill(self.token_row, *warnings, self.problem, self.drop)
         if stop.key_fingerprint:
             self.drop.hide()
+        if stop.key_fingerprint and not stop.warning:
             self.footer_buttons = (
                 *self.footer_buttons,
                 button(tr("The words differ"), super().act),
@@ -446,6 +450,8 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         return is_same_key and super().accepts(stop)
 
     def act_words(self) -> str:
+        if self.stop.warning:
+            return tr("Request a new token")
         return super().act_words() or tr("Register key")
 
     def lacks(self) -> str:
@@ -453,7 +459,7 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         return "" if is_ready else tr("Waiting for the signed file and the public key...")
 
     def act(self) -> None:
-        if self.stop.token.is_expired:
+        if self.stop.token.is_expired or self.stop.warning:
             super().act()
         else:
             self.answer(lambda runner: runner.register_key())
@@ -461,6 +467,11 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
 
 def _instruction(stop: stops.ApprovalsStop) -> str:
     """Explain what the approvers of a step in a change of people must do."""
+    if stop.kind is None:
+        return tr(
+            "Open the file in Approver GUI on your own computer, check these words and sign it."
+            " The change continues as soon as the signed file is returned."
+        )
     text = tr(
         "Approvers open the file on their own computers and check these words. The change"
         " continues as soon as there are enough approvals."
@@ -495,10 +506,9 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.findings, self.rejections = MessagePanel("doubt"), MessagePanel("stop")
         self._anyway = button(tr("Execute anyway..."), self._confirm)
         self._anyway_row = widget_of(hbox(self._anyway, None))
-        for text, act in (
-            (tr("Show QR code..."), self._show_code),
-            (tr("Scan QR code..."), self._scan),
-        ):
+        self._is_login = stop.operation is not None and stop.kind is None
+        codes = (tr("Show QR code..."), self._show_code), (tr("Scan QR code..."), self._scan)
+        for text, act in () if self._is_login else codes:
             self.links.addWidget(button(text, act, role="link"))
         self.fill(
             self.token_row,
@@ -548,7 +558,7 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         can_ask = stop.findings and not stop.findings._obstacle_to_asking()  # noqa: SLF001
         self._anyway_row.setVisible(bool(can_ask))
         self.findings.link_checks(item.check_id for item in bad)
-        if stop.token.is_expired:
+        if stop.token.is_expired or self._is_login:
             for part in (self.caption, self._segments, self._people, self.findings):
                 part.hide()
 

@@ -14,7 +14,8 @@ from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from tests.flows.cluster_harness import word
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
-from tests.hsm.approvers import key_of
+from tests.flows.setup.test_people_logins import enable_mfa
+from tests.hsm.approvers import key_of, signed
 from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
 from tests.ui.findings import rows, told
 
@@ -149,3 +150,21 @@ def test_unfinished_change_blocks_others_until_it_is_abandoned(stage):
 
     assert not page.unfinished.isVisible()
     assert page.add.isEnabled()
+
+
+def test_removal_finishes_after_the_admin_signs_an_mfa_challenge(stage):
+    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, word("admin")))
+    stage.context.do(lambda flow: enable_mfa(flow, "admin"))
+    stage.settle()
+    stage.context.do(lambda flow: flow.open_session())
+    stage.settle()
+    form = stage.people_form(PeopleAction.REMOVE, USERS[2])
+    assert "admin uses MFA" in told(form)
+    stage.confirm(form)
+    while not (isinstance(stage.stop, stops.ApprovalsStop) and stage.stop.kind is None):
+        stage.answer_stop()
+    assert "admin, sign the login challenge" in told(stage.view)
+    token = stage.stop.token.saved.path
+    token.with_suffix(".signed.json").write_bytes(signed(token.read_bytes(), "admin"))
+    stage.poll()
+    assert isinstance(stage.stop, stops.FinishedStop)

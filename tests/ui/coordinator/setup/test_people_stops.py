@@ -172,14 +172,13 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
 
 
 @pytest.mark.long
-def test_another_persons_key_causes_warning_and_can_be_refused(visiting):
+def test_another_persons_key_can_only_be_refused(visiting):
     visiting.visit()
     visiting.enter_password()
     visiting.write_reply(signer="user2")
     visiting.poll()
-    assert "This key already belongs to crypto-user/user2" in told(visiting.view)
-    assert visiting.view.act_role == "stop"  # Enter does not register it
-    visiting.click(button_of(visiting, "The words differ"))
+    assert "belongs to crypto-user/user2" in told(visiting.view)
+    visiting.press("Request a new token")
     assert visiting.stop.key_fingerprint is None
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
 

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An MFA login within a change of people. Its challenge is exchanged like any other token."""
+
+from collections.abc import Iterable
+from contextlib import suppress
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from approver_gui.errors import TokenFileError
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.sheets import HandedOutToken, write_token_files
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.signing.token_file import LoginToken
+from approver_gui.tokens.codec import digests, parse
+
+_LIFE = timedelta(minutes=10)  # the cluster does not report a challenge's lifetime
+
+
+class MfaLogin:
+    """A session that is waiting for a user's signed challenge."""
+
+    def __init__(self, session: CoordinateFlow, user: UserConfig, challenge: bytes) -> None:
+        self.session, self.user, self._challenge = session, user, challenge
+        self.token, self.signed = parse(challenge), b""
+        self.digest, self.ends_at = b"".join(digests(self.token)), session.clock() + _LIFE
+
+    @property
+    def missing(self) -> int:
+        return int(not self.signed)
+
+    def hand_out(self, folder: Path) -> HandedOutToken:
+        name, journal = f"login-{self.user.username}", self.session.journal
+        return write_token_files(self._challenge, folder, journal, name, about=name)
+
+    def take(self, files: Iterable[tuple[str, bytes]]) -> None:
+        """Keep a signed copy of the challenge. Only the cluster has the key to verify it."""
+        for _name, data in files:
+            with suppress(TokenFileError):
+                token = parse(data)
+                is_own = digests(token) == digests(self.token)
+                if is_own and isinstance(token, LoginToken):
+                    is_signed = all(entry.signature for entry in token.entries)
+                    self.signed = data if is_signed else self.signed
+
+    def tick(self, now: datetime) -> bool:
+        return now < self.ends_at
+
+    def cancel(self) -> None:
+        self.session.close()
+
+    def abort(self) -> None:
+        self.session.abort()

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Who must log in for a change of people, what a leaver keeps, and what arrives meanwhile."""
+
+from contextlib import closing, suppress
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.errors import HsmRefusedError
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.people_change import LostKey, PeopleChange, preview
+from approver_gui.flows.setup.stops import ChangeStep, PartState
+from approver_gui.hsm import requests
+from approver_gui.keys.roster import present_terms
+from approver_gui.signing.messages import Secret
+from approver_gui.tokens.voters import Policy
+from tests.flows.setup.test_people_runner import Team, replacing, user
+from tests.hsm.approvers import key_of, public_pem, signed
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+LEAVING = PeopleChange(leaving=(user("user3"),))
+
+
+def enable_mfa(session, name: str) -> None:
+    with closing(session):
+        challenge = session.ask(requests.StartMfa(name, user(name).role))
+        session.ask(requests.FinishMfa(signed(challenge.file, name), public_pem(name)))
+
+
+class MfaTeam(Team):
+    """A team whose people also sign login challenges."""
+
+    def approve(self, stop, *people):
+        if stop.kind:
+            super().approve(stop, *people)
+        else:
+            reply = signed(stop.token.saved.path.read_bytes(), people[0].username)
+            (self.drive / f"{stop.token.digest.hex()[:8]}.json").write_bytes(reply)
+            self.runner.poll()
+
+
+def review(team: Team, change: PeopleChange):
+    known = team.flow.means.meeting.known_keys.load()
+    return preview(change, team.flow.look().survey, known, team.roster)
+
+
+def lost(name: str) -> tuple[LostKey, ...]:
+    return (LostKey(user(name), key_of(name).public.fingerprint().hex()),)
+
+
+def is_at(kind: ChangeStep):
+    return lambda stop: getattr(stop, "kind", None) is kind
+
+
+def test_replacement_finishes_if_admin_and_owner_use_mfa(tmp_path):
+    team = MfaTeam(tmp_path)
+    for name in ("admin", "user1"):
+        enable_mfa(team.session(name), name)
+    assert sum("uses MFA" in str(it) for it in review(team, replacing(team)).warnings) == 2
+    team.finish(replacing(team))
+    assert team.users() == {"admin", "user1", "user2", "user4"}
+    assert team.shares("user4") == {"release-key": {"user2", "user4"}}
+
+
+def test_challenge_signed_with_another_key_is_sent_once(tmp_path):
+    team = MfaTeam(tmp_path)
+    enable_mfa(team.session("user1"), "user1")
+    team.open(LEAVING)
+    stop = team.until(lambda stop: isinstance(stop, stops.ApprovalsStop)).stop
+    team.approve(stop, user("user2"))
+    assert isinstance(team.runner.poll().stop, stops.FailureStop)
+    assert team.setup.site.acts().count("login_refused") == 1
+
+
+def test_preview_stops_for_locked_owner_and_for_registration_with_mfa(tmp_path):
+    team = Team(tmp_path)
+    enable_mfa(team.session("user2"), "user2")
+    assert "user2 uses MFA" in str(review(team, PeopleChange(lost=lost("user2"))).stops[0])
+    with closing(team.flow.at_tool.ceremonies()) as session:
+        session.open_session()
+        for _ in range(6):
+            with suppress(HsmRefusedError):
+                session.log_in("user1", user("user1").role, Secret("not-the-password"))
+    assert "user1 must log in, but" in str(team.open(LEAVING).run().stop.error.detail)
+
+
+def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
+    team, change = Team(tmp_path), PeopleChange(leaving=(user("user1"),))
+    team.set_policy(Policy(one_vote_a_person=True))
+    row = review(team, change).rows[-1]
+    assert (str(row.title), row.state) == (
+        "Replace the approval key of user1",
+        PartState.SKIPPED,
+    )
+    team.keys["user1"] = "user4"
+    rows = team.finish(replace(change, lost=lost("user1")), restarts=True).changes
+    done = [row.kind for row in rows if row.state is PartState.DONE]
+    assert done == [ChangeStep.RESET, ChangeStep.POLICY, ChangeStep.REGISTER]
+    (owner,) = (it for it in team.roster.members if it.username == "user1")
+    assert (owner.key, owner.person) == (key_of("user4").public, "")
+    assert {it.username for it in present_terms(team.roster).people} == {"user2", "user3"}
+
+
+@pytest.mark.parametrize("name", ["user1", "user2"])
+def test_preview_warns_of_a_reset_only_for_the_executors_own_password(tmp_path, name):
+    warnings = review(Team(tmp_path), PeopleChange(lost=lost(name), has_executor=True)).warnings
+    assert any("cannot sign until" in str(it) for it in warnings) == (name == "user1")
+
+
+def test_leavers_ssh_key_is_a_step_on_the_executors_host(tmp_path):
+    team, title = Team(tmp_path), "Delete any SSH key of user3 on the executor's host"
+    change = replace(LEAVING, has_executor=True)
+    assert str(review(team, change).rows[-1].title) == title
+    row = team.finish(change).changes[-1]
+    assert str(team.seen[-1].instructions[-1].title) == title
+    assert "cannot check" in str(row.note)
+
+
+def test_policy_approvals_from_before_and_during_a_pause_count(tmp_path):
+    team = Team(tmp_path)
+    team.set_policy(Policy(one_vote_a_person=True))
+    team.open(LEAVING)
+    first = team.until(is_at(ChangeStep.POLICY)).stop
+    team.approve(first, user("user1"))
+    team.runner.pause()
+    team.approve(first, user("user2"))
+    clock = team.setup.site.clock
+    team.setup.site.clock = lambda: clock() + timedelta(minutes=1)
+    team.open(LEAVING).run()
+    team.runner.poll()
+    assert team.roster.policy_number == 2
+    team.runner.close()
+
+
+def test_approval_counts_once_its_public_key_reaches_the_roster(tmp_path):
+    team = Team(tmp_path)
+    keeper, whole = team.flow.means.keeper, team.roster
+    team.open(LEAVING)
+    members = tuple(it for it in whole.members if it.username != "user2")
+    keeper.save(replace(whole, members=members))
+    stop = team.until(is_at(ChangeStep.UNSHARE)).stop
+    team.approve(stop, user("user1"), user("user2"))
+    assert team.runner.poll().stop.approved == ("user1",)
+    keeper.load()
+    keeper.save(whole, {"crypto-user/user2"})
+    team.runner.poll()
+    assert team.shares("user1") == {"release-key": {"user2"}}
+    team.runner.close()
