@@ -42,6 +42,7 @@ class KeysReview:
     users: tuple[RosterUser, ...]  # with their current keys
     review: RosterReview
     obstacle: Sentence | None
+    held: tuple[Sentence, ...] = ()  # a message for each key that was held before
 
     def user_of(self, file: KeyFile) -> RosterUser | None:
         return next((user for user in self.users if user.ident == file.user_id), None)
@@ -119,9 +120,11 @@ def review_keys(
                 new = replace(new, members=(*new.members, RosterUser(user.username, user.role)))
             new = new.with_key(user.ident, file.key)
     review = _reviewed(old, new, state)
+    held = []
     for ident in sorted(review.proposed.to_be_named):
-        if not obstacle and (error := held_key_error(old, new, ident, journal)):
-            obstacle = say("{said} {meaning}").put(said=error.detail, meaning=error.hint)
+        if error := held_key_error(old, new, ident, journal):
+            obstacle = obstacle or error.title
+            held.append(say("{said} {meaning}").put(said=error.detail, meaning=error.hint))
     message = say("The cluster reports that {user} has no registered key.")
     unregistered = [
         message.put(user=by_id[it].username)
@@ -131,4 +134,4 @@ def review_keys(
     if not (obstacle or review.proposed.to_be_named):
         obstacle = say("Add a public key that is not in the roster yet.")
     review = replace(review, warnings=(*unregistered, *review.warnings))
-    return KeysReview(unique, users, review, obstacle)
+    return KeysReview(unique, users, review, obstacle, tuple(held))

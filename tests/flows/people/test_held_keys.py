@@ -42,7 +42,8 @@ def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
     with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
         env.people.review_file(env.flow.state, plain_list)
     keys = review_keys([KeyFile("a.pem", KEY, USER2)], env.flow.state, a_roster(), env.journal)
-    assert f"belongs to {USER3}" in str(keys.obstacle)
+    assert f"belongs to {USER3}" in str(keys.held[0])
+    assert keys.obstacle
     with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
         env.people.accept(keys.review, {USER2}, env.flow)
 

@@ -133,7 +133,7 @@ class PublicKeysDialog(TaskDialog):
             refused = [
                 line.put(file=name, detail=it.detail, hint=it.hint) for name, it in errors
             ]
-            self.refused.tell(first_lines(refused))
+            self.refused.tell(first_lines([*keys.held, *refused]))
             self._render(keys)
             if focus in keys.files:
                 self.users[keys.files.index(focus)].setFocus()

@@ -123,7 +123,7 @@ def test_private_key_is_refused_and_a_shared_key_is_a_stop(stage):
     add(stage, dialog, ("user1.pem", pem_of(key_of("user1"))), *shared)
     assert "user1.pem" in told(dialog.refused)
     assert "private key" in told(dialog.refused)
-    assert "belongs to crypto-user/user3" in user.text
+    assert "belongs to crypto-user/user3" in told(dialog.refused)
     assert not dialog.primary.isEnabled()
     user.click("Remove user3.pub")
     assert "belongs to" not in user.text
