@@ -22,6 +22,8 @@ from typing import TYPE_CHECKING, cast
 from approver_gui.errors import (
     ApproverError,
     ChangedKeyError,
+    FileAccessError,
+    KeyStoreError,
     OtherClusterError,
     RefusedError,
     UnknownHsmsError,
@@ -180,6 +182,8 @@ class ClusterRecognition:
         if is_new:
             self._record_new(cluster)
         self._migrate_roster(cluster, survey)
+        with suppress(RefusedError, KeyStoreError, FileAccessError):  # reported when it is used
+            self.keeper._note_users(marks.users)  # noqa: SLF001
         return cluster
 
     def expect_new_hsms(self, roster: "Roster | None" = None) -> None:

@@ -511,6 +511,22 @@ class FileRosterKeeper:
             say("Reload the roster, check what changed, and repeat your change."),
         )
 
+    def _are_users_newer(self) -> bool:
+        """Return whether the cluster's users were listed after the roster last gained a key."""
+        listings = (Act.SESSION_OPENED, Act.USERS_MISSING)
+        acts = (*listings, Act.KEY_CHANGED, Act.ROSTER_IMPORTED, Act.RULES_SEEN)
+        entries = self._journal.find(
+            *acts, cluster=self.cluster.known_as if self.cluster else ""
+        )
+        return bool(entries) and entries[-1].act in listings
+
+    def _note_users(self, names: Collection[str]) -> None:
+        """Record once that a new listing lacks users whom the policy names."""
+        terms = present_terms(self._read()[1])
+        missing = sorted({person.username for person in terms.people} - {*names})
+        if names and missing and not (terms.is_free or self._are_users_newer()):
+            self._journal.record(Act.USERS_MISSING, users=tuple(missing))
+
     def _require_no_policy(self) -> None:
         """Raise MissingRosterError if the journal records a policy that was not waived."""
         cluster = self.cluster or self._recorded_cluster()

@@ -186,7 +186,7 @@ def test_policy_warnings_report_new_and_missing_approvers(coordinator):
     assert warnings[0].startswith(
         "The approval policy can no longer be changed: 2 of the people"
     )
-    assert warnings[1].startswith("user2 cannot approve a policy change yet.")
+    assert warnings[-1].startswith("user2 cannot approve a policy change yet.")
 
 
 def test_required_person_cannot_be_impersonated_by_renaming_another_user(

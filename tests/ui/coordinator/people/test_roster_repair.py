@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for repairing a missing, outdated or forked roster in the window."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.flows.cluster.cluster_identity import cluster_of
+from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
+from approver_gui.tokens.policy import change_of, parse
+from approver_gui.tokens.voters import Policy
+from approver_gui.ui.coordinator.people._roster_repair import RosterRepairDialog
+from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
+from approver_gui.ui.coordinator.people.people_dialogs import PolicyDialog
+from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
+from approver_gui.ui.coordinator.people.people_page import PeoplePage
+from tests.flows.cluster_harness import a_roster
+from tests.flows.people.test_forged_policy import FREE, extended
+from tests.hsm.approvers import key_of
+from tests.ui.coordinator.stage import CoordinatorStage
+from tests.ui.findings import told
+
+LEAVER = RosterUser("user9", "crypto-user", key=key_of("new").public)
+
+
+@pytest.fixture
+def stage(qtbot, tmp_path):
+    stage = CoordinatorStage(qtbot, tmp_path, knows_clusters=True)
+    stage.log_in()
+    yield stage
+    stage.close()
+
+
+def with_policy(stage, policy, *more):
+    roster = replace(a_roster(), members=(*a_roster().members, *more))
+    cluster = cluster_of(stage.state.face)
+    return extended(roster, FREE, terms_of(policy, roster), cluster=cluster)
+
+
+def page_with(stage, roster):
+    stage.context.keeper.load()
+    stage.context.keeper.save(roster, [it.ident for it in roster.members])
+    stage.do(lambda flow: flow.reload_roster())
+    return stage.show(PeoplePage(stage.context))
+
+
+def saved_change(stage):
+    dialog, path = stage.dialog(RosterRepairDialog), stage.folder / "change.json"
+    stage.choose(path)
+    stage.press(dialog.primary)
+    return change_of(parse(path.read_bytes()))
+
+
+def test_importing_a_forked_roster_offers_to_join_the_policies(stage):
+    page = page_with(stage, with_policy(stage, Policy(needed=3)))
+    theirs = with_policy(stage, Policy(needed=2))
+    stage.choose(stage.lay(dump(theirs), "theirs.json"))
+    stage.press(page.load)
+    assert "LOOSEN" in told(stage.dialog(RosterRepairDialog))
+    assert saved_change(stage).after == present_terms(theirs)
+    assert stage.context.keeper.load().policy == Policy(needed=3)
+
+
+def test_policy_change_offers_to_omit_a_deleted_user(stage):
+    page = page_with(stage, with_policy(stage, Policy(needed=2), LEAVER))
+    stage.press(page.policy_panel.change)
+    stage.choose(stage.folder / "first.json")
+    stage.press(stage.dialog(PolicyDialog).primary)
+    assert "names user9" in told(stage.dialog(RosterRepairDialog))
+    assert "user9" not in {it.username for it in saved_change(stage).after.people}
+
+
+def test_change_of_people_must_also_remove_a_deleted_user(stage):
+    stage.press(page_with(stage, with_policy(stage, Policy(needed=2), LEAVER)).add)
+    dialog = stage.dialog(PeopleChangeDialog)
+    dialog.name.setText("user5")
+    assert "Import a newer roster" in dialog.lacks()
+    dialog.removes_deleted.setChecked(True)
+    stage.settle()
+    assert [it.username for it in dialog.entered_values()[0].leaving] == ["user9"]
+    dialog.reject()
+
+
+def test_login_asks_for_a_roster_whose_policy_the_journal_records(stage):
+    page_with(stage, with_policy(stage, Policy(needed=2)))
+    stage.context.keeper.path.unlink()
+    stage.restart().open_window().log_in()
+    assert stage.dialogs(NoRosterDialog)
