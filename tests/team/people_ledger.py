@@ -7,10 +7,31 @@ It counts for itself, and imports nothing from the program.
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum
+from typing import NamedTuple
 
 
 def role_of(user: str) -> str:
     return "admin" if user.startswith("admin") else "crypto-user"
+
+
+class Signer(NamedTuple):
+    """A user name, and the name of the approval key that signs under it."""
+
+    user: str
+    key: str
+
+    def __repr__(self) -> str:
+        return f"{self.user}/{self.key}"
+
+
+class Keyring(dict[str, str]):
+    """The name of each user's approval key. A first key is named after its user."""
+
+    def __missing__(self, user: str) -> str:
+        return user
+
+    def signers(self, users: Iterable[str]) -> list[Signer]:
+        return [Signer(user, self[user]) for user in sorted(users)]
 
 
 @dataclass(frozen=True)

@@ -34,7 +34,7 @@ from tests.team.computers.people_runs import (
     people_change,
 )
 from tests.team.ledger import REQUESTERS
-from tests.team.people_ledger import Change, Knowledge, Move, TrueKey, Truth, Verb
+from tests.team.people_ledger import Change, Knowledge, Move, Signer, TrueKey, Truth, Verb
 from tests.team.team import FrontEnd
 
 MOST_STOPS = 40
@@ -110,6 +110,7 @@ class PeopleTeam:
         installed.copy_to(folder)
         shutil.rmtree(folder / "south")
         self._console = Console(folder, self.clock)
+        self._keys = self._console.keys
         self.story = [f"{admin_quorum=}, {is_lenient=}"]
         self.counts: Counter[str] = Counter()
         self.waiting: list[Errand] = []
@@ -132,6 +133,7 @@ class PeopleTeam:
             )
             for name in REQUESTERS
         }
+        assert self.computers["north"].draft_policy(2, "", "admin", folder / "unused").code == 0
         if is_lenient:
             self._console.assume_the_worst()
         for service in ("quorum", "user") if admin_quorum > 1 else ():
@@ -167,6 +169,8 @@ class PeopleTeam:
                 knowledge.note_own(change, before)
             else:
                 knowledge.note_foreign(before, after)
+        for user in before.users - after.users:
+            self._keys[user] += "x"  # for the next holder of the name
         self._disturb()
         for errand in self.waiting:
             errand.approvers &= after.approvers(errand.change)
@@ -241,11 +245,13 @@ class PeopleTeam:
     def _is_approved(self, errand: Errand) -> bool:
         """Return whether its approvers meet the quorum and the policy of its computer."""
         roster = self.computers[errand.computer].roster()
-        counted = [it for it in roster.members if it.key and it.username in errand.approvers]
+        trusted = self.computers[errand.computer].trusted(self._keys)
+        able = {user for user in errand.approvers if trusted.get(user)}
+        persons = able & self.computers[errand.computer].voters(self._keys)
         needed = self.truth.needed(errand.change)
         return not needed or (
-            len(counted) >= max(needed, roster.policy.needed or 0)
-            and roster.policy.required_persons <= {it.person for it in counted}
+            len(able) >= max(needed, roster.policy.needed or 0)
+            and roster.policy.required_persons <= persons
         )
 
     def _free_user(self, change: Change) -> str | None:
@@ -293,7 +299,7 @@ class PeopleTeam:
         self._begin(f"{sorted(errand.approvers)} approve {errand}")
         may_fail = errand.may_fail or not self._is_approved(errand)
         may_fail |= self._may_fail(errand.computer, errand.change, errand.abandoned)
-        approve(errand.token, sorted(errand.approvers))
+        approve(errand.token, self._keys.signers(errand.approvers))
         self._screen = errand.screen
         errand.command.poll()
         errand.command.interrupt()
@@ -329,11 +335,12 @@ class PeopleTeam:
         """Return whether no step of a move loses anything, and each can get its approvals."""
         truth, roster = self.truth, self.computers[computer].roster()
         belief, policy = self.knowledge[computer].belief(truth), roster.policy
-        trusted = {it.username for it in roster.members if it.key} & truth.users
-        terms = roster.steps[-1].change.after
-        voters = trusted & {it.username for it in terms.people}
+        machine, terms = self.computers[computer], roster.steps[-1].change.after
+        trusted = {user for user, is_latest in machine.trusted(self._keys).items() if is_latest}
+        voters = trusted & machine.voters(self._keys)
         if (
             self.waiting
+            or computer not in self._has_latest_roster
             or not truth.users == truth.registered == trusted
             or truth.whole_keys() != truth.keys.keys()
             or not policy.required_persons <= voters
@@ -358,23 +365,24 @@ class PeopleTeam:
         return True
 
     def begin_move(self, computer: str, move: Move) -> None:
-        self.give_roster(computer)
+        self.counts["moves on an old roster"] += computer not in self._has_latest_roster
         self._begin(f"{computer} begins {move}")
         self.procedures[computer] = Procedure(move, self._is_possible(computer, move))
 
     def advance(self, computer: str, stops: int = MOST_STOPS) -> None:
         """Answer some stops of a change of people. One that is stuck is abandoned."""
         procedure, machine = self.procedures[computer], self.computers[computer]
-        self.give_roster(computer)
         self._screen, roster = procedure.screen, machine.roster()
         if procedure.run is None:
-            change = people_change(procedure.move, self._console.references())
+            change = people_change(
+                move := procedure.move, self._console.references(), move.joining
+            )
             procedure.run = machine.open_move(change, procedure.screen)
         run, has_ended = procedure.run, stops == MOST_STOPS
         for _ in range(stops):
             self._begin(f"{computer} answers {run}")
             try:
-                goes_on = run.answer(self.truth.registered)
+                goes_on = run.answer(self.truth.registered, self._keys)
             except ApproverError as error:
                 print(error.title, error.detail, file=procedure.screen)
                 goes_on = False
@@ -441,11 +449,10 @@ class PeopleTeam:
         self._disturb()
 
     def register(self, computer: str, user: str) -> None:
-        self.give_roster(computer)
         self._begin(f"{user} registers a key, and {computer} adds it to the roster")
         self._screen = StringIO()
         self._console.register(user)
-        self.computers[computer].trust(user)
+        self.computers[computer].trust(Signer(user, self._keys[user]))
         self._note_roster(computer)
 
     def restart(self, computer: str) -> None:
@@ -473,24 +480,30 @@ class PeopleTeam:
             errand.may_fail |= errand.computer == computer
 
     def give_roster(self, computer: str) -> None:
+        """Send a computer the roster that was changed last. A forked policy is refused."""
         if computer not in self._has_latest_roster:
             (other,) = self._has_latest_roster
             self._begin(f"{computer} imports {other}'s roster")
-            self.computers[computer].take_roster(self.computers[other])
+            if refusal := self.computers[computer].take_roster(self.computers[other]):
+                self.story.append(f"    {refusal}")
+                self.counts["refused rosters"] += 1
+                return
             self._has_latest_roster.add(computer)
+            self._screen = StringIO()
+            self._disturb()
             for errand in self.waiting:
                 errand.may_fail |= errand.computer == computer
 
     def change_policy(self, computer: str, needed: int, person: str) -> None:
         """Have a policy approved by everyone who has not left."""
-        self.give_roster(computer)
         self._begin(f"{computer} changes the policy: {needed=}, {person=}")
         machine, users = self.computers[computer], sorted(self.truth.users)
         self._screen = StringIO()
         path = machine.new_folder() / "policy.json"
         ended = machine.draft_policy(needed, person, users[0], path)
         if path.exists():
-            ended = machine.adopt_policy(path, users)
+            ended = machine.adopt_policy(path, self._keys.signers(users))
         self.story.append(f"    exit code {ended.code}")
-        self.counts["policy changes"] += ended.code == 0
-        self._note_roster(computer)
+        if ended.code == 0:
+            self.counts["policy changes"] += 1
+            self._note_roster(computer)

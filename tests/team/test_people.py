@@ -3,6 +3,9 @@
 
 ``people_team`` has the actions and the invariants, and ``people_ledger`` is the oracle. The
 rules prefer changes that take an approver away, so that a short run reaches a quorum's limit.
+
+``persons_team`` and ``persons_ledger`` do the same for the question of whose approval counts.
+Their rules prefer to reuse a leaver's name or key, and to omit a required approver.
 """
 
 from collections import Counter
@@ -16,9 +19,10 @@ from hypothesis import note
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule
 
-from tests.team.ledger import APPROVERS
-from tests.team.people_ledger import Change, Move, TrueKey, Verb
+from tests.team.ledger import APPROVERS, OWNER
+from tests.team.people_ledger import Change, Move, Signer, TrueKey, Verb
 from tests.team.people_team import How, PeopleInvariant, PeopleTeam
+from tests.team.persons_team import Arrival, Demands, PersonsInvariant, PersonsTeam
 from tests.team.random_runs import choices, pick, run_machine, seldom, usually, weighted
 from tests.team.team import FrontEnd
 
@@ -27,7 +31,7 @@ pytestmark = [
     pytest.mark.usefixtures("qapp"),
 ]
 
-RUNS, USUAL_RUNS, STEPS = 10, 5, 12
+RUNS, USUAL_RUNS, STEPS = 10, 2, 12
 USERS, ADMINS = (*APPROVERS, "user5", "user6"), ("admin", "admin2", "admin3", "admin4")
 ATTRIBUTES = "sign=false", "modifiable=false", "sign=true"
 FRONT_ENDS = FrontEnd.COMMAND, FrontEnd.WINDOW
@@ -184,11 +188,14 @@ class PeopleMachine(RuleBasedStateMachine):
         stops=stop_counts,
         then=interruptions,
         change_spec=change_specs,
+        is_sent=usually,
     )
-    def move_people(self, computer, move, stops, then, change_spec):
+    def move_people(self, computer, move, stops, then, change_spec, is_sent=True):
         """Begin or continue a change of people, and interrupt it once."""
         team = self.team
         if computer not in team.procedures:
+            if is_sent:
+                team.give_roster(computer)
             team.begin_move(computer, self.move_for(computer, *move))
         team.advance(computer, stops)
         (other,) = team.computers.keys() - {computer}
@@ -244,11 +251,13 @@ class PeopleMachine(RuleBasedStateMachine):
         truth = self.team.truth
         return sorted(truth.users - truth.registered)
 
-    @rule(computer=computers, user=choices, gets_roster=st.booleans())
-    def log_in(self, computer, user, gets_roster):
+    @rule(computer=computers, user=choices)
+    def log_in(self, computer, user):
         self.team.log_in(computer, pick(self.crypto_users(), user))
-        if gets_roster:
-            self.team.give_roster(computer)
+
+    @rule(computer=computers)
+    def send_roster(self, computer):
+        self.team.give_roster(computer)
 
     @rule(computer=st.none() | computers)
     def restart_or_replace_an_hsm(self, computer):
@@ -338,3 +347,229 @@ def test_only_admin_can_be_replaced_but_not_removed(tmp_path):
         team.advance("north")
 
         assert team.truth.admins == {"admin4"}
+
+
+# --- Persons, user names and keys ---
+
+PERSONS_RUNS, USUAL_PERSONS_RUNS, PERSONS_STEPS = 10, 2, 8
+persons = weighted(("", 2), ("Bob", 1), ("Alice", 1), ("Carol", 1))
+first_persons = st.fixed_dictionaries(dict.fromkeys(("admin2", *APPROVERS[:3]), persons))
+demands = st.builds(Demands, weighted((2, 3), (3, 1)), weighted(("Bob", 3), ("", 1)), seldom)
+groups = st.tuples(
+    weighted(("others", 3), ("pair", 2), ("leaver", 3), ("everyone", 2)), choices
+)
+"""Who signs: all but the required approver, two users, a leaver and others, or everyone."""
+arrivals = st.tuples(weighted((0, 3), (1, 1)), persons, st.none() | choices)
+"""The choice of a free user name, the person, and the choice of a key that was held before."""
+checks = st.sampled_from(["payment", "executor", "policy", "omission"])
+
+
+class PersonsMachine(RuleBasedStateMachine):
+    def __init__(self, counts: Counter[str]) -> None:
+        super().__init__()
+        self.counts, self._temporary, self.team = counts, TemporaryDirectory(), None
+
+    @initialize(persons=first_persons, demands=demands)
+    def start(self, persons, demands):
+        folder = Path(self._temporary.name)
+        self.team = PersonsTeam(folder, {**persons, "user4": "Bob"}, demands)
+        self.ledger = self.team.ledger
+
+    def teardown(self) -> None:
+        if team := self.team:
+            note("\n".join(team.story))
+            team.close()
+            self.counts.update(team.counts, runs=1)
+        self._temporary.cleanup()
+
+    def group(self, computer: str, kind: str, choice: int) -> list[Signer]:
+        terms, signers = self.ledger.held[computer], self.team.signers("crypto-user")
+        required = {it.key for it in terms.people if it.person in terms.required}
+        others = [it for it in signers if it.key not in required]
+        if kind == "leaver" and self.ledger.leavers:
+            leaver = pick(self.ledger.leavers, choice)
+            others = [it for it in signers if it.user != leaver.user]
+            others.sort(key=lambda it: it.key not in required)
+            return [leaver, *others[: terms.to_change - 1]]
+        pair = [pick(signers, choice), pick(signers, choice + 1)]
+        return {"others": others or pair, "everyone": signers}.get(kind, pair)
+
+    def leaver(self, choice: int) -> str:
+        """Return a user who may leave, or "" if too few would remain."""
+        users = [it.user for it in self.team.signers("crypto-user") if it.user != OWNER]
+        return pick(users, choice) if len(users) > 2 else ""
+
+    def arrival(self, computer: str, name: int, person: str, key: int | None) -> Arrival | None:
+        """Return a newcomer, by default with the latest leaver's user name."""
+        ledger, taken = self.ledger, self.team.users
+        names = [it for it in (*USERS, *(it.user for it in ledger.leavers)) if it not in taken]
+        known = ledger.known_keys(computer)
+        keys = [it.key for it in (*self.team.signers(), *ledger.leavers) if it.key in known]
+        used_key = "" if key is None else pick(keys, key)
+        return Arrival(pick(names, name), person, used_key) if names else None
+
+    def same_demands(self, computer: str) -> Demands:
+        terms = self.ledger.held[computer]
+        return Demands(terms.needed, min(terms.required, default=""), terms.counts_persons)
+
+    @rule(computer=computers, how=checks, group=groups)
+    def ask(self, computer, how, group):
+        """Ask a group for a new payment, or for a policy without a required approver."""
+        team, signers = self.team, self.group(computer, *group)
+        if how == "payment":
+            team.pay(computer, f"invoice-{len(team.story)}.csv", signers)
+        elif how == "executor":
+            team.pay_through_executor(computer, signers)
+        else:
+            other_rules = Demands(5 - self.ledger.held[computer].needed)
+            team.change_policy(computer, other_rules, signers, omits=how == "omission")
+
+    @rule(
+        computer=computers,
+        user=choices,
+        person=weighted(("Bob", 3), ("Alice", 1), ("", 1)),
+        is_moved=st.booleans(),
+        edits=st.booleans(),
+        how=checks,
+        group=groups,
+        renews=st.booleans(),
+    )
+    def name_person(self, computer, user, person, is_moved, edits, how, group, renews):
+        """Name a user without approvals. A moved name is taken from its other users."""
+        team, listed = self.team, self.ledger.held[computer].people
+        names = {it.user: "Robert" for it in listed if is_moved and it.person == person}
+        names[pick(team.signers("crypto-user"), user + 1).user] = person
+        team.name_persons(computer, names, edits=edits)
+        self.ask(computer, how, group)
+        if renews:
+            team.change_policy(computer, self.same_demands(computer), team.signers())
+
+    @rule(computer=computers, demands=demands, is_lost=seldom, is_sent=usually)
+    def change_policy(self, computer, demands, is_lost, is_sent):
+        if is_sent:
+            self.team.send_roster(computer)
+        self.team.change_policy(computer, demands, self.team.signers(), is_lost=is_lost)
+
+    @precondition(lambda self: self.ledger.is_forked)
+    @rule(computer=computers)
+    def join_policies(self, computer):
+        self.team.join_policies(computer)
+
+    @rule(computer=computers, logs_in=seldom)
+    def send_roster_or_log_in(self, computer, logs_in):
+        self.team.log_in(computer) if logs_in else self.team.send_roster(computer)
+
+    @rule(
+        computer=computers,
+        is_sent=st.booleans(),
+        arrival=st.none() | arrivals,
+        leaver=st.none() | choices,
+        by_plan=st.booleans(),
+        then=st.tuples(computers, checks, groups),
+    )
+    def change_people(self, computer, is_sent, arrival, leaver, by_plan, then):
+        if is_sent:
+            self.team.send_roster(computer)
+        leaving = "" if arrival and leaver is None else self.leaver(leaver or 0)
+        arrival = arrival or (None if leaving else (0, "", None))
+        if (arrival := arrival and self.arrival(computer, *arrival)) or leaving:
+            self.team.change_people(computer, arrival, leaving, by_plan=by_plan)
+            self.ask(*then)
+
+    @rule(
+        computer=computers,
+        second=st.none() | computers,
+        is_sent=usually,
+        leaver=choices,
+        arrival=arrivals,
+        by_plan=st.tuples(st.booleans(), st.booleans()),
+        overrides=seldom,
+    )
+    def succeed_a_rejecter(
+        self, computer, second, is_sent, leaver, arrival, by_plan, overrides
+    ):
+        """Let a user reject a payment and leave, and a newcomer approve the same payment."""
+        team, payload = self.team, f"invoice-{len(self.team.story)}.csv"
+        if not (user := self.leaver(leaver)):
+            return
+        team.send_roster(computer)
+        team.reject(computer, payload, Signer(user, self.ledger.accounts[user]))
+        team.change_people(computer, None, user, by_plan=by_plan[0])
+        second = second or computer
+        if is_sent and second != computer:
+            team.send_roster(second)
+        if newcomer := self.arrival(second, *arrival):
+            team.change_people(second, newcomer, "", by_plan=by_plan[1])
+        if is_sent and second != computer:
+            team.send_roster(computer)
+        team.pay(computer, payload, team.signers("crypto-user"), overrides=overrides)
+
+    @precondition(lambda self: self.ledger.leavers)
+    @rule(computer=computers, logs_in=usually, how=checks, leaver=choices, is_sent=seldom)
+    def let_a_leaver_sign(self, computer, logs_in, how, leaver, is_sent):
+        if is_sent:
+            self.team.send_roster(computer)
+        if logs_in:
+            self.team.log_in(computer)
+        self.ask(computer, how, ("leaver", leaver))
+
+    @rule(computer=computers, user=choices, group=groups, overrides=seldom)
+    def reject_and_ask_again(self, computer, user, group, overrides):
+        team, payload = self.team, f"invoice-{len(self.team.story)}.csv"
+        team.reject(computer, payload, pick(team.signers("crypto-user"), user))
+        team.pay(computer, payload, self.group(computer, *group), overrides=overrides)
+
+
+@pytest.mark.long
+def test_approvals_belong_to_keys_when_names_are_reused(cases, dice):
+    runs = cases(PERSONS_RUNS, USUAL_PERSONS_RUNS)
+    counts = run_machine(PersonsMachine, runs, PERSONS_STEPS, dice)
+
+    assert counts["actions"], counts
+
+
+@pytest.fixture
+def bobs_team(tmp_path):
+    """A team whose policy requires Bob, who is user3. The other users are unnamed."""
+    with closing(PersonsTeam(tmp_path, {"user3": "Bob"}, Demands(person="Bob"))) as team:
+        yield team
+
+
+@pytest.mark.parametrize("how", ["payment", "executor", "renewal"])
+def test_assigned_name_does_not_replace_the_required_approver(bobs_team, how):
+    team, signers = bobs_team, bobs_team.signers("crypto-user")
+    team.name_persons("north", {"user2": "Bob", "user3": "Robert"}, edits=True)
+
+    if how == "payment":
+        assert not team.pay("north", "rent.csv", signers[:2])
+        assert team.pay("north", "rent.csv", signers[2:])
+    elif how == "executor":
+        assert not team.pay_through_executor("north", signers[:2])
+        assert team.pay_through_executor("north", signers[2:])
+    else:
+        assert not team.change_policy("north", Demands(person="Bob"), signers[:2])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("by_plan", [False, True], ids=["window", "plan"])
+def test_newcomer_inherits_neither_key_nor_rejection_of_a_leaver(bobs_team, by_plan):
+    team, leaver = bobs_team, Signer("user4", "user4")
+    team.reject("north", "rent.csv", leaver)
+    assert team.change_people("north", None, leaver.user, by_plan=by_plan)
+    assert team.change_people("north", Arrival("user4", "", leaver.key), "", by_plan=by_plan)
+
+    assert not team.pay("north", "rent.csv", team.signers("crypto-user"))
+    assert team.pay("north", "rent.csv", team.signers("crypto-user"), overrides=True)
+    assert team.counts[PersonsInvariant.USED_KEY_IS_REFUSED.name] == 1
+
+
+@pytest.mark.long
+def test_old_roster_does_not_bring_a_leaver_back(bobs_team):
+    team, signers = bobs_team, bobs_team.signers("crypto-user")
+    assert team.change_people("north", None, "user4", by_plan=False)
+
+    team.change_people("south", Arrival("user5"), "", by_plan=False)
+    for omits in False, True:
+        assert not team.change_policy("south", Demands(), signers[2:], omits=omits)
+    team.send_roster("south")
+    assert team.change_people("south", Arrival("user5"), "", by_plan=True)

@@ -535,7 +535,7 @@ class CoordinatorComputer:
         for name in APPROVERS:
             text += f'[[users]]\nname = "{name}"\nrole = "crypto-user"\n'
             text += f'key = "{name}"\n' * is_installing
-        plan.write_text(text + _roots(self._cluster))
+        plan.write_text(text + root_tables(self._cluster))
         return plan
 
     def _set_up_ports(self) -> SetupPorts:
@@ -553,14 +553,17 @@ class CoordinatorComputer:
     def run_set_up(
         self, root: Path, *, overrides: bool = False, is_installing: bool = False
     ) -> RunningCommand:
+        plan = self._plan(root, is_installing=is_installing)
+        return self.run_plan_file(plan, *["--override-reason", CHECKED] * overrides)
+
+    def run_plan_file(self, plan: Path, *options: str) -> RunningCommand:
         def start(terminal, arguments, pause):
             keys = self.places.keys_folder
             store = PreloadedKeyStore(keys, no_keyring, self.home.clock, QUICK)
             context = setup_command.SetupContext(self._set_up_ports(), store, pause)
             return setup_command.run(terminal, arguments, context)
 
-        argv = ["cluster", "setup", "--plan", self._plan(root, is_installing=is_installing)]
-        return RunningCommand(start, *argv, *["--override-reason", CHECKED] * overrides)
+        return RunningCommand(start, "cluster", "setup", "--plan", plan, *options)
 
     def open_set_up(self, root: Path, *, overrides: bool) -> "RunningSetUp":
         runner = SetupRunner(open_plan(self._plan(root)), self._set_up_ports(), ignore)
@@ -607,7 +610,7 @@ class RunningSetUp:
         self.code = ExitCode.DONE
 
 
-def _roots(cluster: TeamCluster) -> str:
+def root_tables(cluster: TeamCluster) -> str:
     """Return the part of a plan that pins the cluster's root certificates."""
     plane = EmbeddedPlane(cluster.path, cluster.clock)
     (described,) = plane.clusters()

@@ -85,6 +85,7 @@ class ExecutorComputer:
     """The executor's host. ``on_connect`` receives the name of a coordinator who connects."""
 
     key = None
+    users: Sequence[str] = APPROVERS  # whom ``init`` locks
 
     def __init__(
         self, home: Home, cluster: TeamCluster, on_connect: Callable[[str], None]
@@ -113,7 +114,7 @@ class ExecutorComputer:
             dependencies.connection,
             self._cluster.session,
         )
-        passwords = (f'{name} = "{PASSPHRASE}"' for name in APPROVERS if "init" in argv)
+        passwords = (f'{name} = "{PASSPHRASE}"' for name in self.users if "init" in argv)
         with piped("[passwords]", *passwords) as descriptor:
             return RunningCommand(
                 lambda terminal, parsed, _pause: executor_command.run(
@@ -124,12 +125,15 @@ class ExecutorComputer:
 
     def install(self, roster: Path) -> None:
         self._require_two_admins()
-        confirm = (word for name in APPROVERS for word in ("--confirm", name))
-        self._init(roster, *confirm)
+        self._init(roster, *APPROVERS)
 
-    def _init(self, roster: Path, *options: str) -> None:
+    def run_init(self, roster: Path, *confirmed: str) -> RunningCommand:
         connect = "--connect", f"embedded:{self._cluster.path}", "--as", OWNER
-        command = self._run("init", *connect, "--roster", roster, *options)
+        confirm = (word for name in confirmed for word in ("--confirm", name))
+        return self._run("init", *connect, "--roster", roster, *confirm)
+
+    def _init(self, roster: Path, *confirmed: str) -> None:
+        command = self.run_init(roster, *confirmed)
         assert command.code == ExitCode.DONE, command.output
 
     def install_again(self) -> None:

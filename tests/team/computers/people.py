@@ -10,8 +10,10 @@ from io import StringIO
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import operations
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup.people_change import PeopleChange, pending_change
 from approver_gui.flows.setup.people_runner import PeopleRunner
 from approver_gui.headless import execute_command
@@ -24,8 +26,7 @@ from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.messages import Secret
 from tests.flows.setup.harness import ToolSession
 from tests.headless.console import Ended
-from tests.hsm.approvers import approved, key_of
-from tests.hsm.harness import register
+from tests.hsm.approvers import key_of, public_pem, signed
 from tests.keys.stand_ins import PASSPHRASE, QUICK, Clock
 from tests.team.computers.coordinator import (
     CoordinatorComputer,
@@ -34,8 +35,8 @@ from tests.team.computers.coordinator import (
     installation,
 )
 from tests.team.computers.front_ends import Home, RunningCommand
-from tests.team.computers.people_runs import RunningMove, approve_policy
-from tests.team.people_ledger import Change, TrueKey, Truth, Verb, role_of
+from tests.team.computers.people_runs import RunningMove, approve_policy, signed_token
+from tests.team.people_ledger import Change, Keyring, Signer, TrueKey, Truth, Verb, role_of
 
 ADMINS = ("admin", "admin2", "admin3")
 
@@ -134,12 +135,19 @@ class Console(TeamCluster):
     def __init__(self, folder: Path, clock: Clock) -> None:
         super().__init__(folder, clock, bool)
         self._cluster = Cluster.open(self.path, clock=clock, safe=ClusterKeys(QUICK))
+        self.keys = Keyring()
 
     def close(self) -> None:
         self._cluster.close()
 
     def truth(self) -> Truth:
         return _truth_of(self._cluster)
+
+    def registered_keys(self, names: Iterable[str]) -> dict[str, str]:
+        """Return the name of each user's registered key, given the names of all keys."""
+        known = {public_pem(name): name for name in names}
+        accounts = (it for it in self._cluster.status().accounts if it.quorum_key)
+        return {it.username: known[it.quorum_key] for it in accounts}
 
     def references(self) -> dict[str, str]:
         keys = (it for it in self._cluster.status().keys if it.key_class == "private-key")
@@ -162,7 +170,8 @@ class Console(TeamCluster):
 
     def register(self, user: str) -> None:
         with self._login(user) as hsm:
-            register(hsm, user)
+            token, key = hsm.ask(requests.GenerateToken(Service.REGISTRATION)), self.keys[user]
+            hsm.ask(requests.RegisterQuorumKey(public_pem(key), signed(token, key)))
 
     def generate(self, key: TrueKey) -> None:
         others, kind = tuple(sorted(key.users - {key.owner})), operations.KeyKind.K256
@@ -177,7 +186,7 @@ class Console(TeamCluster):
         with self._login(min(truth.admins)) as hsm:
             if truth.quorums["quorum"] > 1:
                 token = hsm.ask(requests.GenerateToken(Service.QUORUM))
-                approval = approved(token, *sorted(truth.admins), role="admin")
+                approval = signed_token(token, self.keys.signers(truth.admins))
             hsm.ask(requests.SetQuorumValue(Service(service), value, approval))
 
     def manage_and_use(self, key: TrueKey) -> None:
@@ -187,7 +196,7 @@ class Console(TeamCluster):
 
             def approval(service: Service) -> bytes:
                 token = hsm.ask(requests.GenerateToken(service, which))
-                return approved(token, *sorted(key.users))
+                return signed_token(token, self.keys.signers(key.users))
 
             if "modifiable" not in key.disabled:
                 managing = approval(Service.KEY_MANAGEMENT)
@@ -198,7 +207,7 @@ class Console(TeamCluster):
 
 @cache
 def people_installation() -> Installation:
-    """Return the usual installation with three admins and a policy, and only north's home."""
+    """Return the usual installation with three admins, no policy and only north's home."""
     temporary, clock = TemporaryDirectory(), Clock()
     folder, installed = Path(temporary.name), installation(rejection_blocks=False)
     installed.copy_to(folder)
@@ -209,9 +218,9 @@ def people_installation() -> Installation:
         for admin in ADMINS:
             console.register(admin)
         north = PeopleComputer(Home(folder / "north", clock, tuple), console, installed)
-        for user in sorted(console.truth().users):
-            north.trust(user)
-    assert north.draft_policy(2, "", "admin", folder / "unused").code == 0
+        for signer in console.keys.signers(console.truth().users):
+            north.trust(signer)
+        north.log_in(ADMINS[0]).close()
     return replace(installed, folder=temporary)
 
 
@@ -226,10 +235,14 @@ class PeopleComputer(CoordinatorComputer):
         folder.mkdir()
         return folder
 
-    def log_in(self, user: str, *, has_new_hsms: bool = False) -> CoordinateFlow:
-        """Open a session, as a window does."""
+    def _approached(self) -> ClusterRecognition:
         recognition = self._recognition()
         recognition.approach(self._connection)
+        return recognition
+
+    def log_in(self, user: str, *, has_new_hsms: bool = False) -> CoordinateFlow:
+        """Open a session, as a window does."""
+        recognition = self._approached()
         if has_new_hsms:
             recognition.expect_new_hsms()
         journal, clock = recognition.journal, self.home.clock
@@ -258,36 +271,62 @@ class PeopleComputer(CoordinatorComputer):
 
     def open_move(self, change: PeopleChange, screen: StringIO) -> RunningMove:
         """Continue the change of people that is stored, or else begin this one."""
-        recognition = self._recognition()
-        recognition.approach(self._connection)
-        change, ports = pending_change(recognition.journal) or change, self._set_up_ports()
+        change, ports = (
+            pending_change(self._approached().journal) or change,
+            self._set_up_ports(),
+        )
         return RunningMove(
             PeopleRunner(change, self._connection, ports, self.new_folder()), screen
         )
+
+    def abandon_move(self) -> None:
+        if change := pending_change(self._approached().journal):
+            self.open_move(change, StringIO()).abandon()
 
     # --- The roster ---
 
     def roster(self) -> Roster:
         return self.roster_keeper().load()
 
-    def trust(self, user: str) -> None:
+    def trust(self, signer: Signer) -> None:
         """Add a user's key to the roster, for a person with the same name."""
+        user, key = signer.user, key_of(signer.key).public
         keeper, member = self.roster_keeper(), RosterUser(user, role_of(user))
         roster = keeper.load()
         if all(it.ident != member.ident for it in roster.members):
             roster = replace(roster, members=(*roster.members, member))
-        keeper.save(roster.with_key(member.ident, key_of(user).public, user), [member.ident])
+        keeper.save(roster.with_key(member.ident, key, user), [member.ident])
 
-    def take_roster(self, other: "PeopleComputer") -> None:
+    def trusted(self, keys: Keyring) -> dict[str, bool]:
+        """Return whether each key in the roster is its user's latest, by user name."""
+        members = (it for it in self.roster().members if it.key)
+        return {it.username: it.key == key_of(keys[it.username]).public for it in members}
+
+    def voters(self, keys: Keyring) -> set[str]:
+        """Return the users whose latest key the policy lists."""
+        return {
+            it.username
+            for it in self.roster().steps[-1].change.after.people
+            if it.fingerprint == key_of(keys[it.username]).public.fingerprint()
+        }
+
+    def take_roster(self, other: "PeopleComputer") -> str:
+        """Import another computer's roster. Returns the refusal, or "" if it was imported."""
         path, keeper = self.new_folder() / "roster.json", self.roster_keeper()
-        other.roster_keeper().export(path)
-        changes = keeper.review(path)
-        keeper.take(changes, [member.ident for member in changes.new.members], path)
+        try:
+            other.roster_keeper().export(path)
+            changes = keeper.review(path)
+            keeper.take(changes, [member.ident for member in changes.new.members], path)
+        except ApproverError as error:
+            return f"{error.title}: {error.detail}"
+        return ""
 
-    def draft_policy(self, needed: int, person: str, user: str, path: Path) -> Ended:
-        rules = "--need", needed, "--person", person
+    def draft_policy(
+        self, needed: int, person: str, user: str, path: Path, *more: str
+    ) -> Ended:
+        rules = "--need", needed, "--person", person, *more
         why = "--as", user, "--reason", "Maintenance"
         return self.home.run("roster", "policy", "change", *rules, *why, "--out", path)
 
-    def adopt_policy(self, path: Path, signers: Iterable[str]) -> Ended:
+    def adopt_policy(self, path: Path, signers: Iterable[Signer]) -> Ended:
         return self.home.run("roster", "policy", "adopt", *approve_policy(path, signers))

@@ -2,6 +2,7 @@
 """The flows behind the windows that change people. Each writes what it shows to a screen."""
 
 from collections.abc import Callable, Collection, Iterable
+from dataclasses import replace
 from io import StringIO
 from pathlib import Path
 
@@ -27,31 +28,47 @@ from approver_gui.headless.exit_codes import ExitCode, exit_code
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.signing.messages import Secret
+from approver_gui.signing.token_file import Approval
+from approver_gui.tokens import codec
 from approver_gui.tokens import policy as policy_file
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.ui.coordinator.ceremony.operation_page import preview_of
-from tests.hsm.approvers import approved, approved_sheet, key_of, public_pem, signed
+from tests.hsm.approvers import approved_sheet, key_of, public_pem, signed
 from tests.keys.stand_ins import PASSPHRASE
-from tests.team.people_ledger import Change, Move, Verb, role_of
+from tests.team.people_ledger import Change, Keyring, Move, Signer, Verb, role_of
 
 # --- The approvers ---
 
 
-def approve(token: Path, approvers: Iterable[str]) -> list[Path]:
+def signed_token(data: bytes, signers: Iterable[Signer]) -> bytes:
+    token = codec.parse(data)
+    approvals = (
+        Approval(user, role_of(user), key_of(key).sign(token.digest)) for user, key in signers
+    )
+    return codec.dump(replace(token, approvals=tuple(approvals)))
+
+
+def approve(token: Path, signers: Iterable[Signer]) -> list[Path]:
     """Save each approver's signed token and sheet next to a token, and return their paths."""
     sheet, files = token.with_suffix(".sheet.json"), {}
-    for name in approvers:
-        files[f".{name}.signed.json"] = approved(token.read_bytes(), name, role=role_of(name))
+    for signer in signers:
+        name = f".{signer.user}-{signer.key}.signed"
+        files[f"{name}.json"] = signed_token(token.read_bytes(), [signer])
         if sheet.exists():
             operation = parse_operation(sheet.read_bytes())
-            files[f".{name}.signed.sheet.json"] = approved_sheet(operation, name)
+            files[f"{name}.sheet.json"] = approved_sheet(operation, signer.key)
     return _save_next_to(token, files)
 
 
-def approve_policy(path: Path, signers: Iterable[str]) -> list[Path]:
+def approve_policy(path: Path, signers: Iterable[Signer]) -> list[Path]:
     token = policy_file.parse(path.read_bytes())
-    token = token.signed(*(signature_of(key_of(name), token) for name in signers))
+    token = token.signed(*(signature_of(key_of(it.key), token) for it in signers))
     return _save_next_to(path, {".signed.json": policy_file.dump(token)})
+
+
+def sign_registration(path: Path, key: str) -> list[Path]:
+    files = {".signed.json": signed(path.read_bytes(), key), ".pem": public_pem(key)}
+    return _save_next_to(path, files)
 
 
 def _save_next_to(token: Path, files: dict[str, bytes]) -> list[Path]:
@@ -139,12 +156,12 @@ class RunningOperation:
 # --- Add, Remove and Replace ---
 
 
-def people_change(move: Move, references: dict[str, str]) -> PeopleChange:
+def people_change(move: Move, references: dict[str, str], person: str) -> PeopleChange:
     def user(name: str) -> UserConfig:
         return UserConfig(name, Role(role_of(name)))
 
     keys = tuple(references[label] for label in move.keys)
-    joining = (Newcomer(user(move.joining), keys, move.joining),) if move.joining else ()
+    joining = (Newcomer(user(move.joining), keys, person),) if move.joining else ()
     return PeopleChange(joining, (user(move.leaving),) if move.leaving else ())
 
 
@@ -178,7 +195,7 @@ class RunningMove:
         self._runner.abandon()
         self._runner.close()
 
-    def answer(self, present: frozenset[str]) -> bool:
+    def answer(self, present: Collection[str], keys: Keyring) -> bool:
         """Answer the stop with the people who are present. Returns whether it has ended."""
         runner, stop = self._runner, self._stop
         match stop:
@@ -189,23 +206,21 @@ class RunningMove:
             case ReviewStop():
                 runner.confirm()
             case RegistrationStop(user=user, key_fingerprint=None):
-                path, name = stop.token.saved.path, user.username
-                files = {
-                    ".signed.json": signed(path.read_bytes(), name),
-                    ".pem": public_pem(name),
-                }
-                runner.add_files(_save_next_to(path, files))
+                runner.add_files(sign_registration(stop.token.saved.path, keys[user.username]))
             case RegistrationStop():
                 runner.register_key()
             case ApprovalsStop():
                 sign = approve_policy if stop.kind is ChangeStep.POLICY else approve
-                if names := sorted(present & {user.username for user in stop.approvers}):
-                    runner.add_files(sign(stop.token.saved.path, names))
+                if names := {user.username for user in stop.approvers}.intersection(present):
+                    runner.add_files(sign(stop.token.saved.path, keys.signers(names)))
         progress = runner.run()
         self._stop = new = progress.stop
         failure = (new.error.title, new.error.detail) if self.has_failed else ()
         notes = *progress.notes, *(row.note for row in progress.changes if row.note)
         for words in (*notes, *getattr(new, "warnings", ()), *failure):
             print(words, file=self._screen)
+        if isinstance(new, RegistrationStop) and isinstance(stop, RegistrationStop):
+            print(new.warning or "", file=self._screen)
+            return bool(new.key_fingerprint and not stop.key_fingerprint)
         both_wait = isinstance(stop, ApprovalsStop) and isinstance(new, ApprovalsStop)
         return not (both_wait and stop.token.digest == new.token.digest)
