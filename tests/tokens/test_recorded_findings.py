@@ -3,7 +3,7 @@
 
 import json
 from collections import Counter
-from dataclasses import astuple, replace
+from dataclasses import astuple, fields, replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 
@@ -302,7 +302,9 @@ COUNT_CASES = {
         for n in (1, 2)
     },
     **{f"{n} failed signatures": partial(diagnosed, n) for n in (64, 65)},
-    "default approver": lambda: astuple(Approver("User1")),
+    "default approver": lambda: [
+        getattr(Approver("User1"), it.name) for it in fields(Approver) if it.name[0] != "_"
+    ],
     "default policy": lambda: [astuple(Policy()), astuple(SheetCount())],
     "roles": lambda: [
         role_for(name) for name in ("user", "cluster", "Key Usage", "registration")

@@ -4,7 +4,7 @@
 from collections.abc import Iterator
 
 from approver_gui.errors import RefusedError
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.roster import Roster, RosterUser, present_terms
 from approver_gui.text import Sentence, say
 
 
@@ -28,11 +28,17 @@ def person_words(roster: Roster, user: RosterUser) -> Sentence | str:
 
 
 def person_changes(roster: Roster) -> Iterator[Sentence]:
-    """Yield a message with the names that the next policy change would record, if any."""
+    """Yield a message with the names that the next policy change would record, if any.
+
+    A key that the policy does not list has its own warning, unless it has a required name.
+    """
+    terms = present_terms(roster)
+    listed = {person.fingerprint for person in terms.people}
     names = tuple(
         Sentence("{user}: {person}").put(user=user.username, person=person_words(roster, user))
         for user in roster.members
-        if awaits_approval(roster, user)
+        if user.key and awaits_approval(roster, user)
+        if user.key.fingerprint() in listed or user.person in terms.policy.required_persons
     )
     if names:
         yield say("The next policy change includes new names. {names}.").put(names=names)

@@ -277,7 +277,7 @@ def test_user_whose_approval_does_not_count_can_end_their_rejection(host, name):
     assert host.last(Act.EXECUTION_BEGUN).texts("approvers") == QUORUM
 
 
-def test_rejection_outlasts_its_users_key_and_ends_with_the_new_one(host, session):
+def test_rejection_outlasts_its_users_key_and_an_approval_with_the_new_one(host, session):
     outsider = replace(MEMBERS[0], username="outsider", person="")
     host.pin([*MEMBERS, outsider])
     message = of_request(session.propose(), "outsider")
@@ -288,8 +288,9 @@ def test_rejection_outlasts_its_users_key_and_ends_with_the_new_one(host, sessio
     assert session.ask(message) is True
     session.refusal("E4", session.propose().approved(*QUORUM, "outsider"))
     proposal = session.propose()
-    session.sign(proposal.approved(sheet=approved_sheet(proposal.sheet, *QUORUM, "admin")))
-    assert session.ask(message) is False
+    sheet = approved_sheet(proposal.sheet, *QUORUM, "admin")
+    session.refusal("E4", proposal.approved(sheet=sheet))
+    assert session.ask(message) is True
 
 
 # --- Archiving ---
