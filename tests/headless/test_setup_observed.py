@@ -108,6 +108,18 @@ def test_a_share_made_outside_the_plan_is_shown_and_does_not_stop_it(tmp_path):
     assert "also shared with user4" in key_step(ended)["warning"]
 
 
+def test_a_plan_warns_of_a_user_who_was_removed_in_the_window(tmp_path):
+    site = finished(tmp_path)
+    plan, text = open_plan(site.plan), site.plan.read_text()
+    state(site, 'leaving = ["user3"]')
+    assert site.run().code == ExitCode.DONE
+    site.plan.write_text(text)
+    flow_of(site).save_wishes(plan.wishes)  # the window leaves the saved choices unchanged
+    assert (
+        "WARNING: The plan does not create these removed users again: user3" in site.run().out
+    )
+
+
 def test_a_skipped_policy_renewal_is_never_reported_as_done(tmp_path):
     site = finished(tmp_path, more="[rules]\nrejection_blocks = true\n")
     members = {it.username: it for it in flow_of(site).facts.roster.members}
