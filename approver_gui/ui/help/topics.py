@@ -91,6 +91,7 @@ TOPICS: dict[str, str] = {
     "ReceiptDialog": "sheets#verify-a-receipt",
     "FirstLoginDialog": "coordinator-reference#a-computer-without-a-roster",
     "PublicKeysDialog": "coordinator#connect-and-log-in",
+    "RosterRepairDialog": "sheets#keep-rosters-current",
     "NoRosterDialog": "coordinator-reference#a-computer-without-a-roster",
     "ExportPeriodDialog": "coordinator-reference#export-for-an-auditor",
     "CloseWarningDialog": "coordinator-reference#rejections",
