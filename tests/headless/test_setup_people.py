@@ -155,9 +155,23 @@ def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path)
         token = parse(session.ask(StartMfa("admin", Role.ADMIN)).file)
         reply = dump(with_signatures(token, [key.sign(digest) for digest in digests(token)]))
         session.ask(FinishMfa(reply, store.card("admin").public.pem()))
-    site.edit_plan(('name = "admin"\n', 'name = "admin"\nkey = "admin"\n'))
+    table = '[[users]]\nname = "admin"\nrole = "admin"\nkey = "admin"\n'
+    site.plan.write_text(site.plan.read_text() + table)
     site.edit_plan(('["user2", "user3"]', '["user2"]'))
     state(site, 'leaving = ["user3"]')
     assert "WARNING: admin uses MFA" in site.run("--dry-run").out
     ended = site.run()
     assert "done   Delete the user user3" in ended.out, ended.err
+
+
+def test_a_policy_change_without_approvals_is_kept_for_the_next_run(tmp_path):
+    site = finished(tmp_path, more="[rules]\nrequires_sheet = true\n")
+    site.edit_plan(*((f'key = "{name}"\n', "") for name in USERS[1:]))
+    site.edit_plan(('["user2", "user3"]', '["user2"]'))
+    state(site, 'leaving = ["user3"]')
+    kept = []
+    for _ in range(2):
+        ended = site.run("--wait", "0")
+        assert ended.code == ExitCode.TOO_FEW, ended.err
+        kept += (line for line in ended.err.splitlines() if line.startswith("Kept"))
+    assert kept == [kept[0]] * 2

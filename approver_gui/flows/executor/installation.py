@@ -13,6 +13,7 @@ from approver_gui.files import lock_folder, make_private_folder
 from approver_gui.flows.ceremony.checks import extraction_caution
 from approver_gui.flows.ceremony.operations import require_password
 from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster._roster_errors import ForkedPolicyError
 from approver_gui.flows.cluster.cluster_comparison import earlier_hsms
 from approver_gui.flows.cluster.cluster_identity import identity_of
 from approver_gui.flows.cluster.cluster_state import (
@@ -241,6 +242,8 @@ class Installation:
             roster = self.changes.new
         except RefusedError as error:
             why = error.detail
+            if isinstance(error, ForkedPolicyError):
+                why = _JOINED.put(first=why, second=error.hint)
             if pinned and not self._request.reset_reason:
                 why = say(
                     "{why} If the pinned policy can no longer be met or changed, add"

@@ -700,8 +700,8 @@ class PeopleSteps:
                 yield Step(ChangeStep.FORGET, user.ident not in self._members, user)
         if change.has_executor and (change.leaving or not has_host_step):
             yield (pin := self._as_noted(Step(ChangeStep.PIN, False)))
-            note = _UNCHECKED if pin.is_done else None  # they are confirmed together
-            yield from (replace(pin, user=user, note=note) for user in change.leaving)
+            remark = _UNCHECKED if pin.is_done else None  # they are confirmed together
+            yield from (replace(pin, user=user, note=remark) for user in change.leaving)
 
     def _sharing(
         self, kind: ChangeStep, user: UserConfig, key: KeyRecord, *, is_done: bool
@@ -823,9 +823,9 @@ _TAKE_OVER = say(
     " key. Until then, the leaver's key can approve."
 )
 _EXECUTORS_PASSWORD = say(
-    "The password of {user} is reset. An executor that logs in as {user} then cannot sign until"
-    " the commands on its host have run. Coordinators must not connect meanwhile, because five"
-    " failed logins lock the account."
+    "This change resets the password of {user}. An executor that logs in as {user} then cannot"
+    " sign until the commands on its host have run. Coordinators must not connect meanwhile,"
+    " because five failed logins lock the account."
 )
 _SSH_KEY = say(
     "If {person} was a coordinator, delete their line from this file. Until then, they can"

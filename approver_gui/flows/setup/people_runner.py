@@ -267,7 +267,8 @@ class PeopleRunner(SetupRunner):
                 self.flow.look_here()
             case _:
                 is_new = step.kind in (ChangeStep.CREATE, ChangeStep.RESET)
-                password, visit = self._ask(step.actor), is_new and self._ask_visit(step)
+                password = self._ask(step.actor)
+                visit = self._ask_visit(step) if is_new else None
                 if visit and (not password or self._has_mfa(step.actor)):
                     return visit  # an MFA challenge must not wait for the visit
                 if password:

@@ -358,8 +358,10 @@ def test_unrelated_policy_is_pinned_only_with_a_reason(stub):
     stub.install()
     roster = a_roster(replace(SHEETS, needed=2))
     why = (
-        "The current policy would be replaced by one that is not derived from it (P11). If the"
-        " pinned policy can no longer be met or changed, add --reset-policy REASON."
+        "This computer has approval policy number 1 and the file has number 1, but neither is"
+        " derived from the other (P8). Nothing was changed. Have the coordinators join the two"
+        " policies, then pin the roster of the computer on which that change was approved. If"
+        " the pinned policy can no longer be met or changed, add --reset-policy REASON."
     )
     assert_findings(stub.update(roster), [why])
     assert_findings(stub.update(roster, reset_reason="Bob left", applies=True))
@@ -487,12 +489,19 @@ def test_unknown_coordinator_is_not_admitted_if_the_policy_excludes_the_requeste
     assert stub.folder.config() == LOCKED
 
 
+def perhaps_left(name: str) -> str:
+    return (
+        f"If {name} has left, delete their SSH key from authorized_keys, or they can still"
+        f" request tokens and signatures. {unknown(name)}"
+    )
+
+
 def test_update_checks_the_stored_and_the_recorded_coordinators(stub):
     stub.install(replace(LOCKED, coordinators=frozenset({"dan"})), a_roster(EXCLUDING))
     stub.folder.journal.record(Act.SESSION_OPENED, coordinator="zoe")
     stub.folder.journal.record(Act.SESSION_OPENED)
     stub.folder.journal.record(Act.SESSION_CLOSED, coordinator="other")
-    assert_findings(stub.update(), [], [unknown("dan"), unknown("zoe")])
+    assert_findings(stub.update(), [], [perhaps_left("dan"), perhaps_left("zoe")])
 
 
 def test_approver_cannot_be_declared_not_to_be_one(stub):

@@ -17,9 +17,10 @@ from approver_gui.flows.setup.plan_draft import plans_folder
 from approver_gui.flows.setup.stops import ChangeRow, PartState, Progress
 from approver_gui.text import Sentence
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
-from approver_gui.ui.controls.blocks import StatusLine, Surface
+from approver_gui.ui.controls.blocks import SIDE_WIDTH, StatusLine, Surface
 from approver_gui.ui.controls.dialogs import ask_to_discard
 from approver_gui.ui.controls.layouts import clear, vbox
+from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button
@@ -216,7 +217,10 @@ class _StepsCard(Surface):
         for row in rows[first : first + _MOST_ROWS]:
             self._rows.addWidget(StatusLine(MARKS[row.state], translate(row.title), wrap=True))
             if row.note:
-                self._rows.addWidget(Label(translate(row.note), role="small", wrap=True))
+                note = Label(translate(row.note), role="small", wrap=True)
+                self._rows.addWidget(note)
+                note.ensurePolished()  # a layout would cut it off in a low window
+                note.setMinimumHeight(note.heightForWidth(scaled(SIDE_WIDTH) - 36))
 
 
 class ChangeProgressPage(RunnerPage):
