@@ -5,6 +5,7 @@ A roster reaches the other computer only through ``send_roster``. Leavers keep t
 """
 
 import json
+import re
 import shutil
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -17,7 +18,7 @@ from pathlib import Path
 from approver_gui.errors import ApproverError
 from tests.headless.console import Ended
 from tests.keys.stand_ins import Clock
-from tests.team.computers.coordinator import FILE_KEY, TeamCluster
+from tests.team.computers.coordinator import COIN_KEY, FILE_KEY, TeamCluster
 from tests.team.computers.front_ends import Home
 from tests.team.computers.people import Console, people_installation
 from tests.team.computers.people_runs import approve, people_change
@@ -179,8 +180,11 @@ class PersonsTeam:
             self.signers(),
         )
         path, leavers = machine.new_folder() / "join.json", ledger.known_leavers(computer)
-        machine.draft_join(self.computers[other], path)
-        if path.exists() and machine.adopt_policy(path, signers).code == 0:
+        ended = machine.draft_join(self.computers[other], path)
+        if path.exists():
+            ended = machine.adopt_policy(path, signers)
+        self.story.append(f"    exit code {ended.code}: {ended.err}")
+        if ended.code == 0:
             (joining,) = self._judge_policies(computer, leavers, "")
             is_met = before.allow_change({it.key for it in signers})
             self.require(is_met, PersonsInvariant.CHANGE_MEETS_POLICY, before)
@@ -342,12 +346,15 @@ class PersonsTeam:
         return self.computers[computer].persons() != recorded
 
     def _is_possible(self, computer: str, arrival: Arrival | None, leaving: str) -> bool:
-        """Return whether the crypto users who stay meet the policy, whoever they are called."""
+        """Return whether each key's users who stay meet the policy."""
         terms = self.ledger.held[computer]
-        staying = {it.key for it in self.signers("crypto-user") if it.user != leaving}
+        groups = (
+            {it.key for it in self.signers() if it.user in key.users - {leaving}}
+            for key in self._console.truth().keys.values()
+        )
         return (
             self._is_ready(computer)
-            and terms.allow_operation(staying)
+            and all(map(terms.allow_operation, groups))
             and not self._has_new_names(computer)
             and not (arrival and arrival.user in self.users)
         )
@@ -361,11 +368,14 @@ class PersonsTeam:
         self._look(computer)
         self._count_change(computer, arrival, by_plan=by_plan)
         is_possible = self._is_possible(computer, arrival, leaving)
+        if by_plan and arrival:  # See ``_run_plan``.
+            is_possible &= all(it.user != arrival.user for it in ledger.leavers)
         before, leavers = (
             (self._console.truth(), ledger.held[computer]),
             ledger.known_leavers(computer),
         )
-        move = Move(arrival.user, leaving, (FILE_KEY,)) if arrival else Move("", leaving)
+        shared = (FILE_KEY,) if by_plan else (FILE_KEY, COIN_KEY)
+        move = Move(arrival.user, leaving, shared) if arrival else Move("", leaving)
         run, screen = self._run_plan if by_plan else self._run_window, StringIO()
         person = arrival.person if arrival else ""
         if arrival and arrival.used_key:
@@ -430,4 +440,7 @@ class PersonsTeam:
         answer_plan(command, folder, signers, key)
         self._look(computer)
         print(command.output, file=screen)
-        return command.code == 0
+        # An old plan must not create a leaver again, so it may omit that name with a warning.
+        is_omitted = move.joining and move.joining not in self.users
+        is_warned = re.search(rf"WARNING.*\b{move.joining}\b", command.output)
+        return command.code == 0 and not (is_omitted and is_warned)

@@ -455,6 +455,26 @@ class PersonsMachine(RuleBasedStateMachine):
     def join_policies(self, computer):
         self.team.join_policies(computer)
 
+    @rule(
+        computer=computers,
+        leaver=choices,
+        logs_in=st.booleans(),
+        how=st.sampled_from(["policy", "omission"]),
+        kind=st.sampled_from(["everyone", "leaver"]),
+        joiner=st.none() | computers,
+    )
+    def change_on_both(self, computer, leaver, logs_in, how, kind, joiner):
+        """Remove a user on one computer, and change the policy on the other."""
+        team, (other,) = self.team, self.team.computers.keys() - {computer}
+        team.send_roster(computer)
+        if user := self.leaver(leaver):
+            team.change_people(computer, None, user, by_plan=False)
+        if logs_in:
+            team.log_in(other)
+        self.ask(other, how, (kind, 0))
+        if joiner and self.ledger.is_forked:
+            team.join_policies(joiner)
+
     @rule(computer=computers, logs_in=seldom)
     def send_roster_or_log_in(self, computer, logs_in):
         self.team.log_in(computer) if logs_in else self.team.send_roster(computer)
@@ -573,3 +593,15 @@ def test_old_roster_does_not_bring_a_leaver_back(bobs_team):
         assert not team.change_policy("south", Demands(), signers[2:], omits=omits)
     team.send_roster("south")
     assert team.change_people("south", Arrival("user5"), "", by_plan=True)
+
+
+@pytest.mark.long
+def test_forked_policies_are_joined_without_the_leaver(bobs_team):
+    team = bobs_team
+    assert team.change_people("north", None, "user4", by_plan=False)
+    assert team.change_policy("south", Demands(3), team.signers())
+    assert not team.send_roster("south")
+
+    team.join_policies("south")
+
+    assert all(map(team.ledger.is_current, team.computers)), team.story
