@@ -10,7 +10,7 @@ from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.people._roster_check import check_roster
 from approver_gui.hsm.answers import User
 from approver_gui.journal import Act, Journal
-from approver_gui.keys.roster import RosterUser, dump, present_terms
+from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
 from approver_gui.tokens.policy import QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import ADMINS, USERS
@@ -177,8 +177,32 @@ def test_join_needs_the_same_terms_their_approvers_and_the_digest(south, fault):
         keeper.review(path)
 
 
-def test_join_is_refused_if_it_would_bring_back_a_deleted_user(south, forked):
+@pytest.mark.parametrize("counts", [(), (3, 2)])
+def test_join_is_refused_if_it_would_bring_back_a_deleted_user(south, forked, counts):
+    for count in counts:
+        south.keep(needing(south.kept, count))
     north = computer(south, "north", forked)
     connect(south, *EVERYONE)
     ended = south.policy("change", "--join", north.path, "--as", "user1")
     assert (ended.code, "on the other computer" in output_of(ended)) == (REFUSED, True)
+
+
+@pytest.mark.parametrize("is_renewed", [False, True])
+def test_join_does_not_bring_back_a_replaced_key(south, is_renewed):
+    north = computer(south, "north", needing(south.kept, 3))
+    south.keep(needing(south.kept, 2).with_key("crypto-user/user3", key_of("new").public))
+    if is_renewed:
+        south.keep(changed(south.kept, terms_of(south.kept.policy, south.kept)))
+        ended = south.policy("change", "--join", north.path, "--as", "user1")
+        assert (ended.code, "the key of user3" in output_of(ended)) == (REFUSED, True)
+    else:
+        assert south.policy("adopt", *south.asked_and_signed("--join", north.path)).code == DONE
+    assert key_of("user3").public not in [it.key for it in south.kept.members]
+
+
+def test_policies_that_both_name_a_deleted_user_can_be_joined(south):
+    north = computer(south, "north", needing(south.kept, 3))
+    south.keep(needing(south.kept, 2))
+    connect(south, *STAYING)
+    assert south.policy("adopt", *south.asked_and_signed("--join", north.path)).code == DONE
+    assert "user3" not in {it.username for it in south.kept.members}

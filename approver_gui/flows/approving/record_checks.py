@@ -51,6 +51,7 @@ from approver_gui.tokens.content import content_facts, json_digest
 from approver_gui.tokens.findings import featured
 from approver_gui.tokens.policy import (
     PolicyChange,
+    _joined_digest,
     _same_number,
     change_of,
     is_same_cluster,
@@ -214,7 +215,18 @@ def check_policy_is_current(journal: Journal, token: Token) -> Iterator[Finding]
     approvals = [*filter(is_for_cluster, records_of(journal).latest_approvals(POLICY))]
     numbers = [(entry.amount("rules_number"), entry.at) for entry in approvals]
     if numbers and max(numbers)[0] > change.number:
-        yield outdated(change, *max(numbers))
+        number, at = max(numbers)
+        # A computer that is behind must be able to join the latest policy.
+        is_join = any(
+            entry.amount("rules_number") == number
+            and _joined_digest(change) in entry.texts("digests")
+            and entry.text("proposal_sha256") in ("", facts["proposal_sha256"])
+            for entry in approvals
+        )
+        if is_join:
+            yield _same_number(change, at, is_adopted=False)
+        else:
+            yield outdated(change, number, at)
         return
     adopted: dict[int, Entry] = {}
     for entry in filter(is_for_cluster, journal.find(Act.RULES_SEEN, Act.POLICY_RESET)):

@@ -30,7 +30,6 @@
 
 import json
 import os
-import re
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -70,6 +69,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens.policy import (
     LEAST_TO_CHANGE,
     QuorumPolicy,
+    _joined_digest,
     is_same_cluster,
     named,
     terms_fields,
@@ -214,7 +214,7 @@ def policy_facts(step: PolicyStep) -> dict[str, Fact]:
 
 def _seen_facts(step: PolicyStep) -> dict[str, Fact]:
     facts = {**policy_facts(step), "terms_sha256": _terms_digest(step.change.after)}
-    return {**facts, "joins": joined} if (joined := _joined_digest(step)) else facts
+    return {**facts, "joins": joined} if (joined := _joined_digest(step.change)) else facts
 
 
 def _terms_digest(terms: QuorumPolicy) -> str:
@@ -237,12 +237,6 @@ def _continues_from(roster: Roster, known: SeenPolicy) -> bool:
     return is_included or is_next or _is_joined(roster, known)
 
 
-def _joined_digest(step: PolicyStep) -> str:
-    """Return the digest of the policy that a change joins, as its signed reason gives it."""
-    match = re.match(r"Joins policy ([0-9a-f]{64})", step.change.reason)
-    return match[1] if match else ""
-
-
 def _is_joined(roster: Roster, known: SeenPolicy) -> bool:
     """Return whether a policy of the roster joins the known one, or is joined by it."""
     for step in roster.steps if roster.policy_number >= known.number else ():
@@ -251,7 +245,7 @@ def _is_joined(roster: Roster, known: SeenPolicy) -> bool:
             continue
         # Anyone can write a history, so the known approvers must have signed the join.
         if step.digest.hex() == known._joins or (  # noqa: SLF001
-            _joined_digest(step) == known.digest
+            _joined_digest(step.change) == known.digest
             and len(votes(step.token, step.keys, terms).approvers) >= LEAST_TO_CHANGE
         ):
             return True
@@ -328,7 +322,7 @@ def _derives_from(old: Roster, new: Roster) -> bool:
     terms = present_terms(old)
     if old.steps:
         step = old.steps[-1]
-        digests = _terms_digest(terms), _joined_digest(step)
+        digests = _terms_digest(terms), _joined_digest(step.change)
         change, digest = step.change, step.digest.hex()
         known = SeenPolicy(change.cluster, change.number, digest, change.made_at, *digests)
         return _continues_from(new, known)

@@ -2,6 +2,7 @@
 """Tests that a key's person is the one that the approved policy records."""
 
 from dataclasses import replace
+from hashlib import sha256
 
 import pytest
 
@@ -137,3 +138,27 @@ def test_approver_is_warned_if_this_computer_adopted_another_policy_with_the_num
     adopted = env.change(ONCE).steps[-1].change
     assert check_ids(env, adopted) == []
     assert check_ids(env, a_change(number=1)) == ["P14"]
+
+
+@pytest.mark.parametrize(
+    ("is_named", "is_same", "expected"),
+    [(True, True, "P14"), (True, False, "P3"), (False, True, "P3")],
+)
+def test_lower_number_is_a_stop_unless_it_joins_the_latest_policy(
+    env, is_named, is_same, expected
+):
+    token = new(a_change())
+    digests = tuple(digest.hex() for digest in codec.digests(token))
+    env.journal.record(Act.TOKEN_SIGNED, digests=digests, **asked_facts(token))
+    reason = f"Joins policy {sha256(token.body if is_named else b'').hexdigest()}"
+    after = change_of(token).after if is_same else terms(ONCE)
+    assert check_ids(env, a_change(number=2, reason=reason, after=after)) == [expected]
+
+
+def test_required_approvers_old_key_can_approve_its_successor(env):
+    env.keep(adopt(env, BOB, user3="Bob").with_key("crypto-user/user3", key_of("new").public))
+    with pytest.raises(RefusedError, match="required from: Bob"):
+        env.change(BOB, "user1", "user2", "new")
+    roster = env.change(BOB, "user2", "user3")
+    persons = {it.name: it.person for it in roster.voters("key-usage", None)}
+    assert (persons["user3"], env.keeper.load()) == ("Bob", roster)
