@@ -491,6 +491,7 @@ class ClusterRecognition:
     def _migrate_roster(self, cluster: KnownCluster, cluster_state: "ClusterState") -> None:
         """Create a cluster's roster from the single roster of earlier versions."""
         from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+        from approver_gui.tokens.policy import is_same_cluster
 
         if self.keeper.path.exists() or not self._places.roster_file.exists():
             return
@@ -515,6 +516,10 @@ class ClusterRecognition:
             for entry in self.journal.find(fingerprint=member.key.fingerprint().hex())
         )
         roster = first_roster(earlier, cluster_state.users, cluster.idents, sent, taken)
+        if earlier.steps and is_same_cluster(
+            earlier.steps[-1].change.cluster, cluster_of(cluster)
+        ):
+            roster = earlier  # A numbered policy names its cluster, and must keep its history.
         self.keeper.save(roster, {member.ident for member in roster.members})
         self.journal.record(
             Act.PEOPLE_TAKEN_OVER,

@@ -25,6 +25,7 @@ from approver_gui.flows.cluster.cluster_identity import (
     ClusterPurpose,
     Colour,
     KnownClusters,
+    cluster_of,
     identity_of,
     require_same,
 )
@@ -33,11 +34,12 @@ from approver_gui.flows.evidence.report import ReportContext, report_of
 from approver_gui.hsm.answers import HsmInfo, User
 from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey, GenerateToken, Sign
 from approver_gui.journal import Act, examine
-from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.keys.roster import Roster, RosterUser, dump, terms_of
 from approver_gui.retired import ceremonies_in_journal
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, answering
+from tests.flows.people.test_forged_policy import FREE, extended
 from tests.keys.stand_ins import a_key, another_key
 
 PRODUCTION, TEST = Local(cluster_id="cluster-a"), Local(cluster_id="cluster-b")
@@ -166,6 +168,13 @@ def test_legacy_roster_is_migrated_only_to_its_own_cluster(coordinator):
     assert coordinator.places.roster_file.read_bytes() == before
     events = [entry.act for entry in examine(coordinator.places.journal_file).entries]
     assert events.count(Act.PEOPLE_TAKEN_OVER) == 2
+
+
+def test_numbered_policy_in_the_legacy_file_keeps_its_history(coordinator):
+    cluster = cluster_of(coordinator.go_to(PRODUCTION, "A").face)
+    roster = extended(a_roster(), FREE, terms_of(Policy(2), a_roster()), cluster=cluster)
+    coordinator.places.roster_file.write_bytes(dump(roster))
+    assert coordinator.go_to(PRODUCTION, "A").roster.steps == roster.steps
 
 
 NOW = datetime(2026, 3, 1, 14, tzinfo=UTC)

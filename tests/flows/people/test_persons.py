@@ -8,6 +8,8 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.record_checks import asked_facts, check_policy_is_current
+from approver_gui.flows.ceremony.checks import overview
+from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.people._persons import person_warnings, require_assignable
 from approver_gui.flows.people.policy import WantedPolicy
 from approver_gui.journal import Act
@@ -77,6 +79,12 @@ def test_policy_of_unnamed_users_stays_usable_and_names_can_be_approved(env):
     assert "user3: no one (awaiting approval: Bob)" in str(*person_warnings(roster))
     roster = adopt(env, BOB, "user1", "user2", user2="Ann", user3="Bob")
     assert (is_enough(roster, "user2", "user3"), [*person_warnings(roster)]) == (True, [])
+
+
+def test_cluster_overview_shows_the_approved_person(env):
+    roster = named(adopt(env, BOB, user3="Bob"), user2="Bob")
+    members = overview(ClusterState(env.journal.find()[-1].at), roster, None).members.values()
+    assert [it.username for it in members if it.person == "Bob"] == ["user3"]
 
 
 def test_naming_is_free_after_the_policy_is_removed(env):
