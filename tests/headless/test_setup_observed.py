@@ -3,6 +3,7 @@
 
 import json
 import shutil
+from contextlib import closing
 from datetime import timedelta
 
 import pytest
@@ -14,9 +15,11 @@ from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
-from approver_gui.hsm.types import Role
+from approver_gui.hsm.requests import DeleteKey
+from approver_gui.hsm.types import KeyClass, KeyFilter, Role
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
+from tests.flows.setup.test_people_logins import enable_mfa
 from tests.headless.setup_site import WORD, now
 from tests.headless.test_setup_people import add, changes, finished, state
 
@@ -145,3 +148,53 @@ def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_
     assert changes(site) == before
     ended = site.run("--new-hsms")
     assert (ended.code, "done   Share" in ended.out) == (ExitCode.DONE, True), ended.err
+
+
+def session_of(site, name):
+    session = flow_of(site).at_tool.ceremonies()
+    session.open_session()
+    session.log_in(name, Role.CRYPTO_USER, Secret(WORD))
+    return session
+
+
+def test_a_plan_does_not_recreate_a_user_who_was_removed_on_another_computer(tmp_path):
+    site = finished(tmp_path)
+    first, text = site.places, site.plan.read_text()
+    move_to_another_computer(site)
+    state(site, 'leaving = ["user3"]')
+    assert site.run().code == ExitCode.DONE
+    site.places = first
+    site.plan.write_text(text)
+    assert "does not create these removed users again: user3" in site.run().out
+    assert flow_of(site).facts.survey.user("user3", "crypto-user") is None
+
+
+def test_a_plan_uses_the_stored_key_list_if_the_owner_uses_mfa(tmp_path):
+    site = finished(tmp_path)
+    move_to_another_computer(site)
+    enable_mfa(session_of(site, "user1"), "user1")
+    state(site, 'leaving = ["user3"]')
+    assert "sign the login challenge" in site.run("--wait", "0").err
+
+
+def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
+    site = finished(tmp_path)
+    with closing(session_of(site, "user1")) as session:
+        for key_class in KeyClass.PRIVATE, KeyClass.PUBLIC:
+            session.ask(DeleteKey(KeyFilter(label="release-key", key_class=key_class)))
+    list_keys_later(site)
+    assert "is missing from the last key list" in site.run().out
+
+
+def test_a_successor_cannot_keep_the_departed_owners_password(tmp_path):
+    site = finished(tmp_path)
+    (owner,) = (it for it in flow_of(site).facts.roster.members if it.username == "user1")
+    site.give_keys("successor")
+    lost = owner.key.fingerprint().hex()
+    site.edit_plan(('key = "user1"\n', f'key = "successor"\nlost_key = "{lost}"\n'))
+    state(site, 'leaving = ["user1"]')
+    assert "The leaver knows this password" in site.run().err
+    ended = site.run("--json", user1="another password")
+    done = [row for row in json.loads(ended.out)["people"] if row["state"] == "done"]
+    assert len(done) == 2, ended.err
+    assert "Until then" not in str(done)

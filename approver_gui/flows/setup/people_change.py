@@ -403,7 +403,8 @@ class PeopleSteps:
         def note_of(step: Step) -> Sentence | None:
             if step.kind is ChangeStep.DELETE and not (step.note or step.is_done):
                 return listed_keys_note(step.operation(Secret("")), self._known)
-            return step.note
+            is_outdated = step.is_done and step.kind in (ChangeStep.RESET, ChangeStep.REGISTER)
+            return None if is_outdated else step.note
 
         here = filter(self._is_here, self.all)
         return tuple(ChangeRow(it.kind, it.title, state_of(it), note_of(it)) for it in here)

@@ -14,7 +14,7 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from approver_gui.errors import ApproverError, JournalError, RefusedError
+from approver_gui.errors import ApproverError, HsmRefusedError, JournalError, RefusedError
 from approver_gui.files import make_public_folder
 from approver_gui.flows.approving.code_exchange import pack_with_payloads
 from approver_gui.flows.ceremony.ceremony import require_done
@@ -85,6 +85,7 @@ if TYPE_CHECKING:
     from approver_gui.hsm.answers import Key
 
 _MOST_ATTEMPTS = 3
+_DIFFERS = "password differs"  # noted in the journal like a completed step
 _SIGN_CHALLENGE = say("{user}, sign the login challenge with your MFA key")
 
 
@@ -400,6 +401,21 @@ class PeopleRunner(SetupRunner):
                 return
             with self._secrets.borrowed(stop.user) as new:
                 require_new_password(new, stop.user.username)
+            if self.options.is_scripted and stop.user in self.change.leaving:
+                self._refuse_leavers_password(stop.user)
+
+    def _refuse_leavers_password(self, user: UserConfig) -> None:
+        """Refuse the current password as the new one. At most one login fails per change."""
+        if self.change.has_executor or self._has_mfa(user) or _DIFFERS in self._record.done():
+            return
+        try:
+            self._list_keys(user)
+        except HsmRefusedError:
+            self._record.note(done=_DIFFERS)
+            return
+        message = say("The leaver knows this password of {user}.").put(user=user.username)
+        hint = say("Give the successor's new password for this user.")
+        raise RefusedError(say("Cannot make this change"), message, hint)
 
     def _has_mfa(self, user: UserConfig) -> bool:
         return self.steps._has_mfa(user)  # noqa: SLF001
