@@ -96,12 +96,15 @@ def test_change_stops_until_a_deleted_user_is_omitted(south):
     ended = south.policy("change", "--need", "2", "--as", "user1", "--out", south.folder / "x")
     assert (ended.code, "names user3" in output_of(ended)) == (REFUSED, True)
     assert south.policy("change", "--without", "nobody").code == USAGE
-    assert south.policy("adopt", *south.asked_and_signed("--without", "user3")).code == DONE
+    request = south.ask("--without", "user3")
+    user1, user2, deleted = (south.signed(request, f"user{at}") for at in (1, 2, 3))
+    assert south.policy("adopt", user2, deleted).code == TOO_FEW
+    assert south.policy("adopt", user1, user2).code == DONE
     assert "user3" not in {it.username for it in present_terms(south.kept).people}
 
 
 def test_adoption_stops_if_a_user_was_deleted_after_the_request(south):
-    signed = south.asked_and_signed("--need", "2")
+    signed = south.asked_and_signed("--need", "2", people=("user1", "user2"))
     connect(south, *STAYING)
     assert south.policy("adopt", *signed).code == REFUSED
     assert south.kept.policy_number == 1
@@ -204,5 +207,16 @@ def test_policies_that_both_name_a_deleted_user_can_be_joined(south):
     north = computer(south, "north", needing(south.kept, 3))
     south.keep(needing(south.kept, 2))
     connect(south, *STAYING)
-    assert south.policy("adopt", *south.asked_and_signed("--join", north.path)).code == DONE
+    signed = south.asked_and_signed("--join", north.path, people=("user1", "user2"))
+    assert south.policy("adopt", *signed).code == DONE
     assert "user3" not in {it.username for it in south.kept.members}
+
+
+def test_join_drops_the_key_of_a_user_who_left_the_other_roster(south):
+    staying = tuple(it for it in south.kept.members if it.username != "user3")
+    theirs = replace(south.kept, members=staying)
+    north = computer(south, "north", changed(south.kept, terms_of(theirs.policy, theirs)))
+    north.save(replace(north.load(), members=staying))
+    south.keep(needing(south.kept, 2))
+    assert south.policy("adopt", *south.asked_and_signed("--join", north.path)).code == DONE
+    assert south.kept.members == staying

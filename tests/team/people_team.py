@@ -341,6 +341,7 @@ class PeopleTeam:
         if (
             self.waiting
             or computer not in self._has_latest_roster
+            or not {it.username for it in terms.people} <= truth.users
             or not truth.users == truth.registered == trusted
             or truth.whole_keys() != truth.keys.keys()
             or not policy.required_persons <= voters

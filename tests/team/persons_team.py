@@ -179,13 +179,14 @@ class PersonsTeam:
             ledger.held[computer],
             self.signers(),
         )
-        path, leavers = machine.new_folder() / "join.json", ledger.known_leavers(computer)
+        path = machine.new_folder() / "join.json"
         ended = machine.draft_join(self.computers[other], path)
         if path.exists():
             ended = machine.adopt_policy(path, signers)
         self.story.append(f"    exit code {ended.code}: {ended.err}")
         if ended.code == 0:
-            (joining,) = self._judge_policies(computer, leavers, "")
+            # A join copies the other policy's people, even if one of them has left.
+            (joining,) = self._judge_policies(computer, set(), "")
             is_met = before.allow_change({it.key for it in signers})
             self.require(is_met, PersonsInvariant.CHANGE_MEETS_POLICY, before)
             ledger.joins.append((joining, ledger.held[other]))

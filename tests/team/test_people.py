@@ -605,3 +605,4 @@ def test_forked_policies_are_joined_without_the_leaver(bobs_team):
     team.join_policies("south")
 
     assert all(map(team.ledger.is_current, team.computers)), team.story
+    assert team.change_policy("south", Demands(), team.signers())
