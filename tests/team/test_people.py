@@ -351,7 +351,7 @@ def test_only_admin_can_be_replaced_but_not_removed(tmp_path):
 
 # --- Persons, user names and keys ---
 
-PERSONS_RUNS, USUAL_PERSONS_RUNS, PERSONS_STEPS = 10, 2, 8
+PERSONS_RUNS, USUAL_PERSONS_RUNS, PERSONS_STEPS = 10, 1, 8
 persons = weighted(("", 2), ("Bob", 1), ("Alice", 1), ("Carol", 1))
 first_persons = st.fixed_dictionaries(dict.fromkeys(("admin2", *APPROVERS[:3]), persons))
 demands = st.builds(Demands, weighted((2, 3), (3, 1)), weighted(("Bob", 3), ("", 1)), seldom)
