@@ -101,6 +101,18 @@ def test_change_stops_until_a_deleted_user_is_omitted(south):
     assert south.policy("adopt", user2, deleted).code == TOO_FEW
     assert south.policy("adopt", user1, user2).code == DONE
     assert "user3" not in {it.username for it in present_terms(south.kept).people}
+    assert "user3" not in {it.username for it in south.kept.members}
+
+
+def test_next_change_does_not_bring_back_an_omitted_user_whom_the_cluster_lacks(south):
+    connect(south, *STAYING)
+    terms = present_terms(south.kept)
+    people = tuple(it for it in terms.people if it.username != "user3")
+    south.meeting.keeper.load()
+    south.meeting.keeper.save(changed(south.kept, replace(terms, people=people)), ())
+    signed = south.asked_and_signed("--need", "2", people=("user1", "user2"))
+    assert south.policy("adopt", *signed).code == DONE
+    assert "user3" not in {it.username for it in present_terms(south.kept).people}
 
 
 def test_adoption_stops_if_a_user_was_deleted_after_the_request(south):

@@ -386,6 +386,7 @@ class PeopleRunner(SetupRunner):
             needs_password=True,
             registers=ChangeStep.REGISTER in kinds,
             quorum=0,
+            _is_reset=step.kind is ChangeStep.RESET,
         )
 
     def give_password(self, password: Secret) -> None:

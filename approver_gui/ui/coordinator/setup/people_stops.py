@@ -315,7 +315,8 @@ class VisitView(StopView[stops.VisitStop]):
             if self.stop.registers
             else tr("Create {user}")
         )
-        text = text if self.stop.is_new else tr("Save the token for {user}")
+        if self.stop._is_reset or not self.stop.is_new:  # noqa: SLF001
+            text = tr("Save the token for {user}")
         return text.format(user=button_words(self.stop.user.username))
 
     def lacks(self) -> str:
