@@ -13,11 +13,9 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from functools import reduce
 from hashlib import sha256
 from io import StringIO
 from pathlib import Path
-from textwrap import fill
 
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, UsageError
 from approver_gui.files import (
@@ -32,6 +30,15 @@ from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
+from approver_gui.flows.evidence._export_rows import (
+    COLUMNS,
+    NO_ROSTER,
+    check_row,
+    instructions,
+    needed_approvals,
+    plain,
+    receipt_fingerprints,
+)
 from approver_gui.flows.evidence.history import transaction_ceremonies
 from approver_gui.flows.evidence.past_rosters import RosterHistory, journal_files
 from approver_gui.flows.evidence.period import (
@@ -58,27 +65,17 @@ from approver_gui.flows.files import (
     writing,
 )
 from approver_gui.flows.receipts import receipt_file
-from approver_gui.flows.receipts.receipt import check_receipt
-from approver_gui.journal import MAX_LINE_BYTES, Act, Journal, copy
+from approver_gui.journal import Journal, copy
 from approver_gui.keys import roster as rosters
 from approver_gui.settings import AppFolders
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import Sentence, safe_text, say
+from approver_gui.text import Sentence, say
 
-_COLUMNS = (
-    *("time", "id", "cluster", "key", "file", "sha256", "total", "requester", "approvers"),
-    *("rejections", "outcome", "receipt", "roster", "report"),
-)
 _INDEX, _SUMS, _README, _JOURNAL = "index.csv", "SHA256SUMS", "README.txt", "journal.jsonl"
 _MAX_LIST_BYTES = 256 * 1024 * 1024
 _LATE = Sentence("{status}. {words} ({advice})")
 _ABOUT = Sentence("{name}: {note}")
-_JOINED = Sentence("{first} {second}")
 _NO_RECEIPT = say("No receipt is stored, so only the journal shows who approved.")
-_NO_ROSTER = say(
-    "The roster that was in effect at the execution is no longer stored, and the receipt does"
-    " not verify with the current one."
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,9 +168,9 @@ class _ExportWriter:
                 status = f"({str(late_status(late)).lower()})"
                 cells["rejections"] = f"{cells.get('rejections', '')} {status}".lstrip()
             notes += (_ABOUT.put(name=row.subject.id, note=note) for note in own_notes)
-            lines.append([_plain(cells.get(column, "")) for column in _COLUMNS])
-        self._put(_INDEX, spreadsheet(_COLUMNS, lines, escape=escape_formulas))
-        self._put(_README, _instructions(period, notes, self._translate).encode())
+            lines.append([plain(cells.get(column, "")) for column in COLUMNS])
+        self._put(_INDEX, spreadsheet(COLUMNS, lines, escape=escape_formulas))
+        self._put(_README, instructions(period, notes, self._translate).encode())
         sums = (f"{digest}  {name}\n" for name, digest in sorted(self._sums.items()))
         self._put(_SUMS, "".join(sums).encode())
         return ExportResult(len(lines), not journals.damage, tuple(notes))
@@ -208,7 +205,7 @@ class _ExportWriter:
             return
         cells["receipt"] = self._put(f"receipts/{row.subject.id}{ENDING}", receipt)
         parsed = None
-        with suppress(ApproverError):  # ``_check`` reports it.
+        with suppress(ApproverError):  # ``check_row`` reports it.
             parsed = receipt_file.parse(receipt)
         past, current = self._rosters.of_ceremony(row.subject.id, parsed), b""
         if past:
@@ -217,15 +214,15 @@ class _ExportWriter:
         if past and current:  # It has the history of the policy.
             self._put(f"rosters/{past.current_file.name}", current)
         roster = past.data if past and past.roster else current
-        verdict, words = _check(row, receipt, roster)
+        verdict, words = check_row(row, receipt, roster)
         if not (past and past.roster):
             if not past or verdict is Verdict.STOP:
-                yield _NO_ROSTER
+                yield NO_ROSTER
                 return
             yield past.words()
         elif not past.is_recorded:
             yield past.words()
-        cells["needed"] = str(_needed(row, past.roster) or "")
+        cells["needed"] = str(needed_approvals(row, past.roster) or "")
         cells["roster"] = self._put(f"rosters/{sha256(roster).hexdigest()}.json", roster)
         if verdict is Verdict.STOP:
             yield words
@@ -264,89 +261,6 @@ class _ExportWriter:
         report = replace(report, sections=(section, *report.sections))
         html = report_html(report, self._translate, self._language)
         cells["report"] = self._put(f"reports/{row.subject.id}.html", html.encode())
-
-
-def _plain(untrusted: str) -> str:
-    return safe_text(untrusted, MAX_LINE_BYTES)
-
-
-def _needed(row: PeriodRow, roster: rosters.Roster | None) -> int:
-    return max(row.entries[0].amount("needed"), (roster and roster.policy.needed) or 0)
-
-
-def _check(row: PeriodRow, receipt_data: bytes, roster_data: bytes) -> tuple[Verdict, Sentence]:
-    """Verify a row's receipt with the journal's quorum. Too few approvals are a stop."""
-    try:
-        receipt, roster = receipt_file.parse(receipt_data), rosters.parse(roster_data)
-    except ApproverError as error:
-        return Verdict.STOP, error.detail
-    if not isinstance(roster, rosters.Roster):
-        return Verdict.STOP, _NO_ROSTER
-    issued = {
-        "token": receipt.token.digest.hex(),
-        "sheet": sha256(receipt.sheet.body).hexdigest(),
-    }
-    if not any(
-        all(entry.text(name) in ("", digest) for name, digest in issued.items())
-        for entry in row.entries
-        if entry.act == Act.TOKEN_ISSUED
-    ):
-        return Verdict.STOP, say("The receipt belongs to another ceremony.")
-    checked = check_receipt(receipt, roster, need=_needed(row, roster) or None)
-    problems = [it.words for it in checked.findings if it.verdict is not Verdict.GOOD]
-    words = reduce(lambda a, b: _JOINED.put(first=a, second=b), problems or [checked.words()])
-    return checked.verdict if checked.is_approved else Verdict.STOP, words
-
-
-def _instructions(period: ExportPeriod, notes: list[Sentence], translate: Translate) -> str:
-    """Return the text of the README. :func:`verify_export` reads the dates from its title."""
-    title = say("Approver GUI: operations started from {first} to {last} (UTC)")
-    paragraphs = (
-        title.put(first=str(period.first), last=str(period.last)),
-        say(
-            "index.csv has one row for each ceremony and each rejected or withdrawn request,"
-            " and names its report, receipt and roster. Each signature of a transaction has"
-            " its own row, which repeats the total. The journals are complete, so they also"
-            " cover other periods."
-        ),
-        say("1. Install Approver GUI, and run this command in this folder:"),
-        "approver-gui report --verify .",
-        say(
-            "It works offline. It checks SHA256SUMS and the journals' hash chains, compares"
-            " index.csv with the journals, and verifies each receipt with its roster. It exits"
-            " with 0 if all checks pass."
-        ),
-        say(
-            "2. Anyone can create a consistent folder, so compare the values that the command"
-            " prints with independent sources: each signing key's fingerprint with the public"
-            " key that its recipients use, and each approver's fingerprint with that person."
-            " Have the last seal confirmed on the coordinator's computer with 'journal verify"
-            " --noted SEAL'. Ask the approvers which policy applied; it is in the rosters. Only"
-            " a seal that was noted earlier and stored elsewhere reveals a rewritten journal:"
-            " search the journals for it."
-        ),
-        say(
-            "3. The signed files are not included. To compare one, use the receipt and roster"
-            " from its row, and the number of required approvals from its report:"
-        ),
-        "approver-gui receipt verify RECEIPT --roster ROSTER --need NUMBER --payload FILE",
-        say(
-            "A receipt proves who approved an operation, and that the key signed the approved"
-            " file. Times, totals and operations without a receipt rest on the journal."
-            " Nothing here proves that the key signed nothing else: CloudHSM does not log"
-            " signatures."
-        ),
-        say("Missing or damaged at the time of the export:") if notes else "",
-        *notes,
-    )
-    texts = (
-        f"    {text}"
-        if isinstance(text, str)
-        else fill(text.render(translate), 78, break_long_words=False, break_on_hyphens=False)
-        for text in paragraphs
-        if text
-    )
-    return "\n\n".join(texts) + "\n"
 
 
 # --- Verifying an export ---
@@ -403,16 +317,16 @@ def verify_export(folder: Path) -> VerifiedExport:
         line, cells = lines.get(row.subject.id, {}), row.cells()
         if isinstance(row.subject, PastRequest):  # These are from the request's file.
             del cells["key"], cells["file"], cells["sha256"]
-        if any(line.get(name) != escape_formulas(_plain(it)) for name, it in cells.items()):
+        if any(line.get(name) != escape_formulas(plain(it)) for name, it in cells.items()):
             damage.append(_ABOUT.put(name=row.subject.id, note=differs))
         receipt, roster = (files.get(line.get(name, "")) for name in ("receipt", "roster"))
-        verdict, words = Verdict.STOP, _NO_ROSTER if receipt else _NO_RECEIPT
+        verdict, words = Verdict.STOP, NO_ROSTER if receipt else _NO_RECEIPT
         if receipt and roster:
             data = [read_file(path, _MAX_LIST_BYTES) for path in (receipt, roster)]
-            verdict, words = _check(row, *data)
+            verdict, words = check_row(row, *data)
             if verdict is not Verdict.STOP:
                 receipts += 1
-                fingerprints |= dict.fromkeys(_fingerprints(*data))
+                fingerprints |= dict.fromkeys(receipt_fingerprints(*data))
         if verdict is not Verdict.GOOD and (receipt or row.needs_receipt):
             note = _ABOUT.put(name=row.subject.id, note=words)
             (unproven if verdict is Verdict.STOP else warnings).append(note)
@@ -420,13 +334,3 @@ def verify_export(folder: Path) -> VerifiedExport:
         damage.append(differs)
     findings = tuple(damage), tuple(unproven), (*journals.gaps, *warnings)
     return VerifiedExport(period, len(index), receipts, *findings, tuple(sorted(fingerprints)))
-
-
-def _fingerprints(receipt_data: bytes, roster_data: bytes) -> Iterator[tuple[str, str]]:
-    key, roster = receipt_file.parse(receipt_data).sheet.sheet.key, rosters.parse(roster_data)
-    if key and key.fingerprint:
-        yield f"Key {key.label} ({key.reference})", key.fingerprint.hex()
-    yield "Roster", sha256(roster_data).hexdigest()
-    for member in roster.members if isinstance(roster, rosters.Roster) else ():
-        if member.key:
-            yield f"Approver {member.ident}", member.key.fingerprint().hex()
