@@ -366,6 +366,7 @@ def _quorum_effects(
 ) -> Iterator[Consequence]:
     """Yield the count of each affected quorum. ``listed`` has the session's own keys."""
     earlier, users = before.quorums(), before.names(Role.CRYPTO_USER)
+    loses_admin = after.names(Role.ADMIN) < before.names(Role.ADMIN)
     for ident, new in after.quorums().items():
         old, key = earlier.get(ident, new), new.key
         old_users = old.key.users & users if old.key else frozenset()
@@ -373,6 +374,8 @@ def _quorum_effects(
         is_target = (isinstance(change, SetQuorum) and ident[1] == change.target) or (
             isinstance(change, UnshareKeyFrom) and ident[1] == change.key.short
         )
+        # An admin without a key does not count now, but could have registered one.
+        is_target |= loses_admin and key is None and new.spare < 0
         if not (is_target or new.spare < old.spare or new_users < old_users):
             if new.spare > old.spare:
                 yield replace(new, verdict=Verdict.GOOD)

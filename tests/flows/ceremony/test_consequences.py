@@ -90,6 +90,15 @@ def test_only_the_change_that_causes_a_loss_is_a_stop(changes, key, stopped):
     assert {item.step for item in found if item.verdict is Verdict.STOP} == stopped
 
 
+def test_admin_without_a_key_cannot_be_deleted_if_the_quorum_needs_one_more():
+    users = [
+        replace(it, quorum=()) if it.username == "admin1" else it for it in ADMIN_VIEW.users
+    ]
+    state = replace(ADMIN_VIEW, users=tuple(users), quorum_values=((Service.QUORUM, 3),))
+    found = consequences([delete("admin1")], state, listed(), a_roster())
+    assert [item.name for item in found if item.verdict is Verdict.STOP] == ["quorum"]
+
+
 def test_warnings_name_owners_lost_registrations_and_the_last_admin():
     assert "user1 owns the key release-key" in text_of(USER1)
     assert "can ever be changed again" in text_of(FIXED)
