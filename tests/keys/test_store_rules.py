@@ -132,7 +132,7 @@ def test_folder_error_has_the_path_and_the_reason(folder, tmp_path):
     expected = (
         "Cannot use the key folder",
         f"{path}: {os.strerror(errno.EISDIR)}.",
-        "Free up disk space, or fix the folder's permissions.",
+        "Choose another name, or move the file, link or folder that is in the way.",
     )
     assert_error(expected, folder.read, "ann")
 
