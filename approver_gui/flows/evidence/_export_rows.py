@@ -1,15 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """The rows of an export: the columns of index.csv, the check of a receipt, and README.txt."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import reduce
 from hashlib import sha256
 from textwrap import fill
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.evidence._coverage import Coverage
 from approver_gui.flows.evidence.period import ExportPeriod, PeriodRow
 from approver_gui.flows.evidence.report import Translate
+from approver_gui.flows.exchange.operation_names import operation_id
+from approver_gui.flows.files import escape_cell, escape_formulas
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.flows.receipts._earlier_rules import as_executed
 from approver_gui.flows.receipts.receipt import check_receipt
 from approver_gui.journal import MAX_LINE_BYTES, Act
 from approver_gui.keys import roster as rosters
@@ -19,6 +23,13 @@ from approver_gui.text import Sentence, safe_text, say
 COLUMNS = (
     *("time", "id", "cluster", "key", "file", "sha256", "total", "requester", "approvers"),
     *("rejections", "outcome", "receipt", "roster", "report"),
+    *("operation", "operation_id"),
+)
+_VALUES = ("time", "total")  # A spreadsheet may calculate with these. All others are text.
+_LATER_COLUMNS = ("operation", "operation_id")  # An export by version 0.4.0 lacks these.
+_TOKEN_ONLY = say(
+    "{names} approved the token. The policy did not require signed sheets, so the receipt"
+    " does not prove that enough of them saw the whole operation."
 )
 _JOINED = Sentence("{first} {second}")
 NO_ROSTER = say(
@@ -31,6 +42,37 @@ def plain(untrusted: str) -> str:
     return safe_text(untrusted, MAX_LINE_BYTES)
 
 
+def operation_id_of(row: PeriodRow) -> str:
+    """Return the ID that the windows show, or "" if no approvals were requested."""
+    if token := row.record.token(row.subject.id):
+        return token.operation_id
+    digests = (it.text(name) for name in ("review_request", "token") for it in row.entries)
+    return operation_id(next(filter(None, digests), ""))
+
+
+def _operation_cells(row: PeriodRow) -> dict[str, str]:
+    words = row.subject.operation or row.entries[0].text("operation")
+    return {"operation": words, "operation_id": operation_id_of(row)}
+
+
+def _escaped(column: str, untrusted: str) -> str:
+    return (escape_formulas if column in _VALUES else escape_cell)(plain(untrusted))
+
+
+def index_line(row: PeriodRow, cells: Mapping[str, str]) -> list[str]:
+    """Return a row's line of index.csv, escaped for a spreadsheet."""
+    cells = {**cells, **_operation_cells(row)}
+    return [_escaped(column, cells.get(column, "")) for column in COLUMNS]
+
+
+def line_agrees(line: Mapping[str, str], row: PeriodRow, cells: Mapping[str, str]) -> bool:
+    """Return whether a line of index.csv has the cells that the journal determines."""
+    if not any(column in line for column in _LATER_COLUMNS):
+        return all(line.get(name) == escape_formulas(plain(it)) for name, it in cells.items())
+    cells = {**cells, **_operation_cells(row)}
+    return all(line.get(name) == _escaped(name, it) for name, it in cells.items())
+
+
 def needed_approvals(row: PeriodRow, roster: rosters.Roster | None) -> int:
     return max(row.entries[0].amount("needed"), (roster and roster.policy.needed) or 0)
 
@@ -38,7 +80,7 @@ def needed_approvals(row: PeriodRow, roster: rosters.Roster | None) -> int:
 def check_row(
     row: PeriodRow, receipt_data: bytes, roster_data: bytes
 ) -> tuple[Verdict, Sentence]:
-    """Verify a row's receipt with the journal's quorum. Too few approvals are a stop."""
+    """Verify a row's receipt with the quorum and the policy of its execution."""
     try:
         receipt, roster = receipt_file.parse(receipt_data), rosters.parse(roster_data)
     except ApproverError as error:
@@ -55,25 +97,53 @@ def check_row(
         if entry.act == Act.TOKEN_ISSUED
     ):
         return Verdict.STOP, say("The receipt belongs to another ceremony.")
-    checked = check_receipt(receipt, roster, need=needed_approvals(row, roster) or None)
-    problems = [it.words for it in checked.findings if it.verdict is not Verdict.GOOD]
+    need = needed_approvals(row, roster) or None
+    checked = check_receipt(receipt, as_executed(roster, row.entries), need=need)
+    # Too few approvals of the token, or of a sheet that the policy required, are a stop.
+    is_token_only = not checked.is_approved and checked.verdict is not Verdict.STOP
+    token_only = _TOKEN_ONLY.put(names=", ".join(checked.token_approvers))
+    problems = [
+        token_only if is_token_only and it.check_id == "Q1" else it.words
+        for it in checked.findings
+        if it.verdict is not Verdict.GOOD
+    ]
     words = reduce(lambda a, b: _JOINED.put(first=a, second=b), problems or [checked.words()])
-    return checked.verdict if checked.is_approved else Verdict.STOP, words
+    return checked.verdict, words
 
 
-def instructions(period: ExportPeriod, notes: list[Sentence], translate: Translate) -> str:
+def instructions(
+    period: ExportPeriod, coverage: Coverage, notes: list[Sentence], translate: Translate
+) -> str:
     """Return the text of the README. :func:`verify_export` reads the dates from its title."""
-    title = say("Approver GUI: operations started from {first} to {last} (UTC)")
+    title = say("Approver GUI: operations from {first} to {last} (UTC)")
     paragraphs = (
         title.put(first=str(period.first), last=str(period.last)),
+        coverage.words(),
+        say("Missing or damaged at the time of the export:") if notes else "",
+        *notes,
+        say(
+            "A ceremony belongs to the period of its execution, or of its start if there is"
+            " none. A request belongs to the period of its first rejection or its withdrawal."
+            " The time in index.csv is always the start."
+        ),
         say(
             "index.csv has one row for each ceremony and each rejected or withdrawn request,"
             " and names its report, receipt and roster. Each signature of a transaction has"
             " its own row, which repeats the total. The journals are complete, so they also"
             " cover other periods."
         ),
-        say("1. Install Approver GUI, and run this command in this folder:"),
+        say(
+            "The column operation says what was requested, and outcome says whether it was"
+            " executed. operation_id is the ID that the windows show; it is empty if no"
+            " approvals were requested. An apostrophe before a value such as 12e45678 keeps"
+            " it as text in a spreadsheet, and is not part of the value."
+        ),
+        say(
+            "1. Install Approver GUI on Linux or Windows, and run this command in this folder:"
+        ),
         "approver-gui report --verify .",
+        say("On Windows, use PowerShell, and start each command with the program's path:"),
+        r"& 'C:\Program Files\Approver GUI\approver-gui.exe' report --verify .",
         say(
             "It works offline. It checks SHA256SUMS and the journals' hash chains, compares"
             " index.csv with the journals, and verifies each receipt with its roster. It exits"
@@ -99,8 +169,6 @@ def instructions(period: ExportPeriod, notes: list[Sentence], translate: Transla
             " Nothing here proves that the key signed nothing else: CloudHSM does not log"
             " signatures."
         ),
-        say("Missing or damaged at the time of the export:") if notes else "",
-        *notes,
     )
     texts = (
         f"    {text}"

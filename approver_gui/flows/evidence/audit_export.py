@@ -6,13 +6,15 @@ the home may have been restored elsewhere.
 """
 
 import csv
+import json
+import platform
 import re
 import shutil
 import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
-from datetime import date, datetime
+from dataclasses import dataclass, field, replace
+from datetime import UTC, date, datetime
 from hashlib import sha256
 from io import StringIO
 from pathlib import Path
@@ -30,16 +32,19 @@ from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
+from approver_gui.flows.evidence._coverage import Coverage
 from approver_gui.flows.evidence._export_rows import (
     COLUMNS,
     NO_ROSTER,
     check_row,
+    index_line,
     instructions,
+    line_agrees,
     needed_approvals,
-    plain,
+    operation_id_of,
     receipt_fingerprints,
 )
-from approver_gui.flows.evidence.history import transaction_ceremonies
+from approver_gui.flows.evidence.history import JournalledCeremony, transaction_ceremonies
 from approver_gui.flows.evidence.past_rosters import RosterHistory, journal_files
 from approver_gui.flows.evidence.period import (
     ExportPeriod,
@@ -57,7 +62,7 @@ from approver_gui.flows.evidence.report import (
     report_of,
 )
 from approver_gui.flows.files import (
-    escape_formulas,
+    MARK,
     read_file,
     require_free,
     spreadsheet,
@@ -72,6 +77,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 
 _INDEX, _SUMS, _README, _JOURNAL = "index.csv", "SHA256SUMS", "README.txt", "journal.jsonl"
+_COVERAGE = "coverage.json"
 _MAX_LIST_BYTES = 256 * 1024 * 1024
 _LATE = Sentence("{status}. {words} ({advice})")
 _ABOUT = Sentence("{name}: {note}")
@@ -83,8 +89,9 @@ class ExportResult:
     """The result of writing an export."""
 
     operations: int
-    holds: bool  # whether all journals are intact
+    holds: bool  # whether the period's journals are intact
     notes: tuple[Sentence, ...]  # everything that is missing or damaged
+    _coverage: Coverage = field(default_factory=Coverage)
 
 
 def export_period(
@@ -144,21 +151,23 @@ class _ExportWriter:
         self._rehearsals: dict[str, bool] = {}  # by cluster
 
     def write(self, period: ExportPeriod) -> ExportResult:
+        now = self._clock().astimezone(UTC).replace(microsecond=0)  # before the journals' copy
         for name in ("receipts", "reports", "rosters"):
             make_public_folder(self._folder / name)
         for path in journal_files(self._places.journal_file):
             copy(path, self._folder / path.name)
             self._sums[path.name] = file_sha256(self._folder / path.name)
         journals = PeriodJournals(self._folder / _JOURNAL, period)
-        notes, lines = [*journals.damage, *journals.gaps], []
+        coverage, warnings = journals._coverage(platform.node(), now)  # noqa: SLF001
+        notes, lines = [*journals.damage, *warnings], []
         if not journals.rows:
-            notes.append(say("There are no operations in this period."))
+            notes.append(say("The journal has no operations in this period."))
         for row in journals.rows:
             cells = row.cells()
             if isinstance(row.subject, PastRequest):
                 own_notes = [*self._complete_request(row.subject, cells)]
             else:
-                own_notes = [*self._add_receipt(row, cells)]
+                own_notes = [*_unknown_outcome(row), *self._add_receipt(row, cells)]
             self._add_report(row, cells, journals, own_notes)
             if late := late_in_record(row.record, row.subject.id, row.entries):
                 own_notes += (
@@ -168,12 +177,13 @@ class _ExportWriter:
                 status = f"({str(late_status(late)).lower()})"
                 cells["rejections"] = f"{cells.get('rejections', '')} {status}".lstrip()
             notes += (_ABOUT.put(name=row.subject.id, note=note) for note in own_notes)
-            lines.append([plain(cells.get(column, "")) for column in COLUMNS])
-        self._put(_INDEX, spreadsheet(COLUMNS, lines, escape=escape_formulas))
-        self._put(_README, instructions(period, notes, self._translate).encode())
+            lines.append(index_line(row, cells))
+        self._put(_INDEX, spreadsheet(COLUMNS, lines, escape=str))
+        self._put(_COVERAGE, f"{json.dumps(coverage.fields(), indent=2)}\n".encode())
+        self._put(_README, instructions(period, coverage, notes, self._translate).encode())
         sums = (f"{digest}  {name}\n" for name, digest in sorted(self._sums.items()))
         self._put(_SUMS, "".join(sums).encode())
-        return ExportResult(len(lines), not journals.damage, tuple(notes))
+        return ExportResult(len(lines), not journals.damage, tuple(notes), coverage)
 
     def _put(self, name: str, data: bytes) -> str:
         if name not in self._sums:
@@ -248,6 +258,7 @@ class _ExportWriter:
             made_at=self._clock(),
             part_ids=transaction_ceremonies(journal, row.entries),
             record=row.record,
+            operation_id=operation_id_of(row),
         )
         files: tuple[tuple[Sentence, Sentence | str], ...] = (
             (say("Journal"), row.journal_file.name),
@@ -261,6 +272,14 @@ class _ExportWriter:
         report = replace(report, sections=(section, *report.sections))
         html = report_html(report, self._translate, self._language)
         cells["report"] = self._put(f"reports/{row.subject.id}.html", html.encode())
+
+
+def _unknown_outcome(row: PeriodRow) -> list[Sentence]:
+    """Return the description of a row's outcome if it is unknown, or an empty list."""
+    subject = row.subject
+    return (
+        [subject.words()] if isinstance(subject, JournalledCeremony) and subject.checks else []
+    )
 
 
 # --- Verifying an export ---
@@ -278,6 +297,14 @@ class VerifiedExport:
     warnings: tuple[Sentence, ...]
     # the values to compare with independent sources, by label, in hex
     fingerprints: tuple[tuple[str, str], ...]
+    _coverage: Coverage = field(default_factory=Coverage)
+
+
+def _origin(coverage_json: str) -> tuple[str, datetime]:
+    """Return an export's computer and time. The rest of its coverage is computed again."""
+    stated = json.loads(coverage_json)
+    exported_at = datetime.fromisoformat(stated["exported_at"]).astimezone(UTC)
+    return str(stated["computer"] or ""), exported_at
 
 
 def verify_export(folder: Path) -> VerifiedExport:
@@ -291,10 +318,12 @@ def verify_export(folder: Path) -> VerifiedExport:
         first, last = map(date.fromisoformat, re.findall(r"\d{4}-\d\d-\d\d", text(_README))[:2])
         period = ExportPeriod(first, last)
         index = [*csv.DictReader(StringIO(text(_INDEX), newline=""), restval="")]
-    except (ValueError, UsageError, csv.Error) as error:
+        is_old = _COVERAGE not in listed  # Version 0.4.0 did not write it.
+        origin = ("", None) if is_old else _origin(text(_COVERAGE))
+    except (ValueError, LookupError, TypeError, OverflowError, UsageError, csv.Error) as error:
         raise FileAccessError(
             say("Cannot read the export"),
-            say("README.txt or index.csv is damaged."),
+            say("README.txt, index.csv or coverage.json is damaged."),
             say("Ask for a new copy of the export."),
         ) from error
     files = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*")}
@@ -305,19 +334,27 @@ def verify_export(folder: Path) -> VerifiedExport:
         for name, digest in {_JOURNAL: "", **listed}.items()
         if name not in files or file_sha256(files[name]) != digest
     ]
-    journals = PeriodJournals(folder / _JOURNAL, period)
+    journals = PeriodJournals(folder / _JOURNAL, period, _by_start=is_old)
+    coverage, gaps = journals._coverage(*origin)  # noqa: SLF001
     extra = say("This file is not part of the export.")
     warnings = [_ABOUT.put(name=name, note=extra) for name in sorted(files.keys() - listed)]
     damage += journals.damage
     differs = say("index.csv and the journal do not agree.")
-    lines, receipts = {line.get("id"): line for line in index}, 0
+    lines, receipts = {line.get("id", "").removeprefix(MARK): line for line in index}, 0
     unproven: list[Sentence] = []
     fingerprints = {(f"Last seal of {p.name}", s): None for p, s in journals.last_seals.items()}
     for row in journals.rows:
         line, cells = lines.get(row.subject.id, {}), row.cells()
         if isinstance(row.subject, PastRequest):  # These are from the request's file.
             del cells["key"], cells["file"], cells["sha256"]
-        if any(line.get(name) != escape_formulas(plain(it)) for name, it in cells.items()):
+        else:
+            if is_old:
+                cells["outcome"] = row.subject.known.value
+            # An execution with an unknown outcome has no valid receipt.
+            is_unproven = row.subject.is_open and row.subject.needed and not is_old
+            notes = (_ABOUT.put(name=row.subject.id, note=it) for it in _unknown_outcome(row))
+            (unproven if is_unproven else warnings).extend(notes)
+        if not line_agrees(line, row, cells):
             damage.append(_ABOUT.put(name=row.subject.id, note=differs))
         receipt, roster = (files.get(line.get(name, "")) for name in ("receipt", "roster"))
         verdict, words = Verdict.STOP, NO_ROSTER if receipt else _NO_RECEIPT
@@ -332,5 +369,7 @@ def verify_export(folder: Path) -> VerifiedExport:
             (unproven if verdict is Verdict.STOP else warnings).append(note)
     if len(index) > len(journals.rows):
         damage.append(differs)
-    findings = tuple(damage), tuple(unproven), (*journals.gaps, *warnings)
-    return VerifiedExport(period, len(index), receipts, *findings, tuple(sorted(fingerprints)))
+    findings = tuple(damage), tuple(unproven), (*gaps, *warnings)
+    return VerifiedExport(
+        period, len(index), receipts, *findings, tuple(sorted(fingerprints)), coverage
+    )

@@ -1,16 +1,24 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The ceremonies and requests of a period, read from a journal and its archives."""
+"""The ceremonies and requests of a period, read from a journal and its archives.
+
+Each has a row in exactly one period: a ceremony in that of its last execution attempt, or of
+its start if there is none; a request in that of its first rejection or its withdrawal. An
+operation that is decided after a period was exported is therefore in the next export.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from hashlib import sha256
+from itertools import pairwise
 from pathlib import Path
 
 from approver_gui.errors import UsageError
 from approver_gui.flows.ceremony.record import ID_DIGITS, CoordinatorIndex, CoordinatorRecord
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
+from approver_gui.flows.evidence._coverage import Coverage, Gap
 from approver_gui.flows.evidence.history import (
     CeremonyIndex,
     JournalledCeremony,
@@ -88,7 +96,7 @@ class PeriodRow:
             outcome, approvers = subject.state, ""
             recorded, summaries = subject.rejections, subject.request.rejections
         else:
-            outcome, approvers = subject.known.value, "; ".join(subject.approvers)
+            outcome, approvers = subject._status, "; ".join(subject.approvers)  # noqa: SLF001
             recorded = ceremony_rejections(self.record, subject.id)
             summaries = subject.rejections
         rejections = dict.fromkeys((*summaries, *(it.summary for it in recorded)))
@@ -113,44 +121,95 @@ def _totals(entry: Entry) -> Iterator[str]:
             yield amount if is_complete else f"{amount} {unit}"
 
 
+def _request_decisions(past: PastRequest) -> list[Entry]:
+    """Return the entries that rejected or withdrew a request, in the journal's order."""
+    request = past.request
+    entries = [it.added for it in past.record.rejections if it.rejected == request.digest]
+    entries += (it for it in request.replies if it.texts("rejections"))
+    entries += [request.withdrawn] if request.withdrawn else []
+    return sorted(entries, key=lambda entry: entry.number) or [request.created]
+
+
 class PeriodJournals:
     """The rows of a period, and the state of the journals. Raises JournalError.
 
     The journals are read as one, because an operation can continue after one was archived.
+    ``_by_start`` selects the rows by their first entry, as version 0.4.0 did.
     """
 
-    def __init__(self, current: Path, period: ExportPeriod) -> None:
+    def __init__(self, current: Path, period: ExportPeriod, *, _by_start: bool = False) -> None:
         self.last_seals: dict[Path, str] = {}
         self.damage: list[Sentence] = []
         self.gaps: list[Sentence] = []  # reasons why operations may be missing
         self._period, self._ceremonies = period, CeremonyIndex()
+        self._start = datetime.combine(period.first, time.min, UTC)
+        self._end = datetime.combine(period.last, time(23, 59, 59), UTC)
         self._entries: dict[str, list[Entry]] = {}  # by ceremony ID
         self._requests: dict[str, list[Entry]] = defaultdict(list)  # by digest
         self._origins: dict[str, tuple[CoordinatorIndex, Path]] = {}  # by ceremony ID
         self._seen: set[str] = set()  # After an interrupted archiving, two files are equal.
-        rows: dict[str, PeriodRow] = {}
+        self._times: list[datetime] = []  # of the intact entries, in the journals' order
+        self._spans: dict[Path, tuple[datetime | None, int]] = {}  # start, and end in _times
+        self._faults: list[tuple[Path, Sentence]] = []
+        self._gaps: list[Gap] = []
+        self._journal_id = ""
+        self._remarks: list[Sentence] = []  # on other periods' rows and journals
+        self.rows: list[PeriodRow] = []
+        for row, decisive, others in self._all_rows(current):
+            if period.includes(row.entries[0] if _by_start else decisive):
+                self.rows.append(row)
+            elif not _by_start and any(map(period.includes, (row.entries[0], *others))):
+                message = say(
+                    "{id}: This operation has events in this period, but its row is in the"
+                    " period that includes {day}. Outcome: {outcome}. Rejections: {rejections}"
+                )
+                cells = row.cells()
+                message = message.put(id=cells["id"], day=str(decisive.at.date()))
+                rejections = cells["rejections"] or say("none")
+                self._remarks.append(
+                    message.put(outcome=cells["outcome"], rejections=rejections)
+                )
+        self.rows.sort(key=lambda row: row.entries[0].at)
+        self._place_faults(current)
+        for before, after in pairwise(self._times):
+            if after.date() < before.date():
+                message = say(
+                    "The clock went back from {before} to {after}, so operations may be listed"
+                    " in the wrong period. Export all periods between these times again."
+                )
+                self._add_gap("clock", after, before, message.put(before=before, after=after))
+
+    def _all_rows(self, current: Path) -> Iterator[tuple[PeriodRow, Entry, list[Entry]]]:
+        """Yield each row with the entry that decides its period, and its other decisions."""
+        requests: dict[str, PeriodRow] = {}
+        decisions: dict[str, list[Entry]] = defaultdict(list)
         for path in journal_files(current):
             for past in past_requests(self._read(path).records):
-                if period.includes(created := past.request.created):
-                    rows[past.id] = PeriodRow(past, (created,), past.record, path)
+                requests[past.id] = PeriodRow(past, (past.request.created,), past.record, path)
+                decisions[past.id] += _request_decisions(past)
+        for request_id, row in requests.items():
+            yield row, decisions[request_id][0], decisions[request_id]
         for ceremony in self._ceremonies.ceremonies:
-            if entries := self._entries.get(ceremony.id):
-                index, path = self._origins[ceremony.id]
-                record = index.record_of(ceremony.id)
-                rows[ceremony.id] = PeriodRow(ceremony, tuple(entries), record, path)
-        self.rows = sorted(rows.values(), key=lambda row: row.entries[0].at)
+            entries, (index, path) = self._entries[ceremony.id], self._origins[ceremony.id]
+            row = PeriodRow(ceremony, tuple(entries), index.record_of(ceremony.id), path)
+            attempts = [it for it in entries if it.act == Act.EXECUTION_BEGUN] or entries[:1]
+            others = [it for it in entries if it.act != Act.CEREMONY_PUT_AWAY]
+            yield row, attempts[-1], others + [it.added for it in row.record.rejections]
 
     def _read(self, path: Path) -> CoordinatorIndex:
         index, earlier = CoordinatorIndex(), dict(self._requests)
+        times: list[tuple[int, datetime]] = []
 
         def take(entry: Entry) -> None:
             if entry.seal in self._seen:
                 return
             self._seen.add(entry.seal)
+            self._journal_id = self._journal_id or entry.seal[:ID_DIGITS]
+            times.append((entry.number, entry.at))
             self._ceremonies.take(entry)
             self._note_gap(entry, path)
             ceremony_id, request = entry.text("ceremony"), entry.text("review_request")
-            if entry.act == Act.OPERATION_FIXED and self._period.includes(entry):
+            if entry.act == Act.OPERATION_FIXED:
                 ceremony_id = entry.seal[:ID_DIGITS]
                 self._entries[ceremony_id], self._origins[ceremony_id] = [], (index, path)
             if ceremony_id in self._entries:
@@ -164,37 +223,104 @@ class PeriodJournals:
 
         summary = summarise(path, take)
         self.last_seals[path] = summary.last_seal or ""
+        broken = {link.number for link in summary.breaks}
+        intact = [at for number, at in times if number not in broken]
+        has_start = intact and all(link.line > 1 for link in summary.breaks)
+        start = min(intact) if has_start else max(self._times, default=None)
+        self._times += intact
+        self._spans[path] = start, len(self._times)
         for link in summary.breaks[:1]:
             message = say("The journal {name} fails verification at line {line}. {why}")
-            self.damage.append(message.put(name=path.name, line=link.line, why=link.words))
+            message = message.put(name=path.name, line=link.line, why=link.words)
+            self._faults.append((path, message))
         return index
+
+    def _place_faults(self, current: Path) -> None:
+        """Count an archive's damage only if it can affect the period."""
+        for path, message in self._faults:
+            since, end = self._spans[path]  # The next journal's first entry ends an archive.
+            until = max(self._times[: end + 1]) if end < len(self._times) else None
+            gap = Gap("damaged_journal", since, until, message)
+            has_rows = any(row.journal_file == path for row in self.rows)
+            if path == current or has_rows or gap.overlaps(self._start, self._end):
+                self.damage.append(message)
+                self._gaps.append(gap)
+            else:
+                remark = say("{damage} That journal is from outside this period.")
+                self._remarks.append(remark.put(damage=message))
+
+    def _add_gap(
+        self, reason: str, since: datetime | None, until: datetime | None, words: Sentence
+    ) -> None:
+        gap = Gap(reason, since, until, words)
+        if gap.overlaps(self._start, self._end) and words not in self.gaps:
+            self._gaps.append(gap)
+            self.gaps.append(words)
 
     def _note_gap(self, entry: Entry, path: Path) -> None:
         if name := entry.text("continues"):
             archive = next((known for known in self.last_seals if known.name == name), None)
             if archive is None:
                 message = say("The archived journal {name} is missing, with its operations.")
-                self.gaps.append(message.put(name=name))
+                since = self._times[-1] if self._times else None
+                self._add_gap("missing_journal", since, entry.at, message.put(name=name))
             elif file_sha256(archive) != entry.text("sha256"):
                 message = say("The journal {name} was changed after it was archived.")
-                self.damage.append(message.put(name=name))
+                self._faults.append((archive, message.put(name=name)))
         elif entry.act == Act.RECORDS_RESTORED:
-            made_at = entry.text("made_at")
-            first, last = self._period.first, self._period.last
-            has_gap = made_at != f"{entry.at:%Y-%m-%dT%H:%M:%SZ}"
-            if has_gap and first <= entry.at.date() and made_at[:10] <= str(last):
+            message = say(
+                "At {time}, {name} was restored from a backup of {made}. Any operations"
+                " between these times are missing."
+            ).put(time=entry.at, name=path.name, made=entry.text("made_at"))
+            times = [entry.at]
+            for fact in ("made_at", "set_aside_from"):
+                with suppress(ValueError):  # The fact is absent.
+                    times.append(datetime.fromisoformat(entry.text(fact)).astimezone(UTC))
+            if count := entry.amount("set_aside"):
                 message = say(
-                    "At {time}, {name} was restored from a backup of {made}. Any operations"
-                    " between these times are missing."
-                )
-                self.gaps.append(message.put(time=entry.at, name=path.name, made=made_at))
+                    "{restore} Decisions that it set aside in the folder {folder}, and that"
+                    " this export lacks: {count}."
+                ).put(restore=message, folder=entry.text("folder"), count=count)
+            self._add_gap("restore", min(times), max(times), message)
         elif entry.act == Act.TOKEN_ASKED and entry.text("coordinator"):
             message = say(
                 "This computer ran an executor. Its signatures are only in the journal; the"
                 " export of the coordinator {name} lists them."
             ).put(name=entry.text("coordinator"))
-            if self._period.includes(entry) and message not in self.gaps:
-                self.gaps.append(message)
+            if self._period.includes(entry):
+                self._add_gap("executor", None, None, message)
+
+    def _coverage(
+        self, computer: str, exported_at: datetime | None
+    ) -> tuple[Coverage, list[Sentence]]:
+        """Return the coverage of an export, and the warnings about it.
+
+        If the time of the export is unknown, the coverage ends with the last journal entry.
+        """
+        begun = min(self._times, default=exported_at or self._end)
+        ended = exported_at or max(self._times, default=begun)
+        ends = []
+        if begun > self._start:
+            message = say(
+                "The journal begins at {time}, so it does not cover the whole period. Any"
+                " earlier operations are missing."
+            )
+            ends.append(Gap("before_journal", self._start, begun, message.put(time=begun)))
+        if ended < self._end:
+            message = say(
+                "The period had not ended when this export was made at {time}. Any later"
+                " operations are missing."
+            )
+            if exported_at is None:
+                message = say(
+                    "The journal ends at {time}, and the export does not record when it was"
+                    " made. Any later operations are missing."
+                )
+            ends.append(Gap("not_ended", ended, self._end, message.put(time=ended)))
+        since, until = max(begun, self._start), min(ended, self._end)
+        span, gaps = (since, until) if since <= until else None, (*self._gaps, *ends)
+        warnings = [*self.gaps, *(gap.words for gap in ends), *self._remarks]
+        return Coverage(computer, self._journal_id, exported_at, span, gaps), warnings
 
 
 def file_sha256(path: Path) -> str:

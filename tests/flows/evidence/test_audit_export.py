@@ -119,6 +119,12 @@ def rows_of(folder: Path) -> list[dict[str, str]]:
     return [*csv.DictReader(StringIO((folder / "index.csv").read_text("utf-8-sig")))]
 
 
+def row_warnings(ended) -> list[str]:
+    """Return the warnings of a command's JSON output, except those about gaps."""
+    gaps = [gap["words"] for gap in ended.json["coverage"]["gaps"]]
+    return [warning for warning in ended.json["warnings"] if warning not in gaps]
+
+
 def needed_in(report: Path) -> str:
     return re.search(r"--need\)(?:<[^>]*>|\s)*(\d+)", report.read_text("utf-8"))[1]
 
@@ -135,15 +141,15 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
 ):
     before = everything_below(coordinator.home)
     ended = coordinator.run("report", *YEAR, "--out", out, "--json")
-    assert (ended.code, ended.json["operations"], ended.json["warnings"]) == (DONE, 4, [])
+    assert (ended.code, ended.json["operations"], row_warnings(ended)) == (DONE, 4, [])
     assert everything_below(coordinator.home) == before
     shutil.rmtree(coordinator.home)
     rows = rows_of(out)
     assert " ".join(rows[0]) == (
         "time id cluster key file sha256 total requester approvers rejections outcome receipt"
-        " roster report"
+        " roster report operation operation_id"
     )
-    assert [row["id"] for row in rows] == year[1]
+    assert [row["id"].removeprefix("'") for row in rows] == year[1]
     assert [(row["total"], row["approvers"], row["outcome"]) for row in rows] == [
         ("100.50 EUR", "user1; user3", "done"),
         ("9,000.50 EUR", "", "request rejected and withdrawn"),
@@ -156,7 +162,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     lines = Path("README.txt").read_text("utf-8").splitlines()
     whole, single = (line.split()[1:] for line in lines if line.startswith("    approver-gui"))
     verified = auditor.run(*whole)
-    assert (verified.code, "Warning" in verified.out) == (DONE, False), verified.out
+    assert (verified.code, verified.out.count("Warning")) == (DONE, 2), verified.out
     for text in (
         "Valid receipts  3",
         "Approver crypto-user/user3",
@@ -201,7 +207,7 @@ def test_missing_roster_and_receipt_are_reported(year, coordinator, auditor, out
     shutil.rmtree(coordinator.places.rosters_folder / "earlier")
     SignatureStore(coordinator.places.signatures_folder).receipt_path(year[1][2]).unlink()
     ended = coordinator.run("report", *YEAR, "--out", out, "--json")
-    gone, missing = ended.json["warnings"]
+    gone, missing = row_warnings(ended)
     assert gone.startswith(f"{year[1][0]}: The roster that was in effect")
     assert missing.startswith(f"{year[1][2]}: No receipt is stored")
     rows = rows_of(out)
@@ -315,9 +321,7 @@ def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, out):
     )
     home.flow.reload_roster()
     home.sign(2, "user1", "user3")
-    (warning,) = (
-        Console(home.folder).run("report", *YEAR, "--out", out, "--json").json["warnings"]
-    )
+    (warning,) = row_warnings(Console(home.folder).run("report", *YEAR, "--out", out, "--json"))
     assert "was not recorded" in warning
     assert auditor.run("report", "--verify", out).code == DONE
     row = rows_of(out)[0]
@@ -339,8 +343,8 @@ def test_restore_explains_its_open_requests_and_its_gap(tmp_path, out, seconds):
     with pytest.raises(RefusedError, match="before the records were restored"):
         RequestStore.of(new.places).find(pending.request)
     ended = Console(new.folder).run("report", *YEAR, "--out", out)
-    assert [row["id"] for row in rows_of(out)] == [withdrawn.id]
-    assert (ended.code, "between these times" in ended.err) == (DONE, bool(seconds))
+    assert [row["id"].removeprefix("'") for row in rows_of(out)] == [withdrawn.id]
+    assert (ended.code, "between these times" in ended.err) == (DONE, True)
 
 
 def test_first_meeting_with_a_given_roster_mentions_the_missing_rejections_once(tmp_path):

@@ -256,6 +256,9 @@ class Team:
         for finding in (*(report.get("findings") or ()), *(report.get("checks") or ())):
             if isinstance(finding, dict) and finding.get("verdict") in ("doubt", "stop"):
                 messages.append(finding["words"])
+        for gap in report.get("coverage", {}).get("gaps", ()):
+            if gap["reason"] in ("before_journal", "not_ended"):  # The period is wider.
+                messages.remove(gap["words"])
         for message in messages:
             self._note("coordinator", "warning", message)
         self._check_receipts()
