@@ -6,13 +6,14 @@ from collections.abc import Callable
 from contextlib import nullcontext
 from datetime import datetime
 
-from approver_gui.errors import UsageError
+from approver_gui.errors import FileAccessError, UsageError
 from approver_gui.flows.approving.key_management import last_backups
 from approver_gui.flows.backup import _with_keys, archive
 from approver_gui.flows.backup.creating import create_backup, is_on_home_drive
-from approver_gui.flows.backup.restoring import restore_backup
+from approver_gui.flows.backup.restoring import _NewerRecordsError, restore_backup
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.headless import passphrases
+from approver_gui.headless._unread_output import is_unread
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.journal import Journal
@@ -49,6 +50,7 @@ def run(
             terminal.show_json(_fields(backup))
         else:
             terminal.show(f"The backup of {utc(backup.made_at)} is complete and readable.")
+            _show_omissions(terminal, backup)
     if backup.holds:
         return ExitCode.DONE
     terminal.warn(archive.BROKEN_JOURNAL)
@@ -70,8 +72,7 @@ def _create(
         backup, key_files = complete.records, [*map(str, complete.key_files.values())]
         text = code.reveal().decode("ascii") if code else None
         if arguments.json:
-            skipped = [*map(str, backup.not_included)]
-            fields = {"file": str(backup.file), "recovery_code": text, "not_included": skipped}
+            fields = {"file": str(backup.file), "recovery_code": text}
             fields |= {"key_file": key_files[0]} if key_files else {}
             terminal.show_json(_fields(backup) | fields)
             return
@@ -81,8 +82,7 @@ def _create(
             terminal.show("Restoring the key needs the recovery code and its passphrase.")
         if not key_files:
             terminal.show("Keys are not included. They have their own backups.")
-        for path in backup.not_included:
-            terminal.show(f"Not included: {safe_text(str(path), _MAX_SHOWN_PATH)}")
+        _show_omissions(terminal, backup)
         if text:
             terminal.show(
                 f"The recovery code is shown only this once:\n\n  {text}\n\nWrite it down on"
@@ -91,6 +91,12 @@ def _create(
             )
 
     def show_surely(complete: _with_keys.CompleteBackup) -> None:
+        if code and is_unread(terminal.out):
+            raise FileAccessError(
+                say("Cannot print the recovery code"),
+                say("The output is discarded or only logged, so no backup was created."),
+                say("Run the command once in a terminal. Later backups show no code."),
+            )
         with passphrases.printing_recovery_code(terminal) if code else nullcontext():
             show(complete)
 
@@ -137,6 +143,11 @@ def _create(
     return backup
 
 
+def _show_omissions(terminal: Terminal, backup: archive.RecordsBackup) -> None:
+    for path in backup.not_included:
+        terminal.show(f"Not included: {safe_text(str(path), _MAX_SHOWN_PATH)}")
+
+
 def _key_name(arguments: Namespace) -> str | None:
     name: str | None = getattr(arguments, "with_key", None)
     descriptors = (getattr(arguments, it, None) for it in ("recovery_code_fd", "passphrase_fd"))
@@ -156,7 +167,12 @@ def _restore(
     now: datetime,
     opened: archive.OpenedBackup,
 ) -> None:
-    result = restore_backup(places, now, opened)
+    try:
+        set_aside = getattr(arguments, "set_aside", False)
+        result = restore_backup(places, now, opened, set_aside=set_aside)
+    except _NewerRecordsError as error:
+        hint = say("{advice} To set the records aside, add --set-aside.").put(advice=error.hint)
+        raise _NewerRecordsError(error.title, error.detail, hint) from error
     if arguments.json:
         policies = [{"cluster": name, "number": number} for name, number in result.policies]
         fields = {"note": " ".join(map(str, result.notes)), "policies": policies}
@@ -174,4 +190,5 @@ def _fields(backup: archive.RecordsBackup) -> dict[str, object]:
         "last_seal": backup.last_seal,
         "holds": backup.holds,
         "files": backup.files,
+        "not_included": [*map(str, backup.not_included)],
     }

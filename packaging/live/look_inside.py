@@ -93,6 +93,7 @@ print(json.loads(run("new", "profile", "list", "--json"))["profiles"][0]["key"])
 _LAST_DECISION = """
 config = HOME / "keys/config/backup.json"
 folder = {"folder": str(drive / "automatic"), "is_on_other_drive": True}
+folder["_chosen_with"] = "../manual"  # identifies the drive, although the folder is empty
 config.write_text(json.dumps(json.loads(config.read_text()) | folder))
 run("keys", "profile", "set", "0x220f", "--purpose", "payments")
 assert not os.listdir(drive / "automatic"), "there is a backup before the window closes"

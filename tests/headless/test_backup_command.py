@@ -2,7 +2,11 @@
 """Tests for the output and exit codes of ``backup``."""
 
 import io
+import os
 import re
+import shutil
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -55,6 +59,32 @@ def test_closed_output_leaves_neither_a_backup_nor_a_code(create, keyed, tmp_pat
     assert not keyed.places.backup_config_file.exists()
 
 
+def test_null_device_receives_no_new_code_but_later_backups(create, keyed, tmp_path):
+    with os.fdopen(os.open(os.devnull, os.O_WRONLY), "w") as null:
+        assert create(out=null).code == FILE
+        assert not list((tmp_path / "drive").iterdir())
+        assert not keyed.places.backup_config_file.exists()
+        create()
+        config = keyed.places.backup_config_file.read_bytes()
+        assert create("--new-code", out=null).code == FILE
+        assert keyed.places.backup_config_file.read_bytes() == config
+        assert create(out=null).code == DONE
+
+
+@pytest.mark.linux_only("it reads /proc")
+@pytest.mark.parametrize(("job", "expected"), [('"$@"', FILE), ('code=$("$@")', DONE)])
+def test_first_backup_under_cron_needs_a_script_that_captures_it(
+    keyed, tmp_path, job, expected
+):
+    (cron := tmp_path / "cron").symlink_to(shutil.which("sh"))
+    program = (sys.executable, "-m", "approver_gui", "--home", keyed.home)
+    command = ("sh", "-c", job, "sh", *program, "backup", "create", "--out", tmp_path)
+    ended = subprocess.run(
+        (cron, "-c", '"$@"; exit $?', "cron", *command), capture_output=True, check=False
+    )
+    assert ended.returncode == expected, ended.stderr
+
+
 def test_create_refuses_no_records_the_home_and_a_missing_folder(keyed, new, tmp_path):
     tried = ((new, tmp_path), (keyed, keyed.places.data), (keyed, tmp_path / "missing"))
     codes = [console.run("backup", "create", "--out", out).code for console, out in tried]
@@ -98,7 +128,7 @@ def test_write_error_changes_nothing(tmp_path, dice):
     ):
         ended = child("--home", home.folder, "backup", *argv, data=CODE.reveal(), **limited)
         assert (ended.code, "Nothing was changed" in ended.err) == (FILE, True), ended.err
-    assert "Free some space" in ended.err
+    assert "size limit" in ended.err
     assert files_in(tmp_path) == before
 
 

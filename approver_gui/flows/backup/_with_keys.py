@@ -236,6 +236,8 @@ def restore_with_keys(
     place: Path,
     code: Secret,
     keys: Sequence[KeyToRestore] = (),
+    *,
+    set_aside: bool = False,
 ) -> RestoredRecords:
     """Check all files, then restore the records and then the keys.
 
@@ -247,7 +249,7 @@ def restore_with_keys(
         _open_latest(place, code) if place.is_dir() else (open_backup(place, code), [])
     )
     checked = [(key, _backup_that_opens(key, code)) for key in keys]
-    restored = restore_backup(places, clock(), opened)
+    restored = restore_backup(places, clock(), opened, set_aside=set_aside)
     for key, backup in checked:
         key_manager = KeyManager(key.store, Journal(places.journal_file, clock))
         try:

@@ -20,6 +20,7 @@ from approver_gui.text import Sentence, say
 
 CHUNK_BYTES = 256 * 1024
 _MANIFEST = "manifest.json"
+_MAX_LIST_BYTES = 8 * 1024
 _MIB = 1024 * 1024
 _MAX_FILE_BYTES, _MAX_UNPACKED_BYTES, _MAX_FILES = 2048 * _MIB, 4096 * _MIB, 1_000_000
 _ALWAYS_UNPACKED_BYTES, _MAX_RATIO = 256 * _MIB, 50  # Records shrink to about a half.
@@ -40,7 +41,7 @@ class RecordsBackup:
     last_seal: str
     holds: bool  # whether the journal's chain is intact
     files: int
-    not_included: tuple[Path, ...] = ()  # root CA folders and links; known only on creation
+    not_included: tuple[Path, ...] = ()  # root CA folders and links
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,9 +77,14 @@ class _Pipe(io.RawIOBase):
 
 
 def packed(
-    backup: RecordsBackup, files: Iterable[tuple[str, Iterable[bytes]]]
+    backup: RecordsBackup,
+    files: Iterable[tuple[str, Iterable[bytes]]],
+    _left_out: Iterable[Path] = (),
 ) -> Iterator[bytes]:
-    """Yield the ZIP archive. Raises FileAccessError if it could not be restored."""
+    """Yield the ZIP archive. Raises FileAccessError if it could not be restored.
+
+    ``_left_out`` is read after ``files``, which may add to it.
+    """
     pipe, made_at = _Pipe(), f"{backup.made_at:%Y-%m-%dT%H:%M:%SZ}"
     manifest = {"made_at": made_at, "last_seal": backup.last_seal, "holds": backup.holds}
     with ZipFile(pipe, "w", ZIP_DEFLATED, compresslevel=1) as archive:
@@ -87,11 +93,21 @@ def packed(
                 for chunk in chunks:
                     file.write(chunk)
                     yield from pipe.take(CHUNK_BYTES)
-        archive.writestr(_MANIFEST, json.dumps(manifest))
+        omissions = {"not_included": listed} if (listed := _listed(_left_out)) else {}
+        archive.writestr(_MANIFEST, json.dumps(manifest | omissions))
     if fault := _fault(archive, pipe.size):
         hint = say("Move files that are not records out of the data and state folders.")
         raise FileAccessError(say("Cannot back up the records"), fault, hint)
     yield from pipe.take(1)
+
+
+def _listed(paths: Iterable[Path]) -> tuple[str, ...]:
+    """Return paths for storing. If there are too many, their folders are listed instead."""
+    names = tuple(dict.fromkeys(map(str, paths)))
+    while len(json.dumps(names)) > _MAX_LIST_BYTES:
+        longest = Path(max(names, key=len)).parent
+        names = (*(it for it in names if not Path(it).is_relative_to(longest)), str(longest))
+    return names
 
 
 def _fault(archive: ZipFile, size: int) -> Sentence | None:
@@ -172,9 +188,10 @@ def open_backup(path: Path, code: Secret) -> OpenedBackup:
         names = tuple(name for name in archive.namelist() if name != _MANIFEST)
         made_at = datetime.strptime(manifest["made_at"], "%Y-%m-%dT%H:%M:%S%z")
         seal, holds = bytes.fromhex(manifest["last_seal"]).hex(), manifest["holds"] is True
+        left_out = tuple(map(Path, manifest.get("not_included", ())))
     except _DAMAGE as error:
         raise _unusable(path) from error
-    backup = RecordsBackup(path, made_at, seal, holds, len(names))
+    backup = RecordsBackup(path, made_at, seal, holds, len(names), left_out)
     return OpenedBackup(backup, names, key, archive)
 
 

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Creating a backup, and deleting the ones that it supersedes."""
 
+# ruff: noqa: SLF001  # The configuration's newer fields are private to this package.
+
 import os
 import re
 import sys
@@ -12,12 +14,14 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import BinaryIO
 
-from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError
 from approver_gui.files import open_regular, write_atomically
 from approver_gui.flows.backup._code_id import code_id
+from approver_gui.flows.backup._rotation import superseded
 from approver_gui.flows.backup.archive import (
     CHUNK_BYTES,
     RecordsBackup,
+    _listed,
     decrypted,
     header_of,
     packed,
@@ -33,10 +37,9 @@ from approver_gui.journal.writer import require_finished_restore
 from approver_gui.keys import records_cipher
 from approver_gui.settings import AppFolders, load
 from approver_gui.signing.messages import Secret
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 
-_KEPT_BACKUPS = 3
-_NAME = re.compile(r"records-[0-9]{8}T[0-9]{6}Z-([0-9a-f]{16})\.backup")
+_NEVER = datetime.min.replace(tzinfo=UTC)  # the time of a journal that is only read
 SEAL = re.compile(rb'"seal":"([0-9a-f]{64})"}')
 _NOT_SET_UP = (
     say("Backups are not set up"),
@@ -54,6 +57,7 @@ def create_backup(
     *,
     remember: bool = False,
     show: Callable[[RecordsBackup], None] = lambda _backup: None,
+    _is_automatic: bool = False,
 ) -> RecordsBackup:
     """Write a backup to a folder, read it back and record it.
 
@@ -75,48 +79,88 @@ def create_backup(
         key = records_cipher.key_of(new_code) if new_code else bytes.fromhex(config.key)
         if not key:
             raise RefusedError(*_NOT_SET_UP)
+        if _is_automatic and (why := _why_unavailable(places, folder)):
+            raise FileAccessError(say("Cannot back up the records"), *why)
         backup, length = _write(places, journal, now, folder.absolute(), key)
         try:
             deque(decrypted(backup.file, key), 0)
             show(backup)
+            config = _noting(replace(config, key=key.hex()), places, backup, _is_automatic)
+            if remember:
+                config = _choosing(config, places, backup.file)
+            if backup.holds:
+                config = config.covering(backup.made_at, length, backup.last_seal)
+            _save(config, places, is_new_code=bool(new_code))
         except BaseException:
             with suppress(OSError):
                 backup.file.unlink()
             raise
-        config = replace(config, key=key.hex())
-        if remember:
-            is_other = not is_on_home_drive(places, folder)
-            config = replace(config, folder=str(backup.file.parent), is_on_other_drive=is_other)
-        if backup.holds:
-            config = config.covering(backup.made_at, length, backup.last_seal)
-        write_atomically(places.backup_config_file, config.dump(), replace=True)
         if backup.holds:
             facts = {"file": str(backup.file), "last_seal": backup.last_seal}
+            if backup.not_included:
+                facts["not_included"] = "; ".join(_listed(backup.not_included))
             journal.record(Act.RECORDS_BACKED_UP, **facts, fingerprint=code_id(key))
+            if _is_automatic:
+                with suppress(OSError, ApproverError):  # The next backup tries again.
+                    _save(_pruned(config, journal), places, is_new_code=False)
     return backup
+
+
+def _save(config: BackupConfig, places: AppFolders, *, is_new_code: bool) -> None:
+    try:
+        with writing(places.backup_config_file):
+            write_atomically(places.backup_config_file, config.dump(), replace=True)
+    except FileAccessError as error:
+        if not is_new_code:
+            raise
+        title = say("Later backups will not use the new recovery code")
+        raise FileAccessError(title, error.detail, error.hint) from error
+
+
+def _noting(
+    config: BackupConfig, places: AppFolders, backup: RecordsBackup, is_automatic: bool
+) -> BackupConfig:
+    """Add a backup's name and omissions. A root CA folder is no news after a manual backup."""
+    if not is_automatic:
+        cas = map(Path, load(places.settings_file).settings.ca_folders)
+        return replace(config, _left_out=(), _known_cas=_listed(cas))
+    left_out = _listed(it for it in backup.not_included if str(it) not in config._known_cas)
+    names = (*config._automatic, backup.file.name) if backup.holds else config._automatic
+    return replace(config, _left_out=left_out, _automatic=names)
+
+
+def _choosing(config: BackupConfig, places: AppFolders, file: Path) -> BackupConfig:
+    """Choose a backup's folder and drive for automatic backups."""
+    return replace(
+        config,
+        folder=str(file.parent),
+        is_on_other_drive=not is_on_home_drive(places, file.parent),
+        _chosen_with=file.name,
+        _automatic=tuple(it for it in config._automatic if os.path.lexists(file.parent / it)),
+    )
 
 
 def back_up_automatically(places: AppFolders, journal: Journal, now: datetime) -> RecordsBackup:
-    """Back up to the remembered folder, and keep only the newest three backups there."""
+    """Back up to the chosen drive, and delete the automatic backups that are superseded."""
     config = BackupConfig.load(places)
     if not config.folder:
         raise RefusedError(*_NOT_SET_UP)
-    backup = create_backup(places, journal, now, Path(config.folder))
-    if backup.holds:
-        with suppress(OSError, FileAccessError):  # The next backup tries again.
-            _prune(backup.file.parent, bytes.fromhex(config.key), journal)
-    return backup
+    return create_backup(places, journal, now, Path(config.folder), _is_automatic=True)
 
 
-def _prune(folder: Path, key: bytes, journal: Journal) -> None:
-    """Delete old backups, but never one with another key or from a diverging journal."""
-    signature, own = records_cipher.signature_of(key), []
-    for path in folder.iterdir():
-        if (name := _NAME.fullmatch(path.name)) and header_of(path).startswith(signature):
-            entry = find_noted(journal.path, name[1])
-            own += [(entry.number, path)] if entry else []  # The clock may have been wrong.
-    for _number, path in sorted(own)[:-_KEPT_BACKUPS]:
-        path.unlink()
+def _pruned(config: BackupConfig, journal: Journal) -> BackupConfig:
+    """Delete old automatic backups, but none with another key or from a diverging journal."""
+    folder, signature = (
+        Path(config.folder),
+        records_cipher.signature_of(bytes.fromhex(config.key)),
+    )
+    names = [name for name in config._automatic if (folder / name).is_file()]
+    for name in superseded(names):
+        path = folder / name[0]
+        if header_of(path).startswith(signature) and find_noted(journal.path, name["seal"]):
+            path.unlink()
+        names.remove(name[0])
+    return replace(config, _automatic=tuple(names))
 
 
 def require_backup_folder(places: AppFolders, folder: Path) -> None:
@@ -137,11 +181,44 @@ def is_on_home_drive(places: AppFolders, folder: Path) -> bool:
 
 
 def is_backup_folder_available(places: AppFolders) -> bool:
-    """Return whether the remembered folder exists, and is not just its drive's mount point."""
+    """Return whether the remembered folder exists on the drive that was chosen."""
+    folder = BackupConfig.load(places).folder
+    return bool(folder) and not _why_unavailable(places, Path(folder))
+
+
+def _why_unavailable(places: AppFolders, folder: Path) -> tuple[Sentence, Sentence] | None:
+    """Return the problem and its fix, or None if the folder is on the chosen drive."""
     config = BackupConfig.load(places)
-    if not os.path.isdir(config.folder):  # noqa: PTH112  # Path.is_dir raises for a failing drive
-        return False
-    return not (config.is_on_other_drive and is_on_home_drive(places, Path(config.folder)))
+    is_mount_point = config.is_on_other_drive and is_on_home_drive(places, folder)
+    if is_mount_point or not os.path.isdir(folder):  # noqa: PTH112  # Path.is_dir can raise
+        problem = say("The backup folder {folder} is not available.")
+        hint = say("Connect its drive, and the backup is made automatically.")
+    elif not _has_own_backup(config, places, folder):
+        problem = say(
+            "{folder} does not contain your earlier backups, so it may be another drive."
+        )
+        hint = say("Connect your backup drive, or back up your records to choose this one.")
+    else:
+        return None
+    return problem.put(folder=str(folder)), hint
+
+
+def _has_own_backup(config: BackupConfig, places: AppFolders, folder: Path) -> bool:
+    """Recognise the chosen drive by its backups, because other drives get the same path."""
+    if names := [*filter(None, (config._chosen_with, *config._automatic))]:
+        return any(os.path.lexists(folder / name) for name in names)
+    # The settings of 0.4.0 have no names.
+    signature = records_cipher.signature_of(bytes.fromhex(config.key))
+    with suppress(OSError):
+        for path in folder.glob("*.backup"):
+            with suppress(FileAccessError):
+                if header_of(path).startswith(signature):
+                    return True
+    with suppress(ApproverError):  # The code may have been renewed since.
+        entries = Journal(places.journal_file, lambda: _NEVER).find(Act.RECORDS_BACKED_UP)
+        paths = (Path(entry.text("file")) for entry in entries)
+        return any(path.parent == folder and os.path.lexists(path) for path in paths)
+    return False
 
 
 def _disk(path: Path) -> str:
@@ -193,7 +270,7 @@ def _write(
         path = free_name(folder, f"records-{made_at:%Y%m%dT%H%M%SZ}-{seal[:16]}", ".backup")
         backup = RecordsBackup(path, made_at, seal, holds, 0)
         with writing(path):
-            content = records_cipher.encrypt(key, packed(backup, files()))
+            content = records_cipher.encrypt(key, packed(backup, files(), skipped))
             write_atomically(path, content, replace=False)
     return replace(backup, files=count, not_included=tuple(skipped)), length
 

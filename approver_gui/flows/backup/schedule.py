@@ -10,7 +10,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.backup.status import backup_status
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence
 
 _DELAY, _RETRY_DELAY = timedelta(minutes=1), timedelta(minutes=10)
 
@@ -23,6 +23,7 @@ class BackupOutlook:
     failure: tuple[Sentence, ...] = ()  # why the due backup was not made
     overdue_since: datetime | None = None
     has_code: bool = False
+    _left_out: tuple[str, ...] = ()  # of the last backup, if it was automatic
 
 
 class BackupSchedule:
@@ -49,11 +50,13 @@ class BackupSchedule:
                 status = backup_status(self._places)
         except ApproverError as error:
             return BackupOutlook(False, (error.detail, error.hint))
-        if status.first_unsaved is None:
+        first, left_out = status.first_unsaved, status._left_out  # noqa: SLF001
+        if first is None:
             self._attempt, self._failure = None, ()
-            return BackupOutlook(folder is not None, has_code=status.has_code)
-        since = status.first_unsaved.at if status.is_overdue(self._clock()) else None
-        return BackupOutlook(folder is not None, self._failure, since, status.has_code)
+        since = first.at if first and status.is_overdue(self._clock()) else None
+        return BackupOutlook(
+            folder is not None, self._failure, since, status.has_code, left_out
+        )
 
     def _has_passed(self, delay: timedelta, start: datetime | None) -> bool:
         """Return whether a delay has passed, or the clock was set back."""
@@ -62,12 +65,8 @@ class BackupSchedule:
     def _back_up(self, folder: Path, seal: str, *, is_closing: bool) -> None:
         from approver_gui.flows.backup import archive, creating  # noqa: PLC0415  # slow to load
 
-        if not creating.is_backup_folder_available(self._places):
-            message = say(
-                "The backup folder {folder} is not available. Connect its drive, and the backup"
-                " is made automatically."
-            )
-            self._attempt, self._failure = None, (message.put(folder=str(folder)),)
+        if why := creating._why_unavailable(self._places, folder):  # noqa: SLF001
+            self._attempt, self._failure = None, why
             return
         delay = timedelta(0) if is_closing else _RETRY_DELAY
         if self._attempt == (seal, folder) and not self._has_passed(delay, self._attempted_at):

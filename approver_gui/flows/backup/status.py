@@ -21,7 +21,7 @@ from approver_gui.settings import AppFolders
 
 _REMINDER_AFTER = timedelta(days=7)
 _DECISION = re.compile(b'{"act":"(?:%b)".*' % "|".join(sorted(DECISIONS)).encode())
-_MAX_FILE_BYTES, _LINE_END_BYTES = 64 * 1024, 80
+_MAX_FILE_BYTES, _LINE_END_BYTES = 1024 * 1024, 80
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +34,10 @@ class BackupConfig:
     made_at: str = ""  # of the last backup with an intact journal, in ISO 8601
     length: int = 0  # of the journal in that backup, up to the end of its last entry
     seal: str = ""
+    _chosen_with: str = ""  # the name of the backup with which the folder was chosen
+    _automatic: tuple[str, ...] = ()  # the names of the automatic backups there, oldest first
+    _left_out: tuple[str, ...] = ()  # the omissions of the last backup, if it was automatic
+    _known_cas: tuple[str, ...] = ()  # the root CA folders that a manual backup has reported
 
     @classmethod
     def load(cls, places: AppFolders) -> "BackupConfig":
@@ -44,6 +48,7 @@ class BackupConfig:
             config = cls(
                 **{name: type(empty)(stored.get(name, empty)) for name, empty in known}
             )
+            "".join((*config._automatic, *config._left_out))  # TypeError for other types
             if config.made_at:
                 datetime.fromisoformat(config.made_at)
             if re.fullmatch("[0-9a-f]{64}", config.key):
@@ -66,6 +71,7 @@ class BackupStatus:
     made_at: datetime | None  # of the last backup that was created or restored here
     first_unsaved: Entry | None  # the oldest decision that has no backup
     last_unsaved: Entry | None  # the newest one
+    _left_out: tuple[str, ...] = ()  # of the last backup, if it was automatic
 
     def is_overdue(self, now: datetime) -> bool:
         """Return whether a decision has had no backup for seven days."""
@@ -84,7 +90,7 @@ def backup_status(places: AppFolders) -> BackupStatus:
             last = next(decisions_in(line for some in lines for line in reversed(some)), first)
     folder = Path(config.folder) if config.folder else None
     made_at = datetime.fromisoformat(config.made_at) if config.made_at else None
-    return BackupStatus(bool(config.key), folder, made_at, first, last)
+    return BackupStatus(bool(config.key), folder, made_at, first, last, config._left_out)  # noqa: SLF001
 
 
 def decisions_in(blocks: Iterable[bytes]) -> Iterator[Entry]:

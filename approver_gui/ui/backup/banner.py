@@ -21,7 +21,7 @@ from approver_gui.flows.backup.schedule import BackupOutlook, BackupSchedule
 from approver_gui.flows.backup.status import BackupStatus, backup_status
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
-from approver_gui.text import local_time, say
+from approver_gui.text import Sentence, local_time, say
 from approver_gui.ui.controls.dialogs import ask_file, ask_files, ask_folder
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel, show_error
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from approver_gui.keys.store import KeyStore
     from approver_gui.ui.controls.password_fields import KeyringStatus
 
-_POLL_MS = 3000
+_POLL_MS, _SHOWN_PATHS = 3000, 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +73,7 @@ class BackupBanner(QWidget):
         self._outlook = BackupOutlook(is_automatic=True)
         self._is_offered = self._is_postponed = False
         self._dismissed: set[str] = set()
+        self._reported: set[str] = set()  # the omissions that the banner has shown
         self._worker = Worker(self)  # A backup must not delay the pages' own work.
         self._worker.crashed.connect(self._on_crash)
         back_up = button(tr("Back up records..."), self.back_up)
@@ -104,12 +105,16 @@ class BackupBanner(QWidget):
         if not is_running or window.after_restart:
             return
         window.hide()
-        failure = self._schedule.run(is_closing=True).failure
+        outlook = self._schedule.run(is_closing=True)
+        failure, left_out = outlook.failure, outlook._left_out  # noqa: SLF001
         is_reported = self._outlook.failure and not self._is_postponed
         if failure and not is_reported:
             hint = say("The backup is tried again when you next start Approver GUI.")
             title = say("Your latest decisions have no backup")
             show_error(FileAccessError(title, failure[0], hint), window).exec()
+        elif {*left_out} - self._reported:
+            title = say("The automatic backup is incomplete")
+            show_error(FileAccessError(title, *_omissions(left_out)), window).exec()
 
     # --- Banner ---
 
@@ -131,6 +136,8 @@ class BackupBanner(QWidget):
         if outlook.failure:
             sentences = (tr("The automatic backup failed."), *map(translate, outlook.failure))
             messages["failure"] = " ".join(sentences)
+        if left_out := outlook._left_out:  # noqa: SLF001
+            messages[f"left out {left_out}"] = " ".join(map(translate, _omissions(left_out)))
         if self._is_offered and not (outlook.is_automatic or messages):
             messages["offer"] = tr(
                 "Back up your records too, so that a new computer remembers your decisions."
@@ -151,6 +158,7 @@ class BackupBanner(QWidget):
         if text != self._panel.accessibleName():
             self._panel.tell(text, "note" if "offer" in messages else "doubt")
         self.setVisible(bool(text) and not self._is_postponed)
+        self._reported.update(() if self._is_postponed else outlook._left_out)  # noqa: SLF001
 
     # --- Dialogs ---
 
@@ -289,6 +297,14 @@ class BackupBanner(QWidget):
 
         self._offer()  # The folder for automatic backups is not restored.
         self._context.worker.run(self._keys.is_needed, show, lambda _error: show(True))
+
+
+def _omissions(paths: Sequence[str]) -> tuple[Sentence, Sentence]:
+    listed = ", ".join(paths[:_SHOWN_PATHS]) + ", …" * (len(paths) > _SHOWN_PATHS)
+    return (
+        say("Not included in the last automatic backup: {paths}.").put(paths=listed),
+        say("Back up linked files and root CA folders separately."),
+    )
 
 
 def _greet(restored: "RestoredRecords | None", window: BaseWindow) -> None:

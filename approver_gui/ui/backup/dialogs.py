@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The dialogs that back up and restore the records, together with an approver's keys."""
 
+import os
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
@@ -21,8 +22,12 @@ from approver_gui.flows.backup._with_keys import (
     restore_with_keys,
 )
 from approver_gui.flows.backup.archive import BROKEN_JOURNAL
-from approver_gui.flows.backup.creating import create_backup, is_on_home_drive
-from approver_gui.flows.backup.restoring import RestoredRecords
+from approver_gui.flows.backup.creating import (
+    create_backup,
+    is_backup_folder_available,
+    is_on_home_drive,
+)
+from approver_gui.flows.backup.restoring import RestoredRecords, _NewerRecordsError
 from approver_gui.flows.backup.status import BackupStatus
 from approver_gui.flows.files import is_live
 from approver_gui.journal import Journal
@@ -88,6 +93,7 @@ class RecordsBackupDialog(TaskDialog):
         self._store, self._kept = store, status.folder if keeps_folder else None
         self._context, self._journal, self._drives = context, journal, drives
         self._chosen, self._is_made = status.folder, False
+        self._remembered = status.folder
         self._made_at, self._intro = status.made_at, Label(wrap=True)
         self.put_above(self._intro)
         self.folder = ComboBox(tr("Backup folder"))
@@ -193,7 +199,14 @@ class RecordsBackupDialog(TaskDialog):
             " Choose another drive if you can."
         )
         is_same = isinstance(folder, Path) and is_on_home_drive(self._context.places, folder)
-        self._same_drive.tell(warning if is_same else "")
+        warning = warning if is_same else ""
+        is_remembered = folder == self._remembered and os.path.isdir(str(folder))  # noqa: PTH112
+        if is_remembered and not is_backup_folder_available(self._context.places):
+            warning += " " + tr(
+                "Your earlier backups are not in this folder. If you continue, automatic"
+                " backups go to this drive instead."
+            )
+        self._same_drive.tell(warning.strip())
         self._render()
 
     def lacks(self) -> str:
@@ -235,6 +248,10 @@ class RecordsBackupDialog(TaskDialog):
     def fail(self, error: ApproverError) -> None:
         super().fail(error)
         _ask_again(error, self.keys, self.code)
+        if self.renew.isChecked():
+            self._left_out.tell(
+                tr("The new recovery code applies only once a backup succeeds.")
+            )
 
     def _on_made(self, complete: CompleteBackup) -> None:
         """Close the dialog, unless the backup is incomplete or its journal is broken."""
@@ -316,6 +333,11 @@ class RestoreRecordsDialog(TaskDialog):
             self.put_below(self.protection)
             self.protection.hide()
             keyring.look()
+        self._sets_aside = False
+        self.set_aside = button(tr("Set aside and restore"), self._restore_anyway)
+        self.show_below(self.set_aside)
+        self.set_aside.hide()
+        self.file.textChanged.connect(self.set_aside.hide)
         self.file.editingFinished.connect(self._find_keys)
         self._searched: str | None = None
         self._find_keys()
@@ -373,7 +395,13 @@ class RestoreRecordsDialog(TaskDialog):
         protection = self.protection
         return protection.lacks() if protection and not protection.isHidden() else ""
 
+    def _restore_anyway(self) -> None:
+        self._sets_aside = True
+        self.primary.click()
+        self._sets_aside = False
+
     def act(self) -> None:
+        self.set_aside.hide()
         path, code = Path(self.file.text()), Secret(self.code.text())
         keys = [
             KeyToRestore(
@@ -382,7 +410,15 @@ class RestoreRecordsDialog(TaskDialog):
             for key, backups in self._keys
             if key.is_checked and self._store and self.protection
         ]
-        restore = partial(restore_with_keys, self._places, self._clock, path, code, keys)
+        restore = partial(
+            restore_with_keys,
+            self._places,
+            self._clock,
+            path,
+            code,
+            keys,
+            set_aside=self._sets_aside,
+        )
         secrets = (code, *(key.passphrase for key in keys))
         self._worker.run(restore, self._on_restored, self.fail, secrets)
 
@@ -392,6 +428,7 @@ class RestoreRecordsDialog(TaskDialog):
 
     def fail(self, error: ApproverError) -> None:
         super().fail(error)
+        self.set_aside.setVisible(isinstance(error, _NewerRecordsError))
         _ask_again(error, [key for key, _backups in self._keys], self.code)
 
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for creating backups, for automatic backups and for the reminder."""
 
+import json
 from datetime import timedelta
 
 import pytest
@@ -12,14 +13,15 @@ from approver_gui.flows.backup.creating import (
     create_backup,
     is_on_home_drive,
 )
+from approver_gui.flows.backup.schedule import BackupSchedule
 from approver_gui.flows.backup.status import backup_status
 from approver_gui.journal import Act
 from tests.flows.backup.homes import CODE, OTHER_CODE
 
 
-def automatic(home):
+def automatic(home, step=timedelta(seconds=-1)):
     home.decide()
-    home.now -= timedelta(days=1)  # The order of backups does not depend on the clock.
+    home.now += step  # The order of backups does not depend on the clock.
     return back_up_automatically(home.places, home.journal, home.now).file
 
 
@@ -94,16 +96,89 @@ def test_damaged_configuration_needs_a_new_code(old, content):
     assert not backup_status(old.places).has_code
 
 
-def test_automatic_backup_keeps_the_newest_three_and_those_of_others(old, new):
+def test_rotation_keeps_manual_backups_and_those_of_others(old, new):
     other_code = old.back_up(OTHER_CODE).file
-    new.restore(old.back_up(remember=True).file)
+    new.restore(manual := old.back_up(remember=True).file)
     new.decide()
     diverged = new.back_up(None).file
     (renamed := old.drive / "before the audit.backup").write_bytes(diverged.read_bytes())
 
     files = [automatic(old) for _ in range(5)]
 
-    assert set(old.drive.iterdir()) == {other_code, diverged, renamed, *files[-3:]}
+    others = {other_code, manual, diverged, renamed}
+    assert set(old.drive.iterdir()) == {*others, files[0], *files[-3:]}
+
+
+def test_burst_of_decisions_keeps_the_last_backup_of_each_earlier_period(old):
+    old.back_up(remember=True)
+    daily = [automatic(old, timedelta(days=1)) for _ in range(70)]
+    good = automatic(old, timedelta(minutes=5))
+    old.now += timedelta(hours=1)
+    burst = [automatic(old, timedelta(minutes=1)) for _ in range(12)]
+
+    kept = set(old.drive.iterdir())
+    assert {good, daily[0], *daily[-7:], *burst[-3:]} <= kept
+    assert len(kept) < 22
+
+
+def as_released(home):
+    """Remove the settings that 0.4.0 did not have."""
+    stored = json.loads((file := home.places.backup_config_file).read_text())
+    file.write_text(json.dumps({name: it for name, it in stored.items() if name[0] != "_"}))
+
+
+@pytest.mark.parametrize("is_released", [False, True])
+def test_automatic_backup_goes_only_to_the_chosen_drive(old, is_released):
+    first = old.back_up(remember=True).file
+    if is_released:
+        as_released(old)
+    drawer = old.drive.rename(old.drive.with_name("drawer"))
+    old.drive.mkdir()
+    with pytest.raises(FileAccessError, match="another drive"):
+        automatic(old)
+    schedule = BackupSchedule(old.places, old.journal, lambda: old.now)
+    assert schedule.run(is_closing=True).failure
+    old.drive.rmdir()  # It is still empty.
+    drawer.rename(old.drive)
+    assert not schedule.run(is_closing=True).failure
+    assert all(automatic(old) and first.exists() for _ in range(6))
+
+
+def test_manual_backup_does_not_choose_a_drive(old):
+    old.back_up(remember=True)
+    old.drive.rename(old.drive.with_name("drawer"))
+    old.drive.mkdir()
+    old.back_up(None)
+    with pytest.raises(FileAccessError):
+        automatic(old)
+
+
+def test_released_settings_recognise_their_drive_after_a_new_code(old, tmp_path):
+    old.back_up(remember=True)
+    as_released(old)
+    create_backup(old.places, old.journal, old.now, tmp_path, OTHER_CODE)
+    assert open_backup(automatic(old), OTHER_CODE)
+
+
+def test_restore_keeps_the_code_that_was_confirmed_on_this_computer(old, new):
+    new.journal.record(Act.TOKEN_OPENED)
+    new.back_up(OTHER_CODE, remember=True)
+    notes = new.restore(old.back_up().file).notes
+    assert "this computer's own recovery code" in " ".join(map(str, notes))
+    assert backup_status(new.places).first_unsaved
+    assert open_backup(automatic(new), OTHER_CODE)
+
+
+@pytest.mark.linux_only("links need a privilege on Windows")
+@pytest.mark.parametrize("count", [1, 500])
+def test_omitted_links_are_recorded_and_reported_by_the_restore(old, new, count):
+    old.back_up(remember=True)
+    for number in range(count):
+        (old.places.state / f"history/{number}").symlink_to(old.drive)
+    expected = str(old.places.state / ("history/0" if count == 1 else "history"))
+    notes = new.restore(automatic(old)).notes
+    assert [*old.journal.find(Act.RECORDS_BACKED_UP)][-1].text("not_included") == expected
+    assert any(str(note).endswith(f"separately: {expected}") for note in notes)
 
 
 def test_broken_journal_is_copied_but_replaces_no_earlier_backup(old):

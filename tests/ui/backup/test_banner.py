@@ -57,7 +57,7 @@ def computer(stage) -> Computer:
     return Computer(stage)
 
 
-def test_backup_is_made_a_minute_after_the_last_decision_and_three_are_kept(computer):
+def test_backup_is_made_a_minute_after_the_last_decision_and_rotated(computer):
     computer.decide()
     computer.wait(seconds=59)
     computer.decide()
@@ -67,11 +67,11 @@ def test_backup_is_made_a_minute_after_the_last_decision_and_three_are_kept(comp
     computer.wait(hours=1)
     first_two = computer.backups
     assert len(first_two) == 2
-    for _ in range(2):
+    for _ in range(6):
         computer.decide()
         computer.wait(minutes=1)
-    assert len(computer.backups) == 3
-    assert computer.backups[0] == first_two[1]
+    assert len(computer.backups) == 2 + 4
+    assert computer.backups[:2] == first_two
     assert not banner_of(computer.stage).isVisible()
 
 
@@ -134,6 +134,34 @@ def test_failed_backup_is_repeated_after_ten_minutes(computer):
     assert len(computer.backups) == 1
     computer.wait(minutes=1)
     assert (len(computer.backups), banner_of(computer.stage).isVisible()) == (2, False)
+
+
+def test_other_drive_at_the_same_path_is_used_only_after_it_was_chosen(computer):
+    computer.folder.rename(computer.away)
+    computer.folder.mkdir()
+    computer.decide()
+    computer.wait(minutes=1)
+    assert "may be another drive" in computer.user.text
+    assert not computer.backups
+    computer.user.click("Back up records")
+    assert "automatic backups go to this drive instead" in computer.user.text
+    computer.user.click("Back up now")
+    computer.decide()
+    computer.wait(minutes=1)
+    assert (len(computer.backups), banner_of(computer.stage).isVisible()) == (2, False)
+
+
+@pytest.mark.linux_only("links need a privilege on Windows")
+@pytest.mark.parametrize("was_reported", [False, True])
+def test_omitted_link_is_reported_by_the_banner_or_on_closing(computer, was_reported):
+    (link := computer.stage.places.state / "linked").symlink_to(computer.folder)
+    computer.decide()
+    computer.wait(minutes=int(was_reported))
+    assert (f"last automatic backup: {link}" in computer.user.text) == was_reported
+    texts = []
+    computer.stage.when_modal(QMessageBox, lambda box: texts.append(box.text()))
+    computer.stage.window.close()
+    assert texts == ["The automatic backup is incomplete"] * (not was_reported)
 
 
 def test_broken_journal_is_reported_and_copied_only_once(computer):
@@ -210,6 +238,22 @@ def test_refused_restore_leaves_the_window_open(computer):
     assert "Restoring would undo decisions" in computer.user.text
     computer.user.click("Cancel")
     assert computer.stage.window.isVisible()
+
+
+def test_newer_records_are_set_aside_only_on_request(computer):
+    computer.decide()
+    computer.stage.choose(computer.folder)
+    computer.user.choose_from_menu(r"Restore\.\.\.")
+    dialog = computer.user.front
+    assert not computer.user.controls(QAbstractButton, "Set aside")
+    for _ in range(2):
+        restore(computer.user, computer.code)
+        assert dialog.restored is None
+        dialog.code.clear()
+    computer.user.type("Recovery code", computer.code)
+    computer.user.click("Set aside and restore")
+    assert "Decisions set aside: 1." in str(dialog.restored.notes[0])
+    assert (dialog.restored.kept / "state/journal.jsonl").exists()
 
 
 def test_window_without_backups_offers_none(bare):

@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Recognising output that neither a user nor a script reads."""
+
+import os
+import stat
+from contextlib import suppress
+from pathlib import Path
+from typing import TextIO
+
+_SCHEDULERS = ("cron", "crond", "anacron", "atd")
+
+
+def is_unread(out: TextIO) -> bool:
+    """Return whether output goes to the null device, the system log or directly to cron.
+
+    Any other file or pipe counts as read, because scripts capture the output.
+    """
+    try:
+        target = os.fstat(out.fileno())
+    except (OSError, ValueError):
+        return False
+    if stat.S_ISCHR(target.st_mode):
+        with suppress(OSError):  # On Windows, isatty is true for NUL too.
+            os.get_terminal_size(out.fileno())
+            return False
+        return True
+    if os.environ.get("JOURNAL_STREAM") == f"{target.st_dev}:{target.st_ino}":
+        return True
+    is_named_file = stat.S_ISREG(target.st_mode) and target.st_nlink > 0
+    return not is_named_file and _is_output_of_cron_job(target)
+
+
+def _is_output_of_cron_job(target: os.stat_result) -> bool:
+    process = Path("/proc/self")
+    with suppress(OSError):  # The first process has no parent, and Windows has no /proc.
+        while True:
+            fields = (process / "stat").read_bytes().rpartition(b")")[2].split()
+            parent = Path("/proc", fields[1].decode())
+            if os.fsdecode((parent / "comm").read_bytes()).strip() in _SCHEDULERS:
+                return os.path.samestat(target, (process / "fd/1").stat())
+            process = parent
+    return False
