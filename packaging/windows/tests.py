@@ -25,7 +25,7 @@ from windows.environment import Windows
 BRIEF = (
     *("tests/signing", "tests/tokens", "tests/journal", "tests/keys"),
     *("tests/test_files.py", "tests/test_settings.py", "tests/headless/test_sign_command.py"),
-    "tests/coins/test_transactions.py",
+    *("tests/coins/test_transactions.py", "tests/flows/evidence/test_export_on_windows.py"),
 )
 """The short selection of tests that fits within the gate's time limit."""
 _COMMANDS = (

@@ -5,6 +5,7 @@ import re
 import zlib
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -13,6 +14,8 @@ from pytestqt.qtbot import QtBot
 
 from approver_gui.cluster.certificates import Root
 from approver_gui.flows.approving.record import records_of
+from approver_gui.flows.evidence.audit_export import export_period, verify_export
+from approver_gui.flows.evidence.period import ExportPeriod
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.hsm.embedded.cluster import Cluster, Status
@@ -149,6 +152,15 @@ class SetupJourney:
 
     def run_until(self, last: str = FINISHED) -> list[str]:
         return list(self.stops(last))
+
+    def check_export(self) -> None:
+        """Assert that the coordinator's export verifies, and that every receipt is complete."""
+        out, period = self.folder / "export", ExportPeriod(date(2000, 1, 1), date(2999, 1, 1))
+        export_period(self.coordinator.places, period, out, self.clock)
+        result = verify_export(out)
+        assert (result.damage, result.unproven) == ((), ())
+        assert result.receipts == len([*out.glob("receipts/*")]) > 0
+        assert "signed sheets" not in " ".join(map(str, result.warnings))
 
     def finish(self) -> None:
         self.run_until(FINISHED)

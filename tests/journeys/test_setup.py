@@ -75,6 +75,7 @@ def test_two_admins_get_a_quorum_of_two(journey):
     assert journey.effort.counts == (62, 21), journey.effort
     values = dict(journey.check_result().quorum_values)
     assert (values["user"], values["quorum"]) == (2, 2)
+    journey.check_export()
 
 
 @pytest.mark.long

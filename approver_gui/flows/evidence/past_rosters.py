@@ -19,6 +19,7 @@ from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.cluster.roster_keeper import earlier_rosters_folder
 from approver_gui.flows.files import read_file
+from approver_gui.flows.receipts._earlier_rules import as_executed
 from approver_gui.flows.receipts.receipt import check_receipt
 from approver_gui.flows.receipts.receipt_file import ReceiptFile
 from approver_gui.journal import Act, Entry, Journal
@@ -77,7 +78,8 @@ class RosterHistory:
     def __init__(self, places: AppFolders) -> None:
         self._places, clock = places, partial(datetime.now, UTC)
         self._journals = [Journal(path, clock) for path in journal_files(places.journal_file)]
-        # ``_executions`` fills these two.
+        # ``_executions`` fills these three.
+        self._begun: dict[str, Entry] = {}  # by ceremony ID
         self._unrecorded: set[str] = set()  # ceremony IDs
         self._digests: dict[Path, dict[str, None]] = defaultdict(dict)  # oldest first
 
@@ -98,9 +100,10 @@ class RosterHistory:
         if ceremony_id not in self._executions:
             return None
         current, digest = self._executions[ceremony_id]
-        past = _stored(current, digest)
+        begun = self._begun[ceremony_id]
+        past = _stored(current, digest, begun)
         if receipt and ceremony_id in self._unrecorded and not _verifies(past, receipt):
-            for other in (_stored(current, it) for it in self._digests[current]):
+            for other in (_stored(current, it, begun) for it in self._digests[current]):
                 if _verifies(other, receipt):
                     return replace(other, is_recorded=False)
         return past
@@ -125,6 +128,7 @@ class RosterHistory:
                 first.setdefault(file, entry.text("old_sha256"))
                 latest[file] = entry.text("sha256")
             else:
+                self._begun[entry.text("ceremony")] = entry
                 given = entry.text("roster_sha256")
                 executions[entry.text("ceremony")] = file, given or latest.get(file)
                 if not (given or latest.get(file)):
@@ -137,13 +141,13 @@ class RosterHistory:
         }
 
 
-def _stored(current: Path, digest: str | None) -> PastRoster:
+def _stored(current: Path, digest: str | None, begun: Entry) -> PastRoster:
     for path in (earlier_rosters_folder(current) / f"{digest}.json", current):
         with suppress(FileAccessError, RosterError):
             data = read_file(path, MAX_FILE_BYTES)
             is_wanted = digest in (None, sha256(data).hexdigest())
             if is_wanted and isinstance(roster := parse(data), Roster):
-                return PastRoster(current, roster, data)
+                return PastRoster(current, as_executed(roster, [begun]), data)
     return PastRoster(current)
 
 
