@@ -7,21 +7,22 @@ first, and the journal last. While that marker exists, nothing else starts and t
 accepts no entry, so repeating the restore completes it.
 """
 
-import errno
 import hashlib
 import json
 import os
 import re
 import shutil
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 from approver_gui import files
-from approver_gui.errors import ApproverError, FileAccessError, RefusedError
+from approver_gui._home_lock import only_user_of_home
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError, _file_advice
 from approver_gui.flows.backup._code_id import code_id
+from approver_gui.flows.backup._notes import backup_notes
 from approver_gui.flows.backup.archive import (
     BROKEN_JOURNAL,
     CHUNK_BYTES,
@@ -45,7 +46,8 @@ from approver_gui.tokens.request_file import LONGEST_REVIEW
 _STAGE = f"{files.TEMPORARY_PREFIX}restore{files.TEMPORARY_SUFFIX}"
 _CONFIG, _CLUSTERS = "config/backup.json", "data/clusters.json"
 _EMBEDDED = re.compile(rb'"embedded:(?:[^"\\]|\\.)*/setups/([\w./ -]+)"')
-_KEPT_FOLDER = re.compile(rb"before-restore-[0-9TZ-]{16,24}")
+_MARKER = re.compile(r"(before-restore-[0-9TZ-]{16,24})(?: (.+))?")
+_JOURNALS = re.compile(r"state/journal(\.set-aside-[^/]*)?\.jsonl")
 _ROSTER = re.compile(r"data/(rosters/[^/.]+|executor/roster)\.json")
 _STAYS = re.compile(
     r"state/before-restore-|data/(signatures/|rosters/earlier/|executor/.*\.receipt\.json)"
@@ -63,55 +65,60 @@ class RestoredRecords:
     notes: tuple[Sentence, ...]  # what the user must know or do now
 
 
-def restore_backup(places: AppFolders, now: datetime, opened: OpenedBackup) -> RestoredRecords:
+class _NewerRecordsError(RefusedError):
+    """The backup lacks decisions, which the user may choose to set aside."""
+
+
+def restore_backup(
+    places: AppFolders, now: datetime, opened: OpenedBackup, *, set_aside: bool = False
+) -> RestoredRecords:
     """Restore the records. A window that uses this home should then be restarted.
 
-    Raises RefusedError if the journal has a decision that is not in the backup.
+    Raises RefusedError if another process uses the home or, without ``set_aside``, if a
+    current or archived journal has a decision that is not in the backup.
     """
-    journal, seals, rest = Journal(places.journal_file, lambda: now), set(), b""
-    for chunk in opened.chunks(JOURNAL):
-        lines, _, rest = (rest[-MAX_LINE_BYTES:] + chunk).rpartition(b"\n")
-        seals.update(SEAL.findall(lines))
-    seals.update(SEAL.findall(rest))
-    _require_no_other_decision(journal, seals)  # before even a lock file is created
+    journal = Journal(places.journal_file, lambda: now)
+    seals = {seal for name in opened.names for seal in _seals(opened, name)}
+    _newer_decisions(places, opened, seals, set_aside)  # before even a lock file is created
     stages = [folder / _STAGE for folder in (places.config, places.data, places.state)]
-    with changing(places.backup_config_file), journal.deciding(), changing(journal.path):
-        _require_no_other_decision(journal, seals)
-        restore = _Restore(places, opened, now)
+    with ExitStack() as locks:
+        with writing(places.state):
+            locks.enter_context(only_user_of_home(places.state))
+        for lock in (
+            changing(places.backup_config_file),
+            journal.deciding(),
+            changing(journal.path),
+        ):
+            locks.enter_context(lock)
+        newer = _newer_decisions(places, opened, seals, set_aside)
+        restore = _Restore(places, opened, now, newer)
         try:
-            with _writing_home(places):
+            with writing(places.state):
                 for stage in stages:
                     shutil.rmtree(stage, ignore_errors=True)
                 restore.stage()
-                marker = restore.kept.encode()
+                consent = f" {opened.backup.last_seal}" if newer else ""
+                marker = (restore.kept + consent).encode()
                 files.write_atomically(places.restore_marker, marker, replace=True)
             restore.commit()
         except OSError as error:
-            why = say("{path}: {reason}.").put(path=str(error.filename), reason=error.strerror)
+            why = say("{path}: {reason}. {advice}").put(
+                path=str(error.filename), reason=error.strerror, advice=_file_advice(error)
+            )
             raise unfinished_restore(why) from error
         finally:
             for stage in stages:
                 shutil.rmtree(stage, ignore_errors=True)
     kept, policies = places.state / restore.kept, tuple(_policies(opened))
     result = RestoredRecords(opened.backup, kept if kept.exists() else None, policies, ())
-    return replace(result, notes=tuple(_notes(result, opened, places, now)))
-
-
-@contextmanager
-def _writing_home(places: AppFolders) -> Iterator[None]:
-    """Like ``writing``, but with a hint that fits a folder that the user cannot choose."""
-    try:
-        with writing(places.state):
-            yield
-    except FileAccessError as error:
-        if getattr(error.__cause__, "errno", 0) not in (
-            errno.ENOSPC,
-            errno.EDQUOT,
-            errno.EFBIG,
-        ):
-            raise
-        hint = say("Free some space on that drive and restore again. Nothing was changed.")
-        raise FileAccessError(say("Cannot restore the records"), error.detail, hint) from error
+    notes = list(_notes(result, opened, places, now))
+    if newer:
+        message = say(
+            "The newer records were set aside and no longer apply. Repeat any rejections, and"
+            " do not repeat operations that were executed. Decisions set aside: {count}."
+        )
+        notes.insert(0, message.put(count=len(newer)))
+    return replace(result, notes=tuple(notes))
 
 
 def _count_lost_requests(places: AppFolders, now: datetime) -> int:
@@ -137,40 +144,70 @@ def _count_lost_requests(places: AppFolders, now: datetime) -> int:
     return count
 
 
-def _require_no_other_decision(journal: Journal, seals: set[bytes]) -> None:
-    with reading(journal.path) as file:
-        others = (it for it in decisions_in(blocks_of(file)) if it.seal.encode() not in seals)
-        entry = next(others, None)
-    if entry:
+def _seals(opened: OpenedBackup, name: str) -> Iterator[bytes]:
+    """Yield the seals in a file of the backup, if it is a current or archived journal."""
+    rest = b""
+    for chunk in opened.chunks(name) if _JOURNALS.fullmatch(name) else ():
+        lines, _, rest = (rest[-MAX_LINE_BYTES:] + chunk).rpartition(b"\n")
+        yield from SEAL.findall(lines)
+    yield from SEAL.findall(rest)
+
+
+def _read_marker(places: AppFolders) -> tuple[str, str | None]:
+    """Return an unfinished restore's folder for replaced files, or "".
+
+    The second value is the backup's last seal if the user chose to set newer records aside.
+    """
+    with suppress(OSError):
+        content = files.read_limited(places.restore_marker, CHUNK_BYTES).strip()
+        if match := _MARKER.fullmatch(content.decode(errors="replace")):
+            return match[1], match[2]
+    return "", None
+
+
+def _newer_decisions(
+    places: AppFolders, opened: OpenedBackup, seals: set[bytes], may_set_aside: bool
+) -> list[datetime]:
+    """Return the sorted times of the decisions that the backup lacks, or refuse to restore."""
+    kept, chosen_seal = _read_marker(places)
+    times: dict[str, datetime] = {}
+    # An interrupted restore may already have moved some journals.
+    for folder in (places.state, *([places.state / kept / "state"] if kept else [])):
+        for path in folder.glob("journal*.jsonl"):
+            if _JOURNALS.fullmatch(f"state/{path.name}"):
+                with reading(path) as file:
+                    entries = decisions_in(blocks_of(file))
+                    times |= {it.seal: it.at for it in entries if it.seal.encode() not in seals}
+    if times and not (may_set_aside or chosen_seal == opened.backup.last_seal):
         message = say(
-            "This computer has decisions that are not in the backup. The first is journal entry"
-            " {number} of {time}. Nothing was changed."
+            "This computer has decisions that are not in the backup ({count} in all, the first"
+            " on {time}). Nothing was changed."
         )
-        hint = say(
-            "Use a backup that has them, if there is one. Otherwise, either continue without"
-            " restoring, or give them up: close Approver GUI, rename the folder {folder},"
-            " restore, and repeat any rejections."
-        )
-        raise RefusedError(
+        raise _NewerRecordsError(
             say("Restoring would undo decisions"),
-            message.put(number=entry.number, time=utc(entry.at)),
-            hint.put(folder=str(journal.path.parent)),
+            message.put(count=len(times), time=min(times.values())),
+            say(
+                "Use a backup that has them, or continue without restoring. You can also set"
+                " the newer records aside: they are kept in a folder, but no longer apply. Keys"
+                " and CAs stay in place."
+            ),
         )
+    return sorted(times.values())
 
 
 class _Restore:
     """One attempt to restore a backup. Its methods raise OSError."""
 
-    def __init__(self, places: AppFolders, opened: OpenedBackup, now: datetime) -> None:
-        self._places, self._opened, self._now = places, opened, now
+    def __init__(
+        self, places: AppFolders, opened: OpenedBackup, now: datetime, newer: list[datetime]
+    ) -> None:
+        self._places, self._opened, self._now, self._newer = places, opened, now, newer
         self._moves: list[tuple[Path, str]] = []  # each temporary file, and its final name
         self._obsolete: list[Path] = []
         used = {name.split("/")[1] for name in opened.names}
         names = numbered(f"before-restore-{now.astimezone(UTC):%Y%m%dT%H%M%SZ}")
         self.kept = next(n for n in names if n not in used and not (places.state / n).exists())
-        with suppress(OSError):
-            earlier = files.read_limited(places.restore_marker, CHUNK_BYTES).strip()
-            self.kept = earlier.decode() if _KEPT_FOLDER.fullmatch(earlier) else self.kept
+        self.kept = _read_marker(places)[0] or self.kept
 
     def stage(self) -> None:
         wanted = {local_name(name): name for name in self._opened.names}
@@ -212,12 +249,18 @@ class _Restore:
 
     def _record(self, journal: Path, link: dict[str, Fact]) -> None:
         backup = self._opened.backup
-        config = replace(BackupConfig.load(self._places), key=self._opened.key.hex())
+        config = BackupConfig.load(self._places)
+        config = replace(config, key=config.key or self._opened.key.hex())
         if backup.holds:
-            with journal.open("rb") as file:
-                config = config.covering(backup.made_at, *last_seal_in(file))
+            if config.key == self._opened.key.hex():  # Otherwise, a new backup is due.
+                with journal.open("rb") as file:
+                    config = config.covering(backup.made_at, *last_seal_in(file))
             facts = {"made_at": f"{backup.made_at:%Y-%m-%dT%H:%M:%SZ}", **link}
-            facts["fingerprint"] = code_id(self._opened.key)
+            facts["fingerprint"] = code_id(bytes.fromhex(config.key))
+            if self._newer:
+                facts["set_aside"], facts["folder"] = len(self._newer), self.kept
+                facts["set_aside_from"] = utc(self._newer[0])
+                facts["set_aside_until"] = utc(self._newer[-1])
             Journal(journal, lambda: self._now).record(Act.RECORDS_RESTORED, **facts)
         self._add(_CONFIG, [config.dump()])
 
@@ -289,6 +332,7 @@ def _notes(
 ) -> Iterator[Sentence]:
     yield say("Decisions after {time} are missing.").put(time=result.backup.made_at)
     yield say("Stop using the old computer, because two journals cannot be merged.")
+    yield from backup_notes(opened, places)
     if not result.backup.holds:
         yield BROKEN_JOURNAL
     for cluster, number in result.policies:

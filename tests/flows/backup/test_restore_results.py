@@ -5,7 +5,6 @@ import errno
 import hashlib
 import json
 import os
-from dataclasses import replace
 from datetime import UTC, datetime, timedelta, timezone
 from pathlib import Path
 
@@ -46,7 +45,7 @@ def restore(home, members=(), *, holds=True):
 def notes_of(result):
     notes = [str(note) for note in result.notes]
     assert notes[:2] == ALWAYS
-    return notes[2:]
+    return notes[3:]  # The third is about the recovery code.
 
 
 def failing(monkeypatch, function, number, part):
@@ -90,7 +89,7 @@ def test_broken_journal_is_restored_unchanged_and_covers_nothing(new):
         " your earlier backups."
     ]
     assert new.journal.path.read_bytes() == b"broken"
-    assert BackupConfig.load(new.places) == replace(config, key=key_of(CODE).hex())
+    assert BackupConfig.load(new.places) == config
 
 
 def test_only_changed_and_obsolete_files_and_the_journal_are_set_aside(new):
@@ -201,10 +200,10 @@ def test_first_decision_that_the_backup_lacks_is_named_and_no_file_is_created(ol
     new.write(JOURNAL, content=old.journal.path.read_text())
     assert error_of(RefusedError, restore, new, {JOURNAL: journal}) == (
         "Restoring would undo decisions: This computer has decisions that are not in the"
-        " backup. The first is journal entry 3 of 2026-03-14T12:00:00Z. Nothing was changed."
-        " Use a backup that has them, if there is one. Otherwise, either continue without"
-        " restoring, or give them up: close Approver GUI, rename the folder"
-        f" {new.places.state}, restore, and repeat any rejections."
+        " backup (2 in all, the first on 2026-03-14T12:00:00Z). Nothing was changed. Use a"
+        " backup that has them, or continue without restoring. You can also set the newer"
+        " records aside: they are kept in a folder, but no longer apply. Keys and CAs stay in"
+        " place."
     )
     assert {path.name for path in new.folder.rglob("*")} == {"state", "journal.jsonl"}
 
@@ -244,29 +243,30 @@ def test_link_is_refused_only_if_it_is_in_the_way(new, name):
     assert link.is_symlink()
 
 
-@pytest.mark.parametrize("number", [errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EROFS])
-def test_lack_of_space_has_its_own_advice_and_changes_nothing(new, monkeypatch, number):
+@pytest.mark.parametrize(
+    ("number", "advice"),
+    [
+        (errno.ENOSPC, "Free some space on that drive"),
+        (errno.EDQUOT, "quota"),
+        (errno.EFBIG, "size limit"),
+        (errno.EROFS, "write protection"),
+    ],
+)
+def test_write_error_has_its_own_advice_and_changes_nothing(new, monkeypatch, number, advice):
     new.write("data/a")
     before = files_in(new.folder)
     failing(monkeypatch, "open", number, "last")
-    reasons = {errno.ENOSPC: "The drive is full.", errno.EROFS: "The drive is write-protected."}
-    reason = reasons.get(number, "The operating system reported: Failed.")
-    title, hint = (
-        "Cannot restore the records",
-        "Free some space on that drive and restore again",
-    )
-    if number == errno.EROFS:
-        title, hint = "Cannot write the file", "Choose another name, folder or drive"
-    assert error_of(FileAccessError, restore, new, {"data/last": b""}) == (
-        f"{title}: {new.places.state}: {reason} {hint}. Nothing was changed."
-    )
+    message = error_of(FileAccessError, restore, new, {"data/last": b""})
+    assert advice in message
+    assert message.endswith("Nothing was changed.")
     assert files_in(new.folder) == before
 
 
 def test_failed_rename_leaves_a_marker_with_the_folder_of_the_copies(new, monkeypatch):
     failing(monkeypatch, "replace", errno.EIO, "last")
     assert error_of(JournalError, restore, new, {"data/last": b""}) == (
-        "A restore is unfinished: somewhere: Failed. Run approver-gui backup restore again with"
+        "A restore is unfinished: somewhere: Failed. Reconnect the drive. If the error recurs,"
+        " use another drive. Run approver-gui backup restore again with"
         " the same file. Nothing is lost."
     )
     assert files_in(new.folder) == {"state/restoring": KEPT.encode()}

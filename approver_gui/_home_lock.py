@@ -49,19 +49,16 @@ else:
 
 
 @contextmanager
-def using_home(state: Path, *, create: bool = False) -> Iterator[None]:
+def using_home(state: Path) -> Iterator[None]:
     """Mark a home as used by this process. Raises JournalError if a restore keeps running.
 
-    Without ``create``, a missing folder is marked only once its journal is written.
+    A missing folder is marked once a window opens or the journal is written.
     """
     if state in _descriptors:
         yield
         return
     _descriptors[state] = None
     try:
-        with suppress(OSError):
-            if create:
-                files.make_private_folder(state)
         mark_if_used(state)
         yield
     finally:
@@ -69,10 +66,12 @@ def using_home(state: Path, *, create: bool = False) -> Iterator[None]:
             os.close(descriptor)
 
 
-def mark_if_used(state: Path) -> None:
+def mark_if_used(state: Path, *, create: bool = False) -> None:
     """Take the lock that :func:`using_home` could not take yet, if there is one."""
     if _descriptors.get(state, 0) is None:
         with suppress(OSError):  # A home that cannot be locked cannot be restored either.
+            if create:
+                files.make_private_folder(state)
             _mark(state)
 
 
