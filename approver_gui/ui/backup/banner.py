@@ -300,7 +300,7 @@ class BackupBanner(QWidget):
 
 
 def _omissions(paths: Sequence[str]) -> tuple[Sentence, Sentence]:
-    listed = ", ".join(paths[:_SHOWN_PATHS]) + ", …" * (len(paths) > _SHOWN_PATHS)
+    listed = ", ".join(paths[:_SHOWN_PATHS]) + ", ..." * (len(paths) > _SHOWN_PATHS)
     return (
         say("Not included in the last automatic backup: {paths}.").put(paths=listed),
         say("Back up linked files and root CA folders separately."),
