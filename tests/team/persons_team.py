@@ -333,7 +333,8 @@ class PersonsTeam:
         detail = f"{signers} under {terms}: {refusal}"
         is_met = terms.allow_operation(keys)
         self.require(refusal or is_met, PersonsInvariant.EXECUTOR_MEETS_POLICY, detail)
-        if self._must_sign(computer, signers):
+        # An executor is installed only if every key can meet the policy.
+        if self._must_sign(computer, signers) and self._is_possible(computer, None, ""):
             self.require(not refusal, PersonsInvariant.PAYMENT_IS_SIGNED, detail)
         return not refusal
 
