@@ -137,7 +137,10 @@ def _restore_scenes(stage: Stage, folder: Path, code: str) -> Iterator[tuple[str
     stage.click(dialog.primary)
     yield "backups: wrong code", dialog
     dialog.code.setText(code)
+    stage.book.record(Act.TOKEN_REJECTED)
     stage.click(dialog.primary)
+    yield "backups: newer records", dialog
+    stage.click(dialog.set_aside)
     banner.show_restored(dialog.restored)
     stage.settle()
     yield "backups: restored", user.front
