@@ -167,6 +167,11 @@ def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path)
     with Cluster.open(site.state) as cluster:
         values = dict(cluster.status().quorum_values)
     assert (values["user"], values["quorum"]) == (2, 2)
+    out, period = tmp_path / "export", ("--from", "2020-01-01", "--to", "2999-01-01")
+    Console(site.folder / "home").run("report", *period, "--out", out)
+    verified = Console(tmp_path / "auditor").run("report", "--verify", out, "--json")
+    assert (verified.code, verified.json["problems"]) == (DONE, [])
+    assert verified.json["receipts"] > 0
 
 
 def test_manual_setup_shows_the_aws_command_and_resumes_once_given_the_certificate(site):

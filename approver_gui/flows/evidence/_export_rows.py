@@ -79,14 +79,17 @@ def needed_approvals(row: PeriodRow, roster: rosters.Roster | None) -> int:
 
 def check_row(
     row: PeriodRow, receipt_data: bytes, roster_data: bytes
-) -> tuple[Verdict, Sentence]:
-    """Verify a row's receipt with the quorum and the policy of its execution."""
+) -> tuple[Verdict, Sentence, bool]:
+    """Verify a row's receipt with the quorum and the policy of its execution.
+
+    The last value is whether it is valid only because the policy required no signed sheets.
+    """
     try:
         receipt, roster = receipt_file.parse(receipt_data), rosters.parse(roster_data)
     except ApproverError as error:
-        return Verdict.STOP, error.detail
+        return Verdict.STOP, error.detail, False
     if not isinstance(roster, rosters.Roster):
-        return Verdict.STOP, NO_ROSTER
+        return Verdict.STOP, NO_ROSTER, False
     issued = {
         "token": receipt.token.digest.hex(),
         "sheet": sha256(receipt.sheet.body).hexdigest(),
@@ -96,7 +99,7 @@ def check_row(
         for entry in row.entries
         if entry.act == Act.TOKEN_ISSUED
     ):
-        return Verdict.STOP, say("The receipt belongs to another ceremony.")
+        return Verdict.STOP, say("The receipt belongs to another ceremony."), False
     need = needed_approvals(row, roster) or None
     checked = check_receipt(receipt, as_executed(roster, row.entries), need=need)
     # Too few approvals of the token, or of a sheet that the policy required, are a stop.
@@ -108,7 +111,7 @@ def check_row(
         if it.verdict is not Verdict.GOOD
     ]
     words = reduce(lambda a, b: _JOINED.put(first=a, second=b), problems or [checked.words()])
-    return checked.verdict, words
+    return checked.verdict, words, is_token_only
 
 
 def instructions(

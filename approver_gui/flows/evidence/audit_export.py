@@ -224,7 +224,7 @@ class _ExportWriter:
         if past and current:  # It has the history of the policy.
             self._put(f"rosters/{past.current_file.name}", current)
         roster = past.data if past and past.roster else current
-        verdict, words = check_row(row, receipt, roster)
+        verdict, words, is_token_only = check_row(row, receipt, roster)
         if not (past and past.roster):
             if not past or verdict is Verdict.STOP:
                 yield NO_ROSTER
@@ -234,7 +234,7 @@ class _ExportWriter:
             yield past.words()
         cells["needed"] = str(needed_approvals(row, past.roster) or "")
         cells["roster"] = self._put(f"rosters/{sha256(roster).hexdigest()}.json", roster)
-        if verdict is Verdict.STOP:
+        if verdict is Verdict.STOP or is_token_only:
             yield words
 
     def _add_report(
@@ -360,7 +360,7 @@ def verify_export(folder: Path) -> VerifiedExport:
         verdict, words = Verdict.STOP, NO_ROSTER if receipt else _NO_RECEIPT
         if receipt and roster:
             data = [read_file(path, _MAX_LIST_BYTES) for path in (receipt, roster)]
-            verdict, words = check_row(row, *data)
+            verdict, words, _ = check_row(row, *data)
             if verdict is not Verdict.STOP:
                 receipts += 1
                 fingerprints |= dict.fromkeys(receipt_fingerprints(*data))

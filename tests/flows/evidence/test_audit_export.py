@@ -388,7 +388,7 @@ def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, out):
     assert console.run("report", *YEAR, "--out", out).code == DONE
     (late,) = console.run("report", ceremony.id, "--json").json["late_rejections"]
     assert (late["username"], late["closed_reason"]) == ("user3", "Payment recalled")
-    (row,) = (row for row in rows_of(out) if row["id"] == ceremony.id)
+    (row,) = (row for row in rows_of(out) if row["id"].endswith(ceremony.id))
     assert row["outcome"] == "done"
     assert row["rejections"].endswith("(executed, then rejected)")
     for name in ("README.txt", row["report"]):
