@@ -21,7 +21,7 @@ class Gap:
 
 
 @dataclass(frozen=True, slots=True)
-class Coverage:
+class ExportCoverage:
     """The part of a period that an export covers."""
 
     computer: str = ""  # the exporting computer's name; untrusted, and empty for version 0.4.0

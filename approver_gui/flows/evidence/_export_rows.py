@@ -7,7 +7,7 @@ from hashlib import sha256
 from textwrap import fill
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.evidence._coverage import Coverage
+from approver_gui.flows.evidence._coverage import ExportCoverage
 from approver_gui.flows.evidence.period import ExportPeriod, PeriodRow
 from approver_gui.flows.evidence.report import Translate
 from approver_gui.flows.exchange.operation_names import operation_id
@@ -115,7 +115,7 @@ def check_row(
 
 
 def instructions(
-    period: ExportPeriod, coverage: Coverage, notes: list[Sentence], translate: Translate
+    period: ExportPeriod, coverage: ExportCoverage, notes: list[Sentence], translate: Translate
 ) -> str:
     """Return the text of the README. :func:`verify_export` reads the dates from its title."""
     title = say("Approver GUI: operations from {first} to {last} (UTC)")

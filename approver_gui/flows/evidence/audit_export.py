@@ -32,7 +32,7 @@ from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
-from approver_gui.flows.evidence._coverage import Coverage
+from approver_gui.flows.evidence._coverage import ExportCoverage
 from approver_gui.flows.evidence._export_rows import (
     COLUMNS,
     NO_ROSTER,
@@ -91,7 +91,7 @@ class ExportResult:
     operations: int
     holds: bool  # whether the period's journals are intact
     notes: tuple[Sentence, ...]  # everything that is missing or damaged
-    _coverage: Coverage = field(default_factory=Coverage)
+    _coverage: ExportCoverage = field(default_factory=ExportCoverage)
 
 
 def export_period(
@@ -297,7 +297,7 @@ class VerifiedExport:
     warnings: tuple[Sentence, ...]
     # the values to compare with independent sources, by label, in hex
     fingerprints: tuple[tuple[str, str], ...]
-    _coverage: Coverage = field(default_factory=Coverage)
+    _coverage: ExportCoverage = field(default_factory=ExportCoverage)
 
 
 def _origin(coverage_json: str) -> tuple[str, datetime]:

@@ -18,7 +18,7 @@ from pathlib import Path
 from approver_gui.errors import UsageError
 from approver_gui.flows.ceremony.record import ID_DIGITS, CoordinatorIndex, CoordinatorRecord
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
-from approver_gui.flows.evidence._coverage import Coverage, Gap
+from approver_gui.flows.evidence._coverage import ExportCoverage, Gap
 from approver_gui.flows.evidence.history import (
     CeremonyIndex,
     JournalledCeremony,
@@ -292,7 +292,7 @@ class PeriodJournals:
 
     def _coverage(
         self, computer: str, exported_at: datetime | None
-    ) -> tuple[Coverage, list[Sentence]]:
+    ) -> tuple[ExportCoverage, list[Sentence]]:
         """Return the coverage of an export, and the warnings about it.
 
         If the time of the export is unknown, the coverage ends with the last journal entry.
@@ -320,7 +320,7 @@ class PeriodJournals:
         since, until = max(begun, self._start), min(ended, self._end)
         span, gaps = (since, until) if since <= until else None, (*self._gaps, *ends)
         warnings = [*self.gaps, *(gap.words for gap in ends), *self._remarks]
-        return Coverage(computer, self._journal_id, exported_at, span, gaps), warnings
+        return ExportCoverage(computer, self._journal_id, exported_at, span, gaps), warnings
 
 
 def file_sha256(path: Path) -> str:

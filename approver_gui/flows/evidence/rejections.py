@@ -139,7 +139,7 @@ class PastRequest:
         since = self.request.created.number
         tokens = [token for token in self.record.tokens if token.issued.number > since]
         executed = [token.ceremony for token in tokens if token.is_executed]
-        result = say("{state} No token was issued for this request.")
+        result = say("{state} The journal has no token for this request.")
         if executed:
             result = say("{state} The operation was executed in ceremony {id}.")
             result = result.put(id=executed[0])

@@ -72,7 +72,7 @@ def test_only_rejected_and_withdrawn_requests_are_listed(coordinator, evidence):
         rejected.id: "request rejected",
         both.id: "rejected and withdrawn",
     }
-    for text in ("user3: wrong account", "Month end", "still applies", "No token was issued"):
+    for text in ("user3: wrong account", "Month end", "still applies", "has no token"):
         assert text in rows[rejected.id][2]
 
 
