@@ -11,6 +11,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from approver_gui import dependencies
+from approver_gui._home_lock import mark_if_used
 from approver_gui.dependencies import Ports
 from approver_gui.errors import UsageError
 from approver_gui.headless.exit_codes import ExitCode
@@ -172,6 +173,7 @@ def _finish_restore(places: AppFolders, ports: Ports) -> "Greeting | None":
     """Offer to repeat an unfinished restore. Raises JournalError if it stays unfinished."""
     from approver_gui.ui.shell.app import can_ask
 
+    mark_if_used(places.state, create=True)
     greeting = None
     if os.path.lexists(places.restore_marker) and can_ask():
         from approver_gui.ui.backup.banner import repeat_restore
