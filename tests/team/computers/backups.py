@@ -30,9 +30,9 @@ def back_up_records(home: Home, folder: Path, earlier: BackupFile | None) -> Bac
     return BackupFile(Path(made["file"]), earlier.code if earlier else made["recovery_code"])
 
 
-def restore_records(home: Home, backup: BackupFile) -> Ended:
+def restore_records(home: Home, backup: BackupFile, *options: str) -> Ended:
     with piped(backup.code) as code:
-        return home.run("backup", "restore", backup.path, "--recovery-code-fd", code)
+        return home.run("backup", "restore", backup.path, "--recovery-code-fd", code, *options)
 
 
 def back_up_key(home: Home, command: tuple[str, ...], name: str, out: Path) -> BackupFile:

@@ -226,9 +226,14 @@ class CoordinatorComputer:
         keeper.cluster = cluster_of(cluster)
         return keeper
 
-    def import_roster(self, path: Path) -> None:
+    def import_roster(self, path: Path, *, confirms_keys: bool = False) -> None:
         keeper = self.roster_keeper()
-        keeper.take(keeper.review(path), (), path)
+        changes = keeper.review(path)
+        keeper.take(changes, [it.ident for it in changes.new.members if confirms_keys], path)
+
+    def archive_journal(self) -> None:
+        """Do what the Journal page does, in the window if that is open."""
+        (self.window.context if self.has_window else self._recognition()).journal.set_aside()
 
     @contextmanager
     def roster_without(self, username: str) -> Iterator[None]:
