@@ -6,6 +6,7 @@ from functools import reduce
 from hashlib import sha256
 from textwrap import fill
 
+from approver_gui import __version__
 from approver_gui.errors import ApproverError
 from approver_gui.flows.evidence._coverage import ExportCoverage
 from approver_gui.flows.evidence.period import ExportPeriod, PeriodRow
@@ -142,8 +143,9 @@ def instructions(
             " it as text in a spreadsheet, and is not part of the value."
         ),
         say(
-            "1. Install Approver GUI on Linux or Windows, and run this command in this folder:"
-        ),
+            "1. Install Approver GUI {version} or later on Linux or Windows, and run this"
+            " command in this folder:"
+        ).put(version=__version__),
         "approver-gui report --verify .",
         say("On Windows, use PowerShell, and start each command with the program's path:"),
         r"& 'C:\Program Files\Approver GUI\approver-gui.exe' report --verify .",

@@ -18,6 +18,7 @@ from datetime import UTC, date, datetime
 from hashlib import sha256
 from io import StringIO
 from pathlib import Path
+from typing import Any
 
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, UsageError
 from approver_gui.files import (
@@ -169,13 +170,7 @@ class _ExportWriter:
             else:
                 own_notes = [*_unknown_outcome(row), *self._add_receipt(row, cells)]
             self._add_report(row, cells, journals, own_notes)
-            if late := late_in_record(row.record, row.subject.id, row.entries):
-                own_notes += (
-                    _LATE.put(status=late_status([it]), words=it.words(), advice=it.advice())
-                    for it in late
-                )
-                status = f"({str(late_status(late)).lower()})"
-                cells["rejections"] = f"{cells.get('rejections', '')} {status}".lstrip()
+            own_notes += _mark_late_rejections(row, cells)
             notes += (_ABOUT.put(name=row.subject.id, note=note) for note in own_notes)
             lines.append(index_line(row, cells))
         self._put(_INDEX, spreadsheet(COLUMNS, lines, escape=str))
@@ -274,6 +269,16 @@ class _ExportWriter:
         cells["report"] = self._put(f"reports/{row.subject.id}.html", html.encode())
 
 
+def _mark_late_rejections(row: PeriodRow, cells: dict[str, str]) -> list[Sentence]:
+    """Add the status of a row's late rejections to its cells, and return their warnings."""
+    if late := late_in_record(row.record, row.subject.id, row.entries):
+        status = f"({str(late_status(late)).lower()})"
+        cells["rejections"] = f"{cells['rejections']} {status}".lstrip()
+    return [
+        _LATE.put(status=late_status([it]), words=it.words(), advice=it.advice()) for it in late
+    ]
+
+
 def _unknown_outcome(row: PeriodRow) -> list[Sentence]:
     """Return the description of a row's outcome if it is unknown, or an empty list."""
     subject = row.subject
@@ -300,11 +305,32 @@ class VerifiedExport:
     _coverage: ExportCoverage = field(default_factory=ExportCoverage)
 
 
-def _origin(coverage_json: str) -> tuple[str, datetime]:
+def _origin(stated: dict[str, Any]) -> tuple[str, datetime]:
     """Return an export's computer and time. The rest of its coverage is computed again."""
-    stated = json.loads(coverage_json)
     exported_at = datetime.fromisoformat(stated["exported_at"]).astimezone(UTC)
     return str(stated["computer"] or ""), exported_at
+
+
+def _without_words(fields: dict[str, Any]) -> dict[str, Any]:
+    """Return coverage fields without the messages, which a later version may reword."""
+    return {name: value for name, value in fields.items() if name != "words"}
+
+
+def _check_files(
+    folder: Path, listed: dict[str, str]
+) -> tuple[dict[str, Path], list[Sentence], list[Sentence]]:
+    """Return an export's files by name, and notes on the changed ones and the unlisted ones."""
+    files = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*")}
+    files = {name: path for name, path in files.items() if path.is_file() and name != _SUMS}
+    changed = say("This file is missing or does not match SHA256SUMS.")
+    damage = [
+        _ABOUT.put(name=name, note=changed)
+        for name, digest in {_JOURNAL: "", **listed}.items()
+        if name not in files or file_sha256(files[name]) != digest
+    ]
+    extra = say("This file is not part of the export.")
+    warnings = [_ABOUT.put(name=name, note=extra) for name in sorted(files.keys() - listed)]
+    return files, damage, warnings
 
 
 def verify_export(folder: Path) -> VerifiedExport:
@@ -317,28 +343,24 @@ def verify_export(folder: Path) -> VerifiedExport:
     try:
         first, last = map(date.fromisoformat, re.findall(r"\d{4}-\d\d-\d\d", text(_README))[:2])
         period = ExportPeriod(first, last)
-        index = [*csv.DictReader(StringIO(text(_INDEX), newline=""), restval="")]
-        is_old = _COVERAGE not in listed  # Version 0.4.0 did not write it.
-        origin = ("", None) if is_old else _origin(text(_COVERAGE))
+        reader = csv.DictReader(StringIO(text(_INDEX), newline=""), restval="")
+        index, columns = [*reader], reader.fieldnames or ()
+        is_old = _COVERAGE not in listed and "operation_id" not in columns  # version 0.4.0
+        stated = {} if is_old else json.loads(text(_COVERAGE), object_hook=_without_words)
+        origin = ("", None) if is_old else _origin(stated)
     except (ValueError, LookupError, TypeError, OverflowError, UsageError, csv.Error) as error:
         raise FileAccessError(
             say("Cannot read the export"),
             say("README.txt, index.csv or coverage.json is damaged."),
             say("Ask for a new copy of the export."),
         ) from error
-    files = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*")}
-    files = {name: path for name, path in files.items() if path.is_file() and name != _SUMS}
-    changed = say("This file is missing or does not match SHA256SUMS.")
-    damage = [
-        _ABOUT.put(name=name, note=changed)
-        for name, digest in {_JOURNAL: "", **listed}.items()
-        if name not in files or file_sha256(files[name]) != digest
-    ]
+    files, damage, warnings = _check_files(folder, listed)
     journals = PeriodJournals(folder / _JOURNAL, period, _by_start=is_old)
     coverage, gaps = journals._coverage(*origin)  # noqa: SLF001
-    extra = say("This file is not part of the export.")
-    warnings = [_ABOUT.put(name=name, note=extra) for name in sorted(files.keys() - listed)]
     damage += journals.damage
+    computed = json.loads(json.dumps(coverage.fields()), object_hook=_without_words)
+    if not (is_old or damage) and stated != computed:
+        damage.append(say("coverage.json and the journal do not agree."))
     differs = say("index.csv and the journal do not agree.")
     lines, receipts = {line.get("id", "").removeprefix(MARK): line for line in index}, 0
     unproven: list[Sentence] = []
@@ -350,10 +372,10 @@ def verify_export(folder: Path) -> VerifiedExport:
         else:
             if is_old:
                 cells["outcome"] = row.subject.known.value
-            # An execution with an unknown outcome has no valid receipt.
-            is_unproven = row.subject.is_open and row.subject.needed and not is_old
+            for late in _mark_late_rejections(row, dict(cells) if is_old else cells):
+                warnings.append(_ABOUT.put(name=row.subject.id, note=late))
             notes = (_ABOUT.put(name=row.subject.id, note=it) for it in _unknown_outcome(row))
-            (unproven if is_unproven else warnings).extend(notes)
+            (unproven if row.subject.is_open and not is_old else warnings).extend(notes)
         if not line_agrees(line, row, cells):
             damage.append(_ABOUT.put(name=row.subject.id, note=differs))
         receipt, roster = (files.get(line.get(name, "")) for name in ("receipt", "roster"))

@@ -142,7 +142,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     before = everything_below(coordinator.home)
     ended = coordinator.run("report", *YEAR, "--out", out, "--json")
     assert (ended.code, ended.json["operations"], row_warnings(ended)) == (DONE, 4, [])
-    assert everything_below(coordinator.home) == before
+    assert everything_below(coordinator.home) == before | {"state/in-use.lock": b""}
     shutil.rmtree(coordinator.home)
     rows = rows_of(out)
     assert " ".join(rows[0]) == (
@@ -394,3 +394,6 @@ def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, out):
     for name in ("README.txt", row["report"]):
         text = " ".join((out / name).read_text("utf-8").split())
         assert ("Executed, then rejected" in text, "Payment recalled" in text) == (True, True)
+    ended = console.run("report", "--verify", out, "--json")
+    assert (ended.code, ended.json["problems"]) == (DONE, [])
+    assert "Executed, then rejected" in " ".join(row_warnings(ended))

@@ -10,6 +10,7 @@ import pytest
 from approver_gui.flows.evidence.audit_export import export_period
 from approver_gui.flows.evidence.history import settle
 from approver_gui.flows.evidence.period import ExportPeriod
+from approver_gui.flows.files import spreadsheet
 from approver_gui.journal import Act
 from approver_gui.settings import AppFolders
 from tests.flows.backup.homes import RecordsHome
@@ -110,11 +111,33 @@ def test_unfinished_ceremony_in_an_export_of_version_0_4_0_verifies(home):
     home.export(0, 0)
     (home.out / "coverage.json").unlink()
     index = home.out / "index.csv"
-    index.write_bytes(index.read_bytes().replace(b"outcome unknown", b"never executed"))
+    (row,) = rows_of(home.out)
+    del row["operation"], row["operation_id"]
+    row |= {"id": row["id"].removeprefix("'"), "outcome": "token issued, never executed"}
+    index.write_bytes(spreadsheet([*row], [[*row.values()]], escape=str))
     update_checksums(home.out)
     ended = home.verify("--json")
     assert (ended.code, ended.json["coverage"]["computer"]) == (DONE, None)
     assert "outcome is unknown" in row_warnings(ended)[0]
+
+
+@pytest.mark.parametrize("change", [None, {"gaps": []}, {"exported_at": "2999-01-01T00:00Z"}])
+def test_changed_or_deleted_coverage_fails_despite_new_checksums(home, change):
+    home.export(0, 0)
+    path = home.out / "coverage.json"
+    if change:
+        path.write_text(json.dumps(json.loads(path.read_text()) | change))
+    else:
+        path.unlink()
+    update_checksums(home.out)
+    ended = home.verify()
+    assert (ended.code, "coverage.json" in ended.out + ended.err) == (FILE, True)
+
+
+def test_direct_operation_without_a_result_is_unproven(home):
+    fixed = home.journal.record(Act.OPERATION_FIXED, needed=0, words="Create a user.")
+    home.journal.record(Act.EXECUTION_BEGUN, ceremony=fixed.seal[:12])
+    assert home.export(0, 0).code == REFUSED
 
 
 def test_execution_without_a_result_is_unproven_and_its_settlement_is_mentioned_later(home):
