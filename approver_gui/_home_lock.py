@@ -48,6 +48,19 @@ else:
         return True
 
 
+def _try_to_take(descriptor: int, start: int, length: int) -> bool:
+    """Lock bytes, or return False if they are taken. Raises OSError on a drive without locks.
+
+    Windows does not distinguish the two, so a byte that no other process locks is tried too.
+    """
+    if _try_lock(descriptor, start, length):
+        return True
+    if not _try_lock(descriptor, _BYTES + _OWN_BYTE, 1):
+        raise OSError(errno.ENOLCK, os.strerror(errno.ENOLCK))
+    _try_lock(descriptor, _BYTES + _OWN_BYTE, 1, release=True)
+    return False
+
+
 @contextmanager
 def using_home(state: Path) -> Iterator[None]:
     """Mark a home as used by this process. Raises JournalError if a restore keeps running.
@@ -79,7 +92,7 @@ def _mark(state: Path) -> int:
     flags = os.O_RDWR | os.O_CREAT | files.NO_LINK | files.BINARY
     opened = os.open(state / _NAME, flags, files.PRIVATE)
     _descriptors[state], deadline = opened, time.monotonic() + files.LOCK_PATIENCE_S
-    while not _try_lock(opened, _OWN_BYTE, 1):
+    while not _try_to_take(opened, _OWN_BYTE, 1):
         if time.monotonic() >= deadline:
             raise JournalError(
                 say("A restore is running"),
@@ -99,7 +112,7 @@ def only_user_of_home(state: Path) -> Iterator[None]:
     with using_home(state), ExitStack() as locks:
         descriptor = _descriptors[state] or _mark(state)
         for start, end in ((0, _OWN_BYTE), (_OWN_BYTE + 1, _BYTES)):
-            if not _try_lock(descriptor, start, end - start):
+            if not _try_to_take(descriptor, start, end - start):
                 raise RefusedError(
                     say("The records are in use"),
                     say(

@@ -11,7 +11,7 @@ _SCHEDULERS = ("cron", "crond", "anacron", "atd")
 
 
 def is_unread(out: TextIO) -> bool:
-    """Return whether output goes to the null device, the system log or directly to cron.
+    """Return whether output goes to the null device, the system log or a cron job's log.
 
     Any other file or pipe counts as read, because scripts capture the output.
     """
@@ -24,19 +24,16 @@ def is_unread(out: TextIO) -> bool:
             os.get_terminal_size(out.fileno())
             return False
         return True
-    if os.environ.get("JOURNAL_STREAM") == f"{target.st_dev}:{target.st_ino}":
-        return True
-    is_named_file = stat.S_ISREG(target.st_mode) and target.st_nlink > 0
-    return not is_named_file and _is_output_of_cron_job(target)
+    is_system_log = os.environ.get("JOURNAL_STREAM") == f"{target.st_dev}:{target.st_ino}"
+    return is_system_log or _is_cron_job()
 
 
-def _is_output_of_cron_job(target: os.stat_result) -> bool:
+def _is_cron_job() -> bool:
     process = Path("/proc/self")
     with suppress(OSError):  # The first process has no parent, and Windows has no /proc.
         while True:
             fields = (process / "stat").read_bytes().rpartition(b")")[2].split()
-            parent = Path("/proc", fields[1].decode())
-            if os.fsdecode((parent / "comm").read_bytes()).strip() in _SCHEDULERS:
-                return os.path.samestat(target, (process / "fd/1").stat())
-            process = parent
+            process = Path("/proc", fields[1].decode())
+            if os.fsdecode((process / "comm").read_bytes()).strip() in _SCHEDULERS:
+                return True
     return False

@@ -72,17 +72,26 @@ def test_null_device_receives_no_new_code_but_later_backups(create, keyed, tmp_p
 
 
 @pytest.mark.linux_only("it reads /proc")
-@pytest.mark.parametrize(("job", "expected"), [('"$@"', FILE), ('code=$("$@")', DONE)])
-def test_first_backup_under_cron_needs_a_script_that_captures_it(
-    keyed, tmp_path, job, expected
-):
+@pytest.mark.parametrize("job", ['"$@"', 'piped=$("$@")', '"$@" >>"$0" 2>&1'])
+def test_first_backup_fails_under_cron(keyed, tmp_path, job):
     (cron := tmp_path / "cron").symlink_to(shutil.which("sh"))
     program = (sys.executable, "-m", "approver_gui", "--home", keyed.home)
-    command = ("sh", "-c", job, "sh", *program, "backup", "create", "--out", tmp_path)
+    command = (
+        "sh",
+        "-c",
+        job,
+        tmp_path / "log",
+        *program,
+        "backup",
+        "create",
+        "--out",
+        tmp_path,
+    )
     ended = subprocess.run(
         (cron, "-c", '"$@"; exit $?', "cron", *command), capture_output=True, check=False
     )
-    assert ended.returncode == expected, ended.stderr
+    assert ended.returncode == FILE, ended.stderr
+    assert not keyed.places.backup_config_file.exists()
 
 
 def test_create_refuses_no_records_the_home_and_a_missing_folder(keyed, new, tmp_path):

@@ -93,7 +93,7 @@ class RecordsBackupDialog(TaskDialog):
         self._store, self._kept = store, status.folder if keeps_folder else None
         self._context, self._journal, self._drives = context, journal, drives
         self._chosen, self._is_made = status.folder, False
-        self._remembered = status.folder
+        self._remembered, self._connected = status.folder, list[Path]()
         self._made_at, self._intro = status.made_at, Label(wrap=True)
         self.put_above(self._intro)
         self.folder = ComboBox(tr("Backup folder"))
@@ -185,6 +185,9 @@ class RecordsBackupDialog(TaskDialog):
         drives = sorted(self._drives(), key=self._context.places.keys_folder.is_relative_to)
         folders = dict.fromkeys(filter(None, (self._chosen, *drives)))
         self.folder.offer([(folder, str(folder)) for folder in folders])
+        if drives != self._connected:  # The same path may now be another drive.
+            self._connected = drives
+            self._on_folder()
 
     def _browse(self) -> None:
         if folder := ask_folder(self, tr("Backup folder"), self._chosen):
@@ -248,9 +251,9 @@ class RecordsBackupDialog(TaskDialog):
     def fail(self, error: ApproverError) -> None:
         super().fail(error)
         _ask_again(error, self.keys, self.code)
-        if self.renew.isChecked():
+        if self.renew.isChecked():  # The code is saved before the journal records the backup.
             self._left_out.tell(
-                tr("The new recovery code applies only once a backup succeeds.")
+                tr("Keep the new recovery code and any earlier one until a backup succeeds.")
             )
 
     def _on_made(self, complete: CompleteBackup) -> None:

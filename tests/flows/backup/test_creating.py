@@ -103,10 +103,10 @@ def test_rotation_keeps_manual_backups_and_those_of_others(old, new):
     diverged = new.back_up(None).file
     (renamed := old.drive / "before the audit.backup").write_bytes(diverged.read_bytes())
 
-    files = [automatic(old) for _ in range(5)]
+    files = [automatic(old) for _ in range(12)]
 
     others = {other_code, manual, diverged, renamed}
-    assert set(old.drive.iterdir()) == {*others, files[0], *files[-3:]}
+    assert set(old.drive.iterdir()) == {*others, files[0], *files[-10:]}
 
 
 def test_burst_of_decisions_keeps_the_last_backup_of_each_earlier_period(old):
@@ -118,7 +118,13 @@ def test_burst_of_decisions_keeps_the_last_backup_of_each_earlier_period(old):
 
     kept = set(old.drive.iterdir())
     assert {good, daily[0], *daily[-7:], *burst[-3:]} <= kept
-    assert len(kept) < 22
+    assert len(kept) < 29
+
+
+def test_few_decisions_keep_the_last_good_backup_of_the_same_hour(old):
+    old.back_up(remember=True)
+    files = [automatic(old, timedelta(seconds=1)) for _ in range(15)]
+    assert [file.exists() for file in files] == [True] + [False] * 4 + [True] * 10
 
 
 def as_released(home):

@@ -9,8 +9,10 @@ from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
 
+import pytest
+
 from approver_gui._home_lock import using_home
-from approver_gui.errors import JournalError, RefusedError
+from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.restoring import restore_backup
 from approver_gui.journal import Act
@@ -132,3 +134,14 @@ def test_window_can_restore_and_still_uses_the_home_afterwards(old, new, tmp_pat
             pass
         assert child(*command, data=CODE.reveal(), home=tmp_path).code == REFUSED
     assert child(*command, data=CODE.reveal(), home=tmp_path).code == DONE
+
+
+@pytest.mark.linux_only("it replaces fcntl.lockf")
+def test_drive_that_refuses_every_lock_is_not_mistaken_for_a_restore(old, monkeypatch):
+    def refuse(*_arguments):
+        raise OSError(errno.EACCES, "Refused")
+
+    file = old.back_up().file
+    monkeypatch.setattr("fcntl.lockf", refuse)
+    with using_home(old.places.state):
+        assert "lacks file locks" in error_of(FileAccessError, old.restore, file)

@@ -92,11 +92,11 @@ def test_failed_backup_leaves_no_file_and_keeps_the_code(keyed, error, options):
 
 def test_rotation_keeps_the_key_files(keyed, new):
     backup = back_up(keyed, remember=True)
-    for _ in range(6):
+    for _ in range(13):
         keyed.decide()
         back_up_automatically(keyed.places, keyed.journal, keyed.now)
     assert backup.records.file.exists()
-    assert len([*keyed.drive.iterdir()]) == 1 + 4 + 2
+    assert len([*keyed.drive.iterdir()]) == 1 + 11 + 2
     restore(new)
     assert len(store_of(new).cards()) == 2
 

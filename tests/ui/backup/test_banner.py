@@ -67,10 +67,10 @@ def test_backup_is_made_a_minute_after_the_last_decision_and_rotated(computer):
     computer.wait(hours=1)
     first_two = computer.backups
     assert len(first_two) == 2
-    for _ in range(6):
+    for _ in range(13):
         computer.decide()
         computer.wait(minutes=1)
-    assert len(computer.backups) == 2 + 4
+    assert len(computer.backups) == 2 + 11
     assert computer.backups[:2] == first_two
     assert not banner_of(computer.stage).isVisible()
 
@@ -149,6 +149,15 @@ def test_other_drive_at_the_same_path_is_used_only_after_it_was_chosen(computer)
     computer.decide()
     computer.wait(minutes=1)
     assert (len(computer.backups), banner_of(computer.stage).isVisible()) == (2, False)
+
+
+def test_other_drive_is_noticed_if_it_is_connected_while_the_dialog_is_open(computer, qtbot):
+    computer.folder.rename(computer.away)
+    computer.user.choose_from_menu("Back up")
+    assert "this drive instead" not in computer.user.text
+    computer.folder.mkdir()
+    computer.stage.drives.append(computer.folder)
+    qtbot.waitUntil(lambda: "this drive instead" in computer.user.text)
 
 
 @pytest.mark.linux_only("links need a privilege on Windows")
