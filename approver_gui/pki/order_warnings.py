@@ -9,7 +9,7 @@ from pathlib import Path
 from cryptography import x509
 
 from approver_gui.incoming.file_types import whole_elements
-from approver_gui.keys.certifying import NOT_UNDERSTOOD, is_authority, key_identifier
+from approver_gui.keys.certifying import KEY_USES, NOT_UNDERSTOOD, is_authority, key_identifier
 from approver_gui.pki.alternative_names import type_of, valid_names
 from approver_gui.pki.drafts import check_server_names, extension, read_draft
 from approver_gui.pki.order_file import OrderTable
@@ -59,6 +59,11 @@ def _check_renewal(new: x509.Certificate, path: Path) -> Iterator[Sentence]:
         yield say("The renewed root differs from {file} in: {keys}.").put(
             file=path.name, keys=keys
         )
+    if dropped := tuple(use for use in _key_uses(old) if use not in _key_uses(new)):
+        yield say(
+            "The renewed root lacks these key usages of {file}: {usages}. Signatures that need"
+            " them, such as on OCSP responses, may be rejected."
+        ).put(file=path.name, usages=dropped)
     names = tuple(
         other_path.name
         for other_path, other in readable_files(path.parent)
@@ -71,6 +76,14 @@ def _check_renewal(new: x509.Certificate, path: Path) -> Iterator[Sentence]:
             "These files name the old root's serial number, so OpenSSL will not verify them"
             " with the renewed root: {files}. Issue them again."
         ).put(files=names)
+
+
+def _key_uses(certificate: x509.Certificate) -> Iterator[str]:
+    usage = extension(certificate, x509.KeyUsage)
+    for name in KEY_USES if usage else ():
+        with suppress(ValueError):  # Two of them are undefined without key_agreement.
+            if getattr(usage, name):
+                yield name
 
 
 def _check_new_root(

@@ -8,6 +8,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.x509.name import _ASN1Type
 
+from approver_gui.keys.certifying import key_usage
 from approver_gui.pki.order_file import OrderError
 from approver_gui.pki.order_warnings import order_warnings
 from tests.pki.authority import LEAF, NOW, ROOT, SoftwareCa
@@ -110,3 +111,13 @@ def test_renewal_warns_of_lost_restrictions_that_an_order_cannot_repeat(ca):
     foreign(ca, "old.crt", name, name, x509.BasicConstraints(True, None), *limits)
     lost = "in: Extended Key Usage, Policy Constraints, Inhibit anyPolicy."
     assert warnings(ca, RENEWAL).endswith(lost)
+
+
+@pytest.mark.parametrize(
+    "extra", [(), ("digital_signature",), ("key_agreement", "encipher_only")]
+)
+def test_renewal_warns_of_dropped_key_usages(ca, extra):
+    name, usage = old_root(ca).subject, key_usage("key_cert_sign", *extra)
+    foreign(ca, "old.crt", name, name, x509.BasicConstraints(True, None), usage)
+    expected = f"The renewed root lacks these key usages of old.crt: {', '.join(extra)}"
+    assert warnings(ca, RENEWAL).partition(". ")[0] == (expected if extra else "")
