@@ -30,6 +30,7 @@ from approver_gui.flows.approving.history_types import ApprovedCrl, ApprovedPayl
 from approver_gui.incoming import records
 from approver_gui.incoming.records import HEX
 from approver_gui.payloads.history import key_history
+from approver_gui.payloads.history._dated_runs import not_after
 from approver_gui.payloads.history.comparing import SALT_BYTES, StoredFacts
 from approver_gui.payloads.history.key_history import KeyHistory
 from approver_gui.payloads.history.payment_history import MAX_REFERENCES
@@ -68,7 +69,7 @@ class EntryHeading:
     is_first: bool  # whether the key had no payload of this general type before
     until: datetime | None  # the request's expiry; None once a token has been approved or used
     is_rejected: bool = False  # whether it was rejected after a token had been approved
-    day: Annotated[int | None, records.Omitted(None)] = None  # of its payments, as an ordinal
+    day: Annotated[int | None, records.Omitted(None)] = None  # of its last run, as an ordinal
     # for a CSV file in a baseline: its headings' digest, a space and the columns that were read
     columns: Annotated[str | None, records.Omitted(None)] = None
 
@@ -118,10 +119,15 @@ class HistoryEntry:
         return key_history.references_of(history) if self.heading.is_rejected else history
 
     def ranked(self, seconds: float | None = None, position: float = math.inf) -> KeyHistory:
-        """Return the history with a rank for its run, by default that of an approval."""
+        """Return the history with a rank for each run, by default that of an approval."""
         history = self.history
-        rank = self.heading.at.timestamp() if seconds is None else seconds, position
-        runs = tuple(replace(run, rank=rank) for run in history.payments.runs or ())
+        latest = self.heading.at.timestamp() if seconds is None else seconds
+        runs = tuple(
+            replace(
+                run, rank=(not_after(run.day if run.is_learned else None, latest), position)
+            )
+            for run in history.payments.runs or ()
+        )
         return replace(history, payments=replace(history.payments, runs=runs or None))
 
     @cached_property

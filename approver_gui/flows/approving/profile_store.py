@@ -11,7 +11,6 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import date
 from decimal import Decimal
 from pathlib import Path
 from typing import Annotated, TypeVar
@@ -23,6 +22,7 @@ from approver_gui.flows.files import writing
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Between, Form, Omitted, Text
 from approver_gui.payloads.formats import Purpose
+from approver_gui.payloads.history._dated_runs import not_after
 from approver_gui.payloads.payments.payment_columns import ColumnChoice
 
 PROFILE_FORMAT = "approver-gui/key-profile/1"
@@ -106,8 +106,7 @@ def baseline_ranks(files: Iterable[EntryHeading]) -> Iterator[tuple[float, float
     loaded = 0.0
     for position, file in enumerate(files):
         loaded = max(loaded, file.at.timestamp())
-        paid = (file.day + 1 - date(1970, 1, 1).toordinal()) * 86400 - 1 if file.day else loaded
-        yield min(loaded, paid), position
+        yield not_after(file.day, loaded), position
 
 
 def _has_baseline(profile_path: Path) -> bool:

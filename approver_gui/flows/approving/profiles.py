@@ -41,6 +41,7 @@ from approver_gui.incoming import records
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.history import key_history
+from approver_gui.payloads.history._dated_runs import count_dates, split_by_date
 from approver_gui.payloads.history.comparing import MOST_PAYEES, SALT_BYTES, remembered
 from approver_gui.payloads.history.key_history import KeyHistory
 from approver_gui.payloads.history.payment_history import MAX_REFERENCES
@@ -57,6 +58,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_digest
 
 if TYPE_CHECKING:
+    from approver_gui.payloads.history._payee_list import PayeeList
     from approver_gui.payloads.history.baseline_tables import BaselineReading
 
 
@@ -81,10 +83,16 @@ class BaselineFile:
         """Identifies the headings and the columns that were read. None if it is not a table."""
         if not (self.reading and self.reading.headings):
             return None
-        saved = self.layout.saved(self.reading.columns)
+        saved = self.layout.saved(replace(self.reading.columns, bank=None))
         return f"{saved.headings} {_columns_text(saved.choice)}"
 
+    @property
+    def _list(self) -> "PayeeList | None":
+        return self.reading._list if self.reading else None
+
     def as_run(self, salt: bytes) -> PaymentRun:
+        if self._list:
+            return self._list.as_run(salt)
         details = RunDetails(self.day.toordinal() if self.day else None, is_learned=True)
         return PaymentRun.of(payments_of(self.preview.traits), salt, details)
 
@@ -99,6 +107,8 @@ class BaselineFile:
         if not traits.payments:
             return say("payee list, accounts: {count}").put(count=len(traits.payees))
         due = self.day.isoformat() if self.day else say("no date")
+        if (count := count_dates(traits.payments)) > 1:
+            due = say("{count} runs, first: {date}").put(count=count, date=due)
         return Sentence("{payments} ({due})").put(payments=summarise(traits.payments), due=due)
 
     @property
@@ -142,7 +152,9 @@ def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFil
         reading = read_baseline(data, choice)
     preview, day = reading.preview, due_day(reading.preview.traits.payments)
     digest, due = hashlib.sha256(data).hexdigest(), date.fromordinal(day) if day else None
-    return BaselineFile(path, digest, due, preview, reading, choice, _problem(path, preview))
+    # A list whose accounts are all blocked is useful too.
+    problem = None if reading._list and reading._list.skipped else _problem(path, preview)
+    return BaselineFile(path, digest, due, preview, reading, choice, problem)
 
 
 def _problem(path: Path, preview: PayloadPreview) -> RefusedError | None:
@@ -317,7 +329,7 @@ class KeyProfiles:
             old = kept.get(file.sha256)
             heading = _baseline_heading(file, key, old.heading.at if old else now)
             has_columns = old and old.heading.columns in (None, heading.columns)
-            if not (old and has_columns and _has_run(old, file.as_run(salt))):
+            if not (old and has_columns and _has_runs(old, file, salt)):
                 kept.pop(file.sha256, None)
                 headings[file.sha256] = heading
         rows = sum(heading.payments for heading in headings.values())
@@ -361,14 +373,21 @@ class KeyProfiles:
                 baseline.put_all(entries, plan.renewed)
             return len(new)
 
-    def clear(self, key: ClusterKey) -> bool:
-        """Delete a key's baseline, even if it is damaged. Returns whether there was one."""
+    def clear(self, key: ClusterKey, *, with_profile: bool = False) -> bool:
+        """Delete a key's baseline, even if it is damaged, and optionally its profile.
+
+        Returns whether there was anything to delete. The history of approvals is kept.
+        """
         path = self._own(key).path
-        if path is None or not (baseline := path.with_suffix(".jsonl")).exists():
+        if path is None or not (with_profile or path.with_suffix(".jsonl").exists()):
             return False
         with self._store.changing():
-            self._journal.record(Act.BASELINE_CLEARED, **_key_facts(key))
-            baseline.unlink(missing_ok=True)
+            act = Act.PROFILE_REMOVED if with_profile else Act.BASELINE_CLEARED
+            self._journal.record(act, **_key_facts(key))
+            # The baseline goes first, because one without a profile counts as damaged.
+            path.with_suffix(".jsonl").unlink(missing_ok=True)
+            if with_profile:
+                path.unlink(missing_ok=True)
         return True
 
     def note_decision(
@@ -455,11 +474,21 @@ def _overruled_lists(
     return overruled
 
 
-def _has_run(entry: HistoryEntry, run: PaymentRun) -> bool:
-    return any(
-        (it.day, it.accounts, it.totals) == (run.day, run.accounts, run.totals)
-        for it in entry.history.payments.runs or ()
+def _has_runs(entry: HistoryEntry, file: BaselineFile, salt: bytes) -> bool:
+    stored, read = (
+        [(run.day, run.accounts, run.totals, run.last_days) for run in history.payments.runs or ()]
+        for history in (entry.history, _learned_history(file, salt, entry.heading.at))
     )
+    return stored == read
+
+
+def _learned_history(file: BaselineFile, salt: bytes, at: datetime) -> KeyHistory:
+    details = RunDetails(file.day.toordinal() if file.day else None, is_learned=True)
+    history = key_history.history_of(file.preview, salt, at.date(), details)
+    if file._list:
+        payments = replace(history.payments, runs=(file.as_run(salt),))
+        return replace(history, payments=payments)
+    return history
 
 
 def _columns_text(choice: ColumnChoice) -> str:
@@ -479,14 +508,13 @@ def _baseline_heading(file: BaselineFile, key: ClusterKey, now: datetime) -> Ent
         payments=len(payments_of(traits)),
         is_first=False,
         until=None,
-        day=file.day.toordinal() if file.day else None,
+        day=split_by_date(payments_of(traits))[-1][0],
         columns=file.columns_id,
     )
 
 
 def _baseline_entry(file: BaselineFile, heading: EntryHeading, salt: bytes) -> HistoryEntry:
-    details = RunDetails(day=heading.day, is_learned=True)
-    history = key_history.history_of(file.preview, salt, heading.at.date(), details)
+    history = _learned_history(file, salt, heading.at)
     payees, names = file.preview.traits.payees, dict(history.names or {})
     for start in range(0, 0 if names else len(payees), MOST_PAYEES):  # too many for one call
         names.update(remembered(payees[start : start + MOST_PAYEES], salt) or {})

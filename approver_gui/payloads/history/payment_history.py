@@ -15,6 +15,8 @@ from functools import cache
 from typing import Annotated, NamedTuple
 
 from approver_gui.incoming.records import Omitted
+from approver_gui.payloads.history._accounts import Notations, former_text
+from approver_gui.payloads.history._dated_runs import split_by_date, with_accounts_of_month
 from approver_gui.payloads.history.comparing import (
     EarlierPayees,
     PayeeState,
@@ -185,6 +187,33 @@ def record_payments(
     every = payments_of(traits)
     if is_repeat or not every:
         return history
+    if details and details.is_learned and len(dated := split_by_date(every)) > 1:
+        parts = [
+            _of_run(own, salt, traits, today, replace(details, day=day)) for day, own in dated
+        ]
+        added = combine_payments(parts)
+        unlabelled = dict(item for part in parts for item in (part.unlabelled or {}).items())
+        runs = with_accounts_of_month(added.runs or ())
+        added = replace(added, unlabelled=unlabelled or None, runs=runs)
+    else:
+        added = _of_run(every, salt, traits, today, details)
+    if history == PaymentHistory():
+        return added
+    return replace(
+        combine_payments((history, added)),
+        names=history.names,
+        unrecorded=history.unrecorded - {traits.kind},
+        has_older_payees=history.has_older_payees,
+    )
+
+
+def _of_run(
+    every: Sequence[Payment],
+    salt: bytes,
+    traits: ComparableFacts,
+    today: date,
+    details: RunDetails | None,
+) -> PaymentHistory:
     payments = every if details and details.is_learned else every[-MAX_PAYEES:]
     accounts, references, unlabelled = {}, {}, {}
     days = _days(every, min)  # An ambiguous date must not make a later payment seem early.
@@ -204,7 +233,7 @@ def record_payments(
         accounts[key] = f"{traits.kind}|{min(len(own), 9)}|{' '.join(sorted(tags))}|{totals}"
     own_accounts = {compact(payment.own_account) for payment in payments} - {""}
     details = details or RunDetails(due_day(payments) or today.toordinal())
-    added = PaymentHistory(
+    return PaymentHistory(
         accounts=accounts,
         references=references,
         own_accounts=frozenset(salted_hash(salt, own) for own in own_accounts),
@@ -212,14 +241,6 @@ def record_payments(
         is_truncated=len(payments) < len(every),
         unlabelled=unlabelled or None,
         runs=(PaymentRun.of(payments, salt, details),),
-    )
-    if history == PaymentHistory():
-        return added
-    return replace(
-        combine_payments((history, added)),
-        names=history.names,
-        unrecorded=history.unrecorded - {traits.kind},
-        has_older_payees=history.has_older_payees,
     )
 
 
@@ -231,6 +252,8 @@ def combine_payments(histories: Iterable[PaymentHistory]) -> PaymentHistory:
         unlabelled = history.unlabelled or {}
         recurring = [digest for digest in unlabelled if digest in references]
         repeats = Counter(unlabelled[digest] for digest in recurring)
+        if history.runs and history.runs[0].is_learned:  # Statements may overlap.
+            recurring = [it for it in recurring if references[it] != history.references[it]]
         references.update(history.references)
         references.update(dict.fromkeys(recurring, _RECURS))
         known = {
@@ -306,6 +329,31 @@ def _invoice_hashes(salt: bytes, account: str, payment: Payment) -> list[tuple[s
 # --- Comparing ---
 
 
+def _in_notations_of(
+    payments: Sequence[Payment], histories: Sequence[Salted]
+) -> tuple[list[Salted], Mapping[str, set[str]]]:
+    """Return the histories with their accounts in the notations of these payments.
+
+    The second result is ``Notations.spellings``, because references are hashed with an account.
+    """
+    runs = [(salt, run.forms) for salt, history in histories for run in history.runs or ()]
+    runs += [(salt, None) for salt, history in histories if history.names]
+    notations, converted = Notations((payment.payee for payment in payments), runs), []
+    for salt, history in histories:
+        added = {
+            # Without a kind, a routing field that the other notation lacks is only a note.
+            new: "|" + history.accounts[old].partition("|")[2]
+            for is_former in {forms is None for its, forms in runs if its == salt}
+            for old, hashes in notations.replacements(salt, is_former=is_former).items()
+            for new in hashes
+            if old in history.accounts and new not in history.accounts
+        }
+        own = tuple(run._in_notations(salt, notations) for run in history.runs or ())  # noqa: SLF001
+        accounts = {**history.accounts, **added} if added else history.accounts
+        converted.append((salt, replace(history, accounts=accounts, runs=own or None)))
+    return converted, notations.spellings
+
+
 def standing_runs(runs: Mapping[int, PaymentRun]) -> list[int]:
     """Return the indices of a payee's latest payee list, and of the runs that followed it.
 
@@ -331,7 +379,7 @@ class OlderPayments:
 
     def state(self, payee: Payee) -> PayeeState | None:
         """Return whether a name had this account or another, or None if it is unknown."""
-        if state := self._state(same_name(payee.name) or account_of(payee), account_of(payee)):
+        if state := self._state(same_name(payee.name) or former_text(payee), former_text(payee)):
             return state
         return self._names().state_by_name(payee) if self._has_older else None
 
@@ -352,7 +400,7 @@ class OlderPayments:
 
         The words of a name were not stored, so likely variants are tried instead.
         """
-        words, account = same_name(payee.name).split()[:_MOST_NAME_WORDS], account_of(payee)
+        words, account = same_name(payee.name).split()[:_MOST_NAME_WORDS], former_text(payee)
         parts = [words[start:end] for end in range(len(words) + 1) for start in range(end)]
         parts += [words[::-1], *(words[:at] + words[at + 1 :] for at in range(len(words)))]
         forms = (
@@ -399,6 +447,7 @@ class AccountChecks:
     Attributes:
         warned: The numbers of the payments that have a warning.
         is_unrecorded: Whether an older version did not record the payees of such files.
+        spellings: The other notations in which the history has each account.
     """
 
     def __init__(
@@ -414,6 +463,7 @@ class AccountChecks:
         self.warnings: list[Sentence] = []
         self.notes: list[Sentence] = []
         self.warned: set[int] = set()
+        self.spellings: Mapping[str, set[str]] = {}
 
     def run(
         self,
@@ -433,7 +483,9 @@ class AccountChecks:
                 if has_routing and (stored := _stored_accounts(self._histories, account)):
                     self._check_routing(group, stored[0][1], stored[0][0])
                 for payment in () if is_repeat or not self._with_references else group:
-                    self._check_reference(account, payment)
+                    for spelling in (account, *sorted(self.spellings.get(account, ()))):
+                        if self._check_reference(spelling, payment):
+                            break
 
     def totals(self, paid: PayeePayments, series: str) -> list[Decimal]:
         """Return the latest totals that were paid to a payee's accounts under any name."""
@@ -528,6 +580,13 @@ class AccountChecks:
         if not fields:
             return
         earlier = before.routing.split()
+        earlier += [
+            self._routing_tag(salt, item)
+            for it in payments
+            if it.former_bank and self._routing_tag(salt, ("bank", it.former_bank)) in earlier
+            for item in it.routing
+            if item[0] == "bank"
+        ]
         tags = {self._routing_tag(salt, item): item for item in fields}
         for tag, (path, value) in tags.items():
             if tag in earlier:
@@ -557,7 +616,8 @@ class AccountChecks:
             self._warn(message, say("Bank or routing changed"), numbers)
             return
 
-    def _check_reference(self, account: str, payment: Payment) -> None:
+    def _check_reference(self, account: str, payment: Payment) -> bool:
+        """Report a reference that was paid to this account before. Returns True if so."""
         is_known = is_warning = is_invoice = False
         for kind, identifier in identifiers(payment.reference):
             is_invoice = kind is ReferenceKind.INVOICE
@@ -586,6 +646,7 @@ class AccountChecks:
                 self.warnings.append(urgent(finding, label, _name(payment)))
             else:
                 self.notes.append(finding)
+        return is_known
 
     def _is_same_debt(
         self, kind: ReferenceKind, account: str, payment: Payment, stored: str

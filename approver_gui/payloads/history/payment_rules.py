@@ -25,6 +25,8 @@ from itertools import chain, pairwise
 from statistics import median
 from typing import NamedTuple
 
+from approver_gui.payloads.history._currency_scale import currency_scale
+from approver_gui.payloads.history._dated_runs import comparable_totals, count_dates
 from approver_gui.payloads.history.comparing import (
     EarlierPayees,
     PayeeState,
@@ -40,6 +42,7 @@ from approver_gui.payloads.history.payment_history import (
     LastAmounts,
     OlderPayments,
     Salted,
+    _in_notations_of,
     standing_runs,
 )
 from approver_gui.payloads.history.payment_runs import (
@@ -79,6 +82,7 @@ VARIABLE_FACTOR, VARIABLE_INCREASE = 5, 1000
 _HIGHEST_FACTOR, _LIMIT_FACTOR = 2, 10
 EARLY_DAYS, FIRST_EARLY_DAYS = 14, 5
 MISSED_RUNS = 13
+_DORMANT_DAYS, _MONTH_DAYS = 180, 31
 CAP_DAYS = 30
 _MOST_LOOKS = 500  # After this many look-alike checks, further payees are reported as new.
 _NOT_RECORDED = say(
@@ -142,7 +146,9 @@ def compare_payments(
         details = RunDetails(due_day(payments) or today.toordinal())
         return PaymentFindings(notes=tuple(notes), details=details)
     payees = by_payee(payments)
+    histories, spellings = _in_notations_of(payments, histories)
     accounts = AccountChecks(traits.kind, histories, today, has_profile=options.has_profile)
+    accounts.spellings = spellings
     accounts.run(payments, payees, is_repeat=is_repeat, is_first=options.is_first)
     older = OlderPayments(histories, older_payees)
     rules = _RunComparison(payees, histories, older, options, accounts, kind=traits.kind)
@@ -222,9 +228,9 @@ class _RunComparison:
         self._states: dict[PayeeState, list[Payee]] = {state: [] for state in PayeeState}
         self._numbers: dict[Payee, list[int]] = {}
         self._evidence: dict[Payee, Sentence] = {}
-        self._unverified: set[_Payee] = set()
+        self._unverified: list[_Payee] = []  # known, but only ever a note
         self._warned: set[int] = set()  # payment numbers
-        self._first: dict[_Payee, Decimal] = {}
+        self._allowed: dict[_Payee, Decimal] = {}  # the totals within the limit and the cap
         self._possible_days: list[int] = []  # of a file with ambiguous dates
         self._day, self._looks_left = 0, _MOST_LOOKS
         self.warnings: list[Sentence] = []
@@ -275,28 +281,28 @@ class _RunComparison:
                 self._check_variance(name, amounts, kinds[name])
             if not is_repeat:
                 self._check_timing(name, amounts)
-        if not self._options.is_first:
-            self._check_new(new)
-            if self._looks_left < 0:
-                message = say(
-                    "Only the first {limit} unknown names were checked for typing errors."
-                )
-                self.notes.append(message.put(limit=_MOST_LOOKS))
+        if new and self._accounts.is_unrecorded and not self._options.is_first:
+            self.notes.append(_NOT_RECORDED)
+        if self._accounts.is_unrecorded or self._options.is_first:
+            new = []
+        self._check_limits(new, has_cap=not (is_repeat or self._options.is_first))
+        if self._looks_left < 0 and not self._options.is_first:
+            message = say(
+                "Only the first {limit} unknown names were checked for typing errors."
+            )
+            self.notes.append(message.put(limit=_MOST_LOOKS))
         self.warnings[:0] = payee_warnings(self._states, self._numbers, self._evidence)
 
     def details(self) -> RunDetails:
         """Return the day and the unverified payees. Accepting a warning verifies a payee."""
-        warned = self._warned | self._accounts.warned
-        unverified = [
-            payee
-            for payee in self._unverified
-            if warned.isdisjoint(payment.number for payment in payee.paid.payments)
-        ]
-        first_total = sum(
-            (self._first.get(payee, Decimal()) for payee in unverified), Decimal()
-        )
+        unverified = [payee for payee in self._allowed if not self._has_warning(payee)]
+        total = sum((self._allowed[payee] for payee in unverified), Decimal())
         identities = frozenset(payee.paid.identity for payee in unverified)
-        return RunDetails(self._day, unverified=identities, first_total=first_total)
+        return RunDetails(self._day, unverified=identities, first_total=total)
+
+    def _has_warning(self, payee: _Payee) -> bool:
+        numbers = [payment.number for payment in payee.paid.payments]
+        return any(it in self._warned or it in self._accounts.warned for it in numbers)
 
     # --- Reporting ---
 
@@ -399,8 +405,21 @@ class _RunComparison:
                 standing = standing_runs({index: runs[index].stored for index in payee.runs})
             current = standing[-1:] + [index for index in standing if index in same_kind][-1:]
             current += [index for index in listed if index in standing]
+        is_holder = any(
+            payee.keys[runs[at].source] in (runs[at].stored.holders or ()) for at in current
+        )
         for account, payments in payee.paid.accounts.items():
-            for index in current:
+            if self._has_expired(payee, account):
+                evidence = say("Your payee list marks this account as expired or blocked.")
+                self._set_state(PayeeState.OTHER_ACCOUNT, payments, evidence)
+                continue
+            # A list may name only some of the accounts that a factor holds for suppliers.
+            trusted = current
+            if is_holder:
+                trusted = payee.runs
+                if self._is_replaced(account):
+                    trusted = [at for at in current if not runs[at].stored.is_learned]
+            for index in trusted:
                 source, run = runs[index]
                 if (
                     salted_hash(self._salts[source], account)
@@ -420,7 +439,44 @@ class _RunComparison:
         for index in payee.runs:
             if payee.keys[runs[index].source] not in runs[index].stored.unverified:
                 return
-        self._check_unverified(payee)
+        self._unverified.append(payee)
+
+    @cached_property
+    def _lists(self) -> list[_Run]:
+        """The payee lists, the most recently loaded first."""
+        lists = [run for run in self._runs if run.stored.is_payee_list]
+        return sorted(lists, key=lambda run: run.stored.rank or ())[::-1]
+
+    def _has_expired(self, payee: _Payee, account: str) -> bool:
+        """Return whether a list has closed an account, and no later approval has paid it."""
+        for source, listed in self._lists if self._has_last_days else ():
+            digest = salted_hash(self._salts[source], account)
+            if last_day := (listed.last_days or {}).get(digest):
+                return last_day < self._day and not any(
+                    not run.is_learned
+                    and (run.rank or ()) > (listed.rank or ())
+                    and (run.day or 0) > last_day
+                    and salted_hash(self._salts[at], account) in run.accounts[payee.keys[at]]
+                    for at, run in (self._runs[index] for index in payee.runs)
+                )
+            if digest in (listed.endings or ()):
+                break
+        return False
+
+    @cached_property
+    def _has_last_days(self) -> bool:
+        return any(run.stored.last_days for run in self._lists)
+
+    def _is_replaced(self, account: str) -> bool:
+        """Return whether later lists took an account from every supplier who had it."""
+        is_kept = []
+        for source in {run.source for run in self._lists}:
+            digest = salted_hash(self._salts[source], account)
+            for key in self._indexes[source].owners.get(digest, ()):
+                latest = next((it for _at, it in self._lists if key in it.accounts), None)
+                if latest and key not in (latest.holders or ()):
+                    is_kept.append(digest in latest.accounts[key])
+        return bool(is_kept) and not any(is_kept)
 
     def _old_accounts(self, payee: _Payee, indices: Sequence[int]) -> Sentence | None:
         """Name the endings of a payee's accounts in these runs, if they were recorded."""
@@ -537,7 +593,9 @@ class _RunComparison:
         """Describe how a name resembles a known one, or return None if it does not."""
         self._looks_left -= 1
         searches: list[Callable[[PayeeIndex, str], Sentence | None]] = [PayeeIndex.shared_words]
-        searches += [PayeeIndex.typing_error] * (self._looks_left >= 0)
+        if self._looks_left >= 0:
+            searches += [PayeeIndex.typing_error, PayeeIndex._altered_words]
+        searches += [PayeeIndex._abbreviation]
         searches += [partial(PayeeIndex.cut_word, is_nacha=self._is_nacha)]
         results = (search(index, name) for search in searches for index in self._indexes)
         if resemblance := next(filter(None, results), None):
@@ -575,51 +633,109 @@ class _RunComparison:
         )
         return total if is_comparable else None
 
-    def _check_unverified(self, payee: _Payee) -> None:
-        self._unverified.add(payee)
-        is_small = self._within_limit(payee) is not None
+    def _check_limits(self, new: Sequence[_Payee], *, has_cap: bool) -> None:
+        """Apply the limit and the cap to the new payees and those who were never verified."""
+        limit, payees = self._options.new_payees, [*self._unverified, *new]
+        totals = {it: total for it in payees if (total := self._within_limit(it))}
+        shared = self._shared_accounts(payees)
+        used = self._unverified_money() if totals else Decimal()
+        for payee in sorted(totals, key=totals.__getitem__):
+            # A payee who has another warning is about to be verified.
+            total = Decimal() if self._has_warning(payee) else totals[payee]
+            is_capped = limit and total and used + total > limit.cap
+            if payee not in shared and not (is_capped and (has_cap or not payee.runs)):
+                used += total
+                self._allowed[payee] = totals[payee]
+        for payee in self._unverified:
+            self._report_unverified(payee, shared.get(payee), is_small=payee in totals)
+        for payee in new:
+            for payments in () if payee in self._allowed else payee.paid.accounts.values():
+                self._set_state(PayeeState.NEW, payments)
+        if limit and (first := {it: self._allowed[it] for it in new if it in self._allowed}):
+            self.within_limit = self._limit_note(limit, first)
+
+    def _shared_accounts(self, payees: Sequence[_Payee]) -> dict[_Payee, dict[str, Decimal]]:
+        """Return the sums of the names that share an account, if they exceed the limit."""
+        limit, names = self._options.new_payees, defaultdict[str, list[_Payee]](list)
+        for payee in payees:
+            for account in payee.paid.accounts:
+                names[account].append(payee)
+        shared = {}
+        for group in (it for it in names.values() if len(it) > 1):
+            sums = defaultdict[str, Decimal](Decimal)
+            for series, total in chain.from_iterable(it.paid.totals.items() for it in group):
+                sums[series[2:]] += total
+            if limit and sum(sums.values()) > limit.limit:
+                shared.update(dict.fromkeys(group, dict(sums)))
+        return shared
+
+    def _unverified_money(self) -> Decimal:
+        """Return the sum that the last 30 days paid to payees who are still not verified."""
+        total, verified = Decimal(), defaultdict[int, set[str]](set)
+        for source, run in self._runs:
+            verified[source] |= run.accounts.keys() - run.unverified
+        for source, run in self._runs:
+            if self._day - (run.day or 0) < CAP_DAYS:
+                keys = run.unverified - verified[source]
+                total += sum(Decimal(it.get(key, 0)) for it in run.totals.values() for key in keys)
+        return total
+
+    def _report_unverified(
+        self, payee: _Payee, shared: Mapping[str, Decimal] | None, *, is_small: bool
+    ) -> None:
         message = say(
             "You have never verified {name}, and the total of {amount} is above your limit for"
             " new payees."
-        ).put(amount=format_sums({name[2:]: it for name, it in payee.paid.totals.items()}))
-        if is_small:
+        )
+        if payee in self._allowed:
             message = say(
                 "You have never verified {name}, but the amount is within your limit."
             )
-        self._report(payee, say("Unverified payee"), message, is_warning=not is_small)
+        elif is_small and not shared:
+            message = say(
+                "You have never verified {name}. With {amount} more, the payments to unverified"
+                " payees exceed your cap for 30 days."
+            )
+        sums = shared or {name[2:]: it for name, it in payee.paid.totals.items()}
+        message, is_warning = message.put(amount=format_sums(sums)), payee not in self._allowed
+        self._report(payee, say("Unverified payee"), message, is_warning=is_warning)
+
+    def _scale(self, series: str) -> Decimal:
+        """Return the scale of a series. An unstated currency is the one of the profile."""
+        limit = self._options.new_payees
+        return currency_scale(series[2:] or (limit.currency if limit else ""))
+
+    @cached_property
+    def _highest_total(self) -> Decimal:
+        """The highest total of any payee in any run, divided by the scale of its currency."""
+        totals = (item for run in self._runs for item in run.stored.totals.items())
+        highest = (max(map(Decimal, it.values())) / self._scale(at) for at, it in totals if it)
+        return max(highest, default=Decimal())
 
     def _check_first_amount(self, payee: _Payee, series: str) -> bool:
         """Warn of a very high total for a known payee who has none yet. Returns True if so."""
         limit, total = self._options.new_payees, payee.paid.totals[series]
-        if limit is None or total <= _LIMIT_FACTOR * limit.limit:
+        if limit:
+            most = _LIMIT_FACTOR * limit.limit / currency_scale(limit.currency)
+            message = say(
+                "{name} has no earlier payment in your history, and the total of {amount} is"
+                " more than ten times your limit for new payees."
+            )
+        elif self._options.has_profile and self._highest_total:
+            most = VARIABLE_FACTOR * self._highest_total
+            message = say(
+                "{name} has no earlier payment in your history, and the total of {amount} is"
+                " far above that of any payee in earlier runs."
+            )
+        else:
             return False
-        message = say(
-            "{name} has no earlier payment in your history, and the total of {amount} is more"
-            " than ten times your limit for new payees."
-        ).put(amount=_money(series, total))
+        if total <= most * self._scale(series):
+            return False
+        message = message.put(amount=_money(series, total))
         self._report(payee, say("High first payment"), message, is_warning=True, series=series)
         return True
 
-    def _check_new(self, payees: Sequence[_Payee]) -> None:
-        if payees and self._accounts.is_unrecorded:
-            self.notes.append(_NOT_RECORDED)
-            return
-        limit = self._options.new_payees
-        recent = (it.stored for it in self._runs if self._day - (it.stored.day or 0) < CAP_DAYS)
-        used = sum((Decimal(run.first_total) for run in recent), Decimal())
-        small = [(total, it) for it in payees if (total := self._within_limit(it))]
-        for total, payee in sorted(small, key=lambda item: item[0]):
-            if limit and used + total <= limit.cap:
-                used += total
-                self._first[payee] = total
-        for payee in payees:
-            for payments in () if payee in self._first else payee.paid.accounts.values():
-                self._set_state(PayeeState.NEW, payments)
-        if limit and self._first:
-            self._unverified.update(self._first)
-            self.within_limit = self._limit_note(limit)
-
-    def _limit_note(self, limit: NewPayeeLimit) -> Sentence:
+    def _limit_note(self, limit: NewPayeeLimit, first: Mapping[_Payee, Decimal]) -> Sentence:
         message = say("{name} is a new payee. The amount is within your limit.")
         rows = [
             about_rows(
@@ -627,12 +743,12 @@ class _RunComparison:
                 say("New payee"),
                 (p.number for p in it.paid.payments),
             )
-            for it in self._first
+            for it in first
         ]
-        names: list[Sentence | str] = [it.name for it in list(self._first)[:MOST_NAMED]]
+        names: list[Sentence | str] = [it.name for it in list(first)[:MOST_NAMED]]
         if more := len(rows) - len(names):
             names.append(say("and {count} more").put(count=more))
-        total = format_sums({limit.currency: sum(self._first.values(), Decimal())})
+        total = format_sums({limit.currency: sum(first.values(), Decimal())})
         summary = say("New payees within your limit, {total} in total: {names}.")
         return standing_for(summary.put(total=total, names=tuple(names)), rows)
 
@@ -652,6 +768,12 @@ class _RunComparison:
             same_kind = [at for at in paid if at in in_kind]
             compared = (same_kind or paid)[-TOTALS_COMPARED:]
             earlier = [Decimal(totals[at][keys[runs[at].source]]) for at in compared]
+            if (dates := count_dates(payee.paid.payments)) > 1:
+                pairs = (
+                    (runs[at].stored, totals[at][keys[runs[at].source]])
+                    for at in same_kind or paid
+                )
+                earlier = comparable_totals(pairs, dates)[-TOTALS_COMPARED:]
             has_kind, paid_on = bool(same_kind), days[compared[-1]] if compared else None
             if (
                 not same_kind
@@ -711,16 +833,35 @@ class _RunComparison:
             rise = max(rise, median(steady_ratios))
         if rise >= STEADY_FACTOR:
             self._report_rise(series, compared, rise)
-        recent = kind[-MISSED_RUNS:] if is_steady_run and len(kind) > MISSED_RUNS else ()
+        scale = self._scale(series)
         for item, is_steady, ratio in zip(compared, steady, ratios, strict=True):
-            if ratio >= STEADY_FACTOR and _is_high(item, rise if is_steady else None):
+            if ratio >= STEADY_FACTOR and _is_high(item, rise if is_steady else None, scale):
                 self._report_variance(series, item)
-            if recent and item.same_kind and item.same_kind[-1] < recent[0]:
-                message = say(
-                    "{name} was not paid in any of the last {runs} runs like this one."
-                ).put(runs=MISSED_RUNS)
+            if is_steady and (message := self._dormancy(item, kind if is_steady_run else ())):
                 is_warning, label = self._options.has_profile, say("Dormant payee")
                 self._report(item.payee, label, message, is_warning=is_warning, series=series)
+
+    def _dormancy(self, item: _Amounts, kind: Sequence[int]) -> Sentence | None:
+        """Describe a steady payee's long absence. ``kind`` is empty unless the run is steady."""
+        if not item.same_kind:
+            return None
+        if len(kind) > MISSED_RUNS and item.same_kind[-1] < kind[-MISSED_RUNS]:
+            message = say("{name} was not paid in any of the last {runs} runs like this one.")
+            return message.put(runs=MISSED_RUNS)
+        days = self._days_of((item.same_kind if kind else item.payee.runs)[-TOTALS_COMPARED:])
+        if not days or self._day - days[-1] < _DORMANT_DAYS:
+            return None
+        # A gap in the history is not an absence, and neither is a yearly payment.
+        interval = max((later - at for at, later in pairwise(days)), default=_MONTH_DAYS)
+        if max(self._days_of(kind or range(len(self._runs)))) - days[-1] <= 2 * interval:
+            return None
+        message = say("{name} was not paid in any run like this one after {date}.")
+        return message.put(date=date.fromordinal(days[-1]).isoformat())
+
+    def _days_of(self, indices: Sequence[int]) -> list[int]:
+        """Return the days of these runs, without payee lists and runs that have no date."""
+        runs = (self._runs[index].stored for index in indices)
+        return [run.day for run in runs if run.day and run.totals]
 
     def _report_rise(self, series: str, compared: Sequence[_Amounts], rise: Decimal) -> None:
         message = say(
@@ -790,13 +931,13 @@ def _is_steady(totals: Sequence[Decimal]) -> bool:
     return _count_near(totals, totals[-1]) >= max(STEADY_TOTALS, len(totals) / 2)
 
 
-def _is_high(item: _Amounts, rise: Decimal | None) -> bool:
+def _is_high(item: _Amounts, rise: Decimal | None, scale: Decimal) -> bool:
     """Return whether a total is unusual. ``rise`` is None unless the payee is steady."""
     if rise is None:
-        least = max(VARIABLE_FACTOR * item.usual, item.usual + VARIABLE_INCREASE)
+        least = max(VARIABLE_FACTOR * item.usual, item.usual + VARIABLE_INCREASE * scale)
         return item.total >= max(least, _HIGHEST_FACTOR * item.highest)
     expected = item.usual * rise
-    return item.total >= max(STEADY_FACTOR * expected, expected + STEADY_INCREASE)
+    return item.total >= max(STEADY_FACTOR * expected, expected + STEADY_INCREASE * scale)
 
 
 def _money(series: str, amount: Decimal) -> str:

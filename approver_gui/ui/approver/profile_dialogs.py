@@ -101,7 +101,8 @@ class _FileDetails(QWidget):
         self.changes = Table(change_columns, tr("Changes"), most=_MOST_LISTED, wraps=True)
         labels = [translate(label) for label in ROLE_LABELS.values()]
         sample_columns: list[Column[Sequence[str]]] = [
-            Column(label, itemgetter(at)) for at, label in enumerate(labels)
+            Column(translate(ROLE_LABELS[role]), itemgetter(at))
+            for at, role in enumerate(("name", "accounts", "amount", "date"))
         ]
         self.samples: Table[Sequence[str]] = Table(
             sample_columns, tr("First rows"), most=_MOST_SAMPLES, one_line=True
@@ -119,7 +120,14 @@ class _FileDetails(QWidget):
         hint = tr(
             "Check the columns. Your choice also applies to later files with these headings."
         )
-        vbox(self._choice, Label(hint, role="small", wrap=True), hbox(*fields), spacing=4)
+        self._read_as = ComboBox(tr("Read as"))
+        self._read_as.activated.connect(
+            lambda _index: self.chosen.emit("amount", self._read_as.thing())
+        )
+        caption = Label(self._read_as.accessibleName(), role="small")
+        caption.setBuddy(self._read_as)
+        kind = FlowLayout(caption, self._read_as)
+        vbox(self._choice, kind, Label(hint, role="small", wrap=True), hbox(*fields), spacing=4)
         vbox(self, self._choice, self.samples, self.changes)
 
     def _choose(self, role: str, _index: int) -> None:
@@ -128,8 +136,12 @@ class _FileDetails(QWidget):
     def show_file(self, comparison: FileComparison) -> None:
         reading, layout = comparison.file.reading, comparison.file.layout
         self._choice.setVisible(bool(layout.headings))
+        amounts = reading._amounts if reading else ()
+        kinds = [((), tr("Payee list, without amounts")), (amounts, tr("Payments"))]
+        self._read_as.offer(kinds if amounts else kinds[:1])
+        self._read_as.choose(reading.columns.amount if reading else ())
         for role, box in self.columns.items():
-            taken = getattr(reading.columns, role) if reading else ()
+            taken = (getattr(reading.columns, role) or ()) if reading else ()
             options = dict.fromkeys([(), *((at,) for at in range(len(layout.headings))), taken])
             box.offer(())  # Another file has other headings for the same values.
             box.offer([(it, " + ".join(map(_text, layout.title(it)))) for it in options])
@@ -303,7 +315,7 @@ class KeyProfileDialog(TaskDialog):
     ) -> None:
         super().__init__(tr("Key profile"), tr("Save profile"), parent)
         self._context, self._reviewed = context, reviewed
-        self._profiles, self._jobs = context.approving.profiles, 0
+        self._profiles, self._jobs, self._stored = context.approving.profiles, 0, profiles
         self.note(tr("A profile records what an HSM key is for. Only you can change it."))
         self.key = self.field(tr("HSM key"), ComboBox())
         listed = dict.fromkeys((*([own] if own else []), *profiles))
@@ -324,7 +336,9 @@ class KeyProfileDialog(TaskDialog):
         self.baseline = Label(wrap=True, focus=True)
         self.load = button(tr("Load baseline..."), self._load)
         self.clear = button(tr("Clear baseline..."), self._clear)
-        self.put_below(self.baseline, FlowLayout(self.load, self.clear), self._asset_fields())
+        self.remove = button(tr("Remove profile..."), self._remove)
+        buttons = FlowLayout(self.load, self.clear, self.remove)
+        self.put_below(self.baseline, buttons, self._asset_fields())
         self.key.currentIndexChanged.connect(lambda _index: self._show_profile())
         self._show_profile()
 
@@ -359,6 +373,7 @@ class KeyProfileDialog(TaskDialog):
         self.assets.set_open(bool(profile.chains or profile.tokens))
         self.baseline.tell("")
         self.clear.hide()
+        self.remove.setVisible(profile in self._stored)
         if self._selected:
             self._read_baseline()
         self.refresh()
@@ -422,6 +437,19 @@ class KeyProfileDialog(TaskDialog):
         question = tr("Delete this key's baseline? Your own earlier approvals are kept.")
         if ask_to_discard(self, tr("Key profile"), question, tr("Clear baseline")):
             self._with_key(self._profiles.clear, self._on_baseline_changed)
+
+    def _remove(self) -> None:
+        def done(_is_removed: bool) -> None:
+            self.changed.emit()
+            self.succeed()
+
+        question = tr(
+            "Remove the profile of {key}? Its baseline is deleted, and its purpose, limit and"
+            " requester are no longer checked. Your earlier approvals stay in the history. Your"
+            " next decision on this key creates a new profile."
+        ).format(key=safe_text(self.key.currentText()))
+        if ask_to_discard(self, tr("Key profile"), question, tr("Remove profile")):
+            self._with_key(partial(self._profiles.clear, with_profile=True), done)
 
     def is_complete(self) -> bool:
         return self.is_filled_in()

@@ -146,3 +146,22 @@ def test_columns_can_be_chosen_for_a_table_that_is_not_recognised(approver):
     assert "New payees: 2. Changed accounts: 0. Skipped rows: 1." in told(dialog)
     approver.click(dialog.primary)
     assert "Account changed" in approver.page.review.warning.title
+
+
+def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
+    open_salaries(approver)
+    approver.click(offer_baseline(approver, (payments(staff(8)), "last month.xml")).primary)
+    approver.approve()
+    profiles = approver.context.approving.profiles
+    approver.page.edit_profile()
+    dialog = approver.dialog(KeyProfileDialog)
+    choices = QMessageBox.StandardButton
+    for answer, count in ((choices.Cancel, 1), (choices.Discard, 0)):
+        asked = approver.answer(answer)
+        approver.click(dialog.remove)
+        assert (len(asked), len(profiles.all()[0]), profiles.all()[1]) == (1, count, ())
+    approver.take(lay_payload(approver.stick / "next", "next.xml", payments(staff(8))))
+    assert approver.page.state.profile is None
+    assert approver.page.review.warning.title == "Account changed: Person 4"
+    approver.page.edit_profile()
+    assert not approver.dialog(KeyProfileDialog).remove.isVisible()
