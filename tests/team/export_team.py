@@ -31,7 +31,7 @@ class ExportInvariant(Enum):
     KNOWN_IS_PROVEN = "A signature that the computer has recorded is exported with its receipt"
     UNKNOWN_IS_REPORTED = "Verification names each row whose outcome is unknown"
     DONE_WAS_SIGNED = "A signature that an export lists as done was made"
-    HONEST_VERIFIES = "An export verifies unless a damaged journal covers part of its period"
+    HONEST_VERIFIES = "An export verifies unless a damaged journal has part of its records"
     NO_FALSE_GAP = "An export states a gap only if records of that time may be missing"
     RESTORE_KEEPS_SIGNATURES = "A restore over a signature that its backup lacks is refused"
     RESTORE_SUCCEEDS = "A backup can be restored if there are no newer records"
@@ -58,6 +58,7 @@ class ExportTeam(Team):
         self._journal_start = self._beginning = midnight(self._first_day)
         self._losses = [Span(self._beginning, self.clock())]  # times that a journal may lack
         self._damage: list[Span] = []  # the times of the damaged journals
+        self._damaged_attempts: list[object] = []  # those that the last one left unfinished
 
     def _new_path(self, kind: str) -> Path:
         return self._folder / f"{kind}-{next(self._numbers)}"
@@ -98,6 +99,8 @@ class ExportTeam(Team):
         self.counts["borders inside an operation"] += bool(self.attempts)
         self.clock.now = midnight(self.clock().date() + _DAY)
         self.story.append(f"it is {self.clock():%d %b %X}")
+        if any(it in self.attempts for it in self._damaged_attempts):
+            self._damage.append(Span(self.clock(), self.clock() + _DAY - timedelta(seconds=1)))
 
     def archive_journal(self, damaged_line: int | None = None) -> None:
         """Archive the journal, perhaps after the year in one of its lines has changed."""
@@ -109,6 +112,7 @@ class ExportTeam(Team):
             lines[at] = lines[at].replace(b'"at":"2', b'"at":"1')
             path.write_bytes(b"".join(lines))
             self._damage.append(Span(self._journal_start, self.clock()))
+            self._damaged_attempts = [*self.attempts]
         computer.archive_journal()
         self._journal_start = self.clock()
         self.counts["archives" + " inside an operation" * bool(self.attempts)] += 1
