@@ -8,7 +8,7 @@ every correction of the unknown name.
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from itertools import combinations, pairwise
+from itertools import combinations, pairwise, product
 from string import ascii_lowercase
 
 from approver_gui.payloads.history.comparing import salted_hash
@@ -30,6 +30,9 @@ _NACHA_WIDTHS, _SEPA_WIDTHS = (15, 16, 22), (35, 70)
 _GREEK, _CYRILLIC = range(0x3B1, 0x3CA), range(0x430, 0x460)
 _ALPHABETS = (ascii_lowercase, *("".join(map(chr, it)) for it in (_GREEK, _CYRILLIC)))
 _WORD = re.compile(r"\w+")
+_ABBREVIATED = re.compile(r"(?<![\w.])[^\W\d]+(?=\.(?!\w\b))")  # "Eng.", but not "S.A."
+_SHORTEST_ALTERED = 5
+_MOST_COMPLETIONS = 25  # After this many words, only two missing letters are tried.
 
 
 class PayeeIndex:
@@ -40,6 +43,7 @@ class PayeeIndex:
         self.runs: dict[str, list[int]] = defaultdict(list)  # by payee
         self.owners: dict[str, set[str]] = defaultdict(set)  # the payees of each account
         self._uncut: set[str] = set()  # the payees whose cut names were not recorded
+        self._completions_left = _MOST_COMPLETIONS
         words: dict[str, str] = {}
         for index, run in runs:
             words.update(run.words)
@@ -71,7 +75,7 @@ class PayeeIndex:
                 written = _WORD.findall(name.replace(".", ""))
                 shared = [it for it in written if self.hashed(name_words(it)) <= words & other]
                 return say("Matching words: {words}.").put(words=cut(" ".join(shared) or name))
-        return None
+        return self._abbreviation(name)
 
     def _is_mistakable(self, shared: frozenset[str], extra: frozenset[str]) -> bool:
         """Return False if two names share only common words, and differ in many others."""
@@ -84,7 +88,7 @@ class PayeeIndex:
         return set.intersection(*having) if having else set()
 
     def typing_error(self, name: str) -> Sentence | None:
-        """Name the correction, if a name is one typing error away from a known one."""
+        """Name the correction, if a name is a misspelling of a known one."""
         words = _WORD.findall(plain_name(name))[: 2 * _MOST_WORDS]
         pairs = [(at, 2, ["".join(pair)]) for at, pair in enumerate(pairwise(words))]
         singles = [(at, 1, _corrections(word)) for at, word in enumerate(words)]
@@ -97,6 +101,52 @@ class PayeeIndex:
                     typed = " ".join(words[at : at + count])
                     message = say('It has "{typed}" instead of "{known}".')
                     return message.put(typed=cut(typed), known=cut(correction))
+        return self._altered_words(name)
+
+    def _altered_words(self, name: str) -> Sentence | None:
+        """Name the corrections, if one word lacks its end or two have a typing error each."""
+        words = name_words(name)
+        typed = sorted(it for it in words if salted_hash(self._salt, it) not in self._with_word)
+        rest = self.hashed(words.difference(typed))
+        if not 0 < len(typed) <= _FEW_WORDS or min(map(len, typed)) < _SHORTEST_ALTERED:
+            return None
+        if rest and not self._containing(rest):
+            return None
+        choices = []
+        for word in typed:
+            variants = (
+                self._completions(word) if rest and len(typed) == 1 else _corrections(word)
+            )
+            choices.append(
+                [it for it in variants if salted_hash(self._salt, it) in self._with_word]
+            )
+            if not choices[-1]:
+                return None
+        for known in product(*choices):
+            if rest | self.hashed(known) in self._names:
+                message = say('It has "{typed}" instead of "{known}".')
+                return message.put(typed=cut(" ".join(typed)), known=cut(" ".join(known)))
+        return None
+
+    def _completions(self, word: str) -> Iterator[str]:
+        """Yield the beginnings of a word, and the word with up to three more letters."""
+        self._completions_left -= 1
+        yield from (word[:end] for end in range(_SHORTEST_ALTERED, len(word[:_LONGEST_WORD])))
+        for count in (2, 3) if self._completions_left >= 0 else (2,):
+            yield from (word + "".join(it) for it in product(ascii_lowercase, repeat=count))
+
+    def _abbreviation(self, name: str) -> Sentence | None:
+        """Name the shared words, if the others end with a full stop and may be abbreviated."""
+        short = name_words(" ".join(_ABBREVIATED.findall(name))) - LEGAL_FORMS
+        whole = name_words(name) - short
+        rest, words = self.hashed(whole), self.hashed(name_words(name))
+        if not short or all(len(self._with_word.get(it, ())) >= _COMMON_FROM for it in rest):
+            return None
+        initials = self.hashed(ascii_lowercase)  # "K. Smith" does not abbreviate "J. Smith".
+        for other in (self.words[key] for key in self._containing(rest)):
+            if len(other) >= len(words) and initials.isdisjoint(other - words):
+                shared = [it for it in _WORD.findall(name) if name_words(it) <= whole]
+                return say("Matching words: {words}.").put(words=cut(" ".join(shared) or name))
         return None
 
     def cut_word(self, name: str, *, is_nacha: bool = False) -> Sentence | None:

@@ -27,6 +27,8 @@ from typing import NamedTuple
 
 from approver_gui.payloads.history._currency_scale import currency_scale
 from approver_gui.payloads.history._dated_runs import comparable_totals, count_dates
+from approver_gui.payloads.history._listed_accounts import ListedAccounts
+from approver_gui.payloads.history._unverified import shared_sums, unverified_money
 from approver_gui.payloads.history.comparing import (
     EarlierPayees,
     PayeeState,
@@ -82,7 +84,7 @@ VARIABLE_FACTOR, VARIABLE_INCREASE = 5, 1000
 _HIGHEST_FACTOR, _LIMIT_FACTOR = 2, 10
 EARLY_DAYS, FIRST_EARLY_DAYS = 14, 5
 MISSED_RUNS = 13
-_DORMANT_DAYS, _MONTH_DAYS = 180, 31
+_DORMANT_DAYS, _MISSED_RUNS_DAYS, _MONTH_DAYS = 180, 91, 31
 CAP_DAYS = 30
 _MOST_LOOKS = 500  # After this many look-alike checks, further payees are reported as new.
 _NOT_RECORDED = say(
@@ -281,9 +283,8 @@ class _RunComparison:
                 self._check_variance(name, amounts, kinds[name])
             if not is_repeat:
                 self._check_timing(name, amounts)
-        if new and self._accounts.is_unrecorded and not self._options.is_first:
-            self.notes.append(_NOT_RECORDED)
         if self._accounts.is_unrecorded or self._options.is_first:
+            self.notes += [_NOT_RECORDED] * bool(new and not self._options.is_first)
             new = []
         self._check_limits(new, has_cap=not (is_repeat or self._options.is_first))
         if self._looks_left < 0 and not self._options.is_first:
@@ -405,21 +406,12 @@ class _RunComparison:
                 standing = standing_runs({index: runs[index].stored for index in payee.runs})
             current = standing[-1:] + [index for index in standing if index in same_kind][-1:]
             current += [index for index in listed if index in standing]
-        is_holder = any(
-            payee.keys[runs[at].source] in (runs[at].stored.holders or ()) for at in current
-        )
         for account, payments in payee.paid.accounts.items():
             if self._has_expired(payee, account):
                 evidence = say("Your payee list marks this account as expired or blocked.")
                 self._set_state(PayeeState.OTHER_ACCOUNT, payments, evidence)
                 continue
-            # A list may name only some of the accounts that a factor holds for suppliers.
-            trusted = current
-            if is_holder:
-                trusted = payee.runs
-                if self._is_replaced(account):
-                    trusted = [at for at in current if not runs[at].stored.is_learned]
-            for index in trusted:
+            for index in self._trusted_runs(payee, account, current):
                 source, run = runs[index]
                 if (
                     salted_hash(self._salts[source], account)
@@ -442,41 +434,29 @@ class _RunComparison:
         self._unverified.append(payee)
 
     @cached_property
-    def _lists(self) -> list[_Run]:
-        """The payee lists, the most recently loaded first."""
-        lists = [run for run in self._runs if run.stored.is_payee_list]
-        return sorted(lists, key=lambda run: run.stored.rank or ())[::-1]
+    def _listed(self) -> ListedAccounts:
+        return ListedAccounts((self._salts[source], run) for source, run in self._runs)
 
     def _has_expired(self, payee: _Payee, account: str) -> bool:
-        """Return whether a list has closed an account, and no later approval has paid it."""
-        for source, listed in self._lists if self._has_last_days else ():
-            digest = salted_hash(self._salts[source], account)
-            if last_day := (listed.last_days or {}).get(digest):
-                return last_day < self._day and not any(
-                    not run.is_learned
-                    and (run.rank or ()) > (listed.rank or ())
-                    and (run.day or 0) > last_day
-                    and salted_hash(self._salts[at], account) in run.accounts[payee.keys[at]]
-                    for at, run in (self._runs[index] for index in payee.runs)
-                )
-            if digest in (listed.endings or ()):
-                break
-        return False
+        paid_in = (
+            run
+            for source, run in map(self._runs.__getitem__, payee.runs)
+            if salted_hash(self._salts[source], account) in run.accounts[payee.keys[source]]
+        )
+        return self._listed.has_expired(account, self._day, paid_in)
 
-    @cached_property
-    def _has_last_days(self) -> bool:
-        return any(run.stored.last_days for run in self._lists)
+    def _trusted_runs(self, payee: _Payee, account: str, current: list[int]) -> list[int]:
+        """Return the runs that can vouch for an account.
 
-    def _is_replaced(self, account: str) -> bool:
-        """Return whether later lists took an account from every supplier who had it."""
-        is_kept = []
-        for source in {run.source for run in self._lists}:
-            digest = salted_hash(self._salts[source], account)
-            for key in self._indexes[source].owners.get(digest, ()):
-                latest = next((it for _at, it in self._lists if key in it.accounts), None)
-                if latest and key not in (latest.holders or ()):
-                    is_kept.append(digest in latest.accounts[key])
-        return bool(is_kept) and not any(is_kept)
+        A list may name only some of a factor's accounts, so it does not replace the others.
+        """
+        runs = self._runs
+        for at in current:
+            if (holders := runs[at].stored.holders) and payee.keys[runs[at].source] in holders:
+                if self._listed.is_replaced(account):
+                    return [it for it in current if not runs[it].stored.is_learned]
+                return payee.runs
+        return current
 
     def _old_accounts(self, payee: _Payee, indices: Sequence[int]) -> Sentence | None:
         """Name the endings of a payee's accounts in these runs, if they were recorded."""
@@ -593,9 +573,7 @@ class _RunComparison:
         """Describe how a name resembles a known one, or return None if it does not."""
         self._looks_left -= 1
         searches: list[Callable[[PayeeIndex, str], Sentence | None]] = [PayeeIndex.shared_words]
-        if self._looks_left >= 0:
-            searches += [PayeeIndex.typing_error, PayeeIndex._altered_words]
-        searches += [PayeeIndex._abbreviation]
+        searches += [PayeeIndex.typing_error] * (self._looks_left >= 0)
         searches += [partial(PayeeIndex.cut_word, is_nacha=self._is_nacha)]
         results = (search(index, name) for search in searches for index in self._indexes)
         if resemblance := next(filter(None, results), None):
@@ -637,48 +615,26 @@ class _RunComparison:
         """Apply the limit and the cap to the new payees and those who were never verified."""
         limit, payees = self._options.new_payees, [*self._unverified, *new]
         totals = {it: total for it in payees if (total := self._within_limit(it))}
-        shared = self._shared_accounts(payees)
-        used = self._unverified_money() if totals else Decimal()
+        shared = shared_sums((it.paid for it in payees), limit.limit) if limit else {}
+        used = unverified_money(self._runs, self._day - CAP_DAYS) if totals else Decimal()
         for payee in sorted(totals, key=totals.__getitem__):
             # A payee who has another warning is about to be verified.
             total = Decimal() if self._has_warning(payee) else totals[payee]
-            is_capped = limit and total and used + total > limit.cap
-            if payee not in shared and not (is_capped and (has_cap or not payee.runs)):
+            is_counted = total and (has_cap or not payee.runs)
+            is_capped = limit and is_counted and used + total > limit.cap
+            if not (is_capped or payee.paid.identity in shared):
                 used += total
                 self._allowed[payee] = totals[payee]
         for payee in self._unverified:
-            self._report_unverified(payee, shared.get(payee), is_small=payee in totals)
+            self._report_unverified(
+                payee, shared.get(payee.paid.identity), is_small=payee in totals
+            )
         for payee in new:
             for payments in () if payee in self._allowed else payee.paid.accounts.values():
                 self._set_state(PayeeState.NEW, payments)
-        if limit and (first := {it: self._allowed[it] for it in new if it in self._allowed}):
+        first = {payee: total for payee, total in self._allowed.items() if not payee.runs}
+        if limit and first:
             self.within_limit = self._limit_note(limit, first)
-
-    def _shared_accounts(self, payees: Sequence[_Payee]) -> dict[_Payee, dict[str, Decimal]]:
-        """Return the sums of the names that share an account, if they exceed the limit."""
-        limit, names = self._options.new_payees, defaultdict[str, list[_Payee]](list)
-        for payee in payees:
-            for account in payee.paid.accounts:
-                names[account].append(payee)
-        shared = {}
-        for group in (it for it in names.values() if len(it) > 1):
-            sums = defaultdict[str, Decimal](Decimal)
-            for series, total in chain.from_iterable(it.paid.totals.items() for it in group):
-                sums[series[2:]] += total
-            if limit and sum(sums.values()) > limit.limit:
-                shared.update(dict.fromkeys(group, dict(sums)))
-        return shared
-
-    def _unverified_money(self) -> Decimal:
-        """Return the sum that the last 30 days paid to payees who are still not verified."""
-        total, verified = Decimal(), defaultdict[int, set[str]](set)
-        for source, run in self._runs:
-            verified[source] |= run.accounts.keys() - run.unverified
-        for source, run in self._runs:
-            if self._day - (run.day or 0) < CAP_DAYS:
-                keys = run.unverified - verified[source]
-                total += sum(Decimal(it.get(key, 0)) for it in run.totals.values() for key in keys)
-        return total
 
     def _report_unverified(
         self, payee: _Payee, shared: Mapping[str, Decimal] | None, *, is_small: bool
@@ -842,14 +798,13 @@ class _RunComparison:
                 self._report(item.payee, label, message, is_warning=is_warning, series=series)
 
     def _dormancy(self, item: _Amounts, kind: Sequence[int]) -> Sentence | None:
-        """Describe a steady payee's long absence. ``kind`` is empty unless the run is steady."""
+        """Describe a steady payee's absence. ``kind`` is empty unless the run is steady."""
         if not item.same_kind:
             return None
-        if len(kind) > MISSED_RUNS and item.same_kind[-1] < kind[-MISSED_RUNS]:
-            message = say("{name} was not paid in any of the last {runs} runs like this one.")
-            return message.put(runs=MISSED_RUNS)
+        has_missed = len(kind) > MISSED_RUNS and item.same_kind[-1] < kind[-MISSED_RUNS]
         days = self._days_of((item.same_kind if kind else item.payee.runs)[-TOTALS_COMPARED:])
-        if not days or self._day - days[-1] < _DORMANT_DAYS:
+        least = _MISSED_RUNS_DAYS if has_missed else _DORMANT_DAYS
+        if not days or self._day - days[-1] < least:
             return None
         # A gap in the history is not an absence, and neither is a yearly payment.
         interval = max((later - at for at, later in pairwise(days)), default=_MONTH_DAYS)

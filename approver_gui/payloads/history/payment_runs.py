@@ -8,18 +8,20 @@ is a direction and a currency, such as ``T:EUR``. Amounts are compared only with
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
-from typing import Annotated
+from typing import Annotated, TypeVar
 
 from approver_gui.incoming.records import Omitted
+from approver_gui.payloads.history import _accounts
 from approver_gui.payloads.history.comparing import StringMap, salted_hash
 from approver_gui.payloads.payments.dates import column_readings
 from approver_gui.payloads.preview import ComparableFacts, Payee, Payment
 from approver_gui.text import same_name
 
+_T = TypeVar("_T")
 TRANSFER, DEBIT = "T", "D"
 LEGAL_FORMS = frozenset(
     {"ab", "ag", "and", "as", "bv", "co", "company", "corp", "corporation", "eg", "ek", "ev"}
@@ -30,7 +32,6 @@ CUT_WIDTHS = (15, 16, 18, 22, 35, 70)
 """The lengths at which formats cut names: NACHA (15, 16, 22), Bacs (18), SWIFT and SEPA."""
 _ENDING = 4
 _SYMBOLS = {"\u20ac": "EUR", "\u00a3": "GBP", "$": "$", "US$": "USD"}
-_PUNCTUATION = re.compile(r"[\W_]+")
 _CODE = re.compile("[A-Z]{3}")
 _ACCENT = re.compile("(?<=[a-z])[\u0300-\u036f]+")
 _LATIN_LETTERS = str.maketrans("\u00e6\u00f8\u0153\u0142\u0111", "aoold")
@@ -48,15 +49,7 @@ def payments_of(traits: ComparableFacts) -> Sequence[Payment]:
     ]
 
 
-def compact(text: str) -> str:
-    """Return an account or a code in upper case, without spaces and punctuation."""
-    return (text if text.isalnum() else _PUNCTUATION.sub("", text)).upper()
-
-
-def account_of(payee: Payee) -> str:
-    if payee.route:
-        return f"{compact(payee.account)} {compact(payee.route)}"
-    return compact(payee.account) or f"none {same_name(payee.name)}"
+compact, account_of = _accounts.compact, _accounts.account_text
 
 
 @lru_cache(maxsize=256)
@@ -167,7 +160,7 @@ class NewPayeeLimit:
     """The amounts up to which first payments to new payees are notes instead of warnings."""
 
     limit: Decimal  # for each payee
-    cap: Decimal  # for all such first payments within 30 days
+    cap: Decimal  # for all payments to unverified payees within 30 days
     currency: str
 
 
@@ -178,7 +171,7 @@ class RunDetails:
     day: int | None = None  # as an ordinal number; None if it is not known
     is_learned: bool = False  # whether it is part of a baseline
     unverified: frozenset[str] = frozenset()  # the identities of payees who were only a note
-    first_total: Decimal = Decimal()  # the sum of their first payments
+    first_total: Decimal = Decimal()  # the sum paid to them; only older versions read it
 
 
 def _ending(payments: Sequence[Payment]) -> str:
@@ -202,20 +195,28 @@ class PaymentRun:
     cut_names: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
     # For each account's hash, its last characters. None up to version 0.3.0.
     endings: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
+    # In a payee list: the payees that only hold the accounts of others, such as a factor.
+    holders: Annotated[frozenset[str] | None, Omitted(None)] = None
+    # In a payee list: the last valid day of each account that expires or is blocked.
+    last_days: Annotated[Mapping[str, int] | None, Omitted(None)] = None
     # Its place among the payee lists and other runs. It is not stored: see ``ranked``.
     rank: Annotated[tuple[float, ...] | None, Omitted(None)] = field(
         default=None, compare=False
     )
+    # The national forms of its accounts. None up to version 0.4.0.
+    forms: Annotated[_accounts.Forms | None, Omitted(None)] = field(default=None, repr=False)
 
     @classmethod
     def of(cls, payments: Iterable[Payment], salt: bytes, details: RunDetails) -> "PaymentRun":
         accounts, words, totals = {}, {}, dict[str, dict[str, str]]()
         cut_names, endings = dict[str, str](), dict[str, str]()
+        payees: dict[str, Payee] = {}
         for paid in by_payee(payments):
             key = salted_hash(salt, paid.identity)
             own = {salted_hash(salt, it): _ending(rows) for it, rows in paid.accounts.items()}
             accounts[key] = " ".join(own)
             endings.update(own)
+            payees.update(zip(own, [it[0].payee for it in paid.accounts.values()], strict=False))
             for start in cut_forms(paid.payments[0].payee.name):
                 digest = salted_hash(salt, start)
                 cut_names[digest] = f"{cut_names[digest]} {key}" if digest in cut_names else key
@@ -234,7 +235,23 @@ class PaymentRun:
             first_total,
             cut_names=cut_names,
             endings=endings,
+            forms=_accounts.national_forms(payees, salt),
         )
+
+    def _in_notations(self, salt: bytes, notations: _accounts.Notations) -> "PaymentRun":
+        """Return the run with its accounts in the notations of another file."""
+        if not (new := notations.replacements(salt, is_former=self.forms is None)):
+            return self
+        accounts = {
+            key: " ".join([it for old in stored.split() for it in new.get(old, (old,))])
+            for key, stored in self.accounts.items()
+        }
+
+        def renamed(values: Mapping[str, _T] | None) -> Mapping[str, _T] | None:
+            return values and {it: values[old] for old in values for it in new.get(old, (old,))}
+
+        endings, last_days = renamed(self.endings), renamed(self.last_days)
+        return replace(self, accounts=accounts, endings=endings, last_days=last_days)
 
     @property
     def is_payee_list(self) -> bool:

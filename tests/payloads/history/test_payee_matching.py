@@ -386,6 +386,30 @@ def test_owner_in_a_run_outranks_a_close_name_of_an_older_version():
 # --- Similar names ---
 
 
+@pytest.mark.parametrize(
+    ("known", "name", "evidence"),
+    [
+        ("Ahorn Metallbau GmbH", "Ahorn Metallb. GmbH", "Matching words: Ahorn."),
+        ("Ahorn Metallbau GmbH", "A. Metallbau", "Matching words: Metallbau."),
+        ("Ahorn Metallbau", "Ahorn Metall", 'It has "metall" instead of "metallbau".'),
+        ("Ahorn Metallb.", "Ahorn Metallbau", 'It has "metallbau" instead of "metallb".'),
+        (
+            "Ahorn Metallbau GmbH",
+            "Ahron Metalbau GmbH",
+            'It has "ahron metalbau" instead of "ahorn metallbau".',
+        ),
+        ("Ahorn Metallbau GmbH", "Ahorn Metzgerei Ltd.", None),
+        ("Ahorn Metallbau GmbH", "Birke Metallb. GmbH", None),
+        ("Ahorn Metallbau GmbH", "Ahorn s.r.o.", None),
+        ("J. Smith", "Kev. Smith", None),
+    ],
+)
+def test_abbreviated_or_misspelt_name_with_a_new_account_is_similar(known, name, evidence):
+    payee = Payee(name, "LT09")
+    found = check([pay(900, payee)], [pay(900, Payee(known, "AT01"))])
+    assert found == [similar(payee, evidence) if evidence else new(payee)]
+
+
 def test_similar_name_is_reported_for_each_account():
     first, second = (Payee("Acme Tools Europe", account) for account in ("LT08", "LT09"))
     histories = history_of(FIRST), history_of([pay(9, BOLT)], salt=OTHER_SALT)
@@ -399,8 +423,8 @@ def test_similar_name_is_reported_for_each_account():
 def test_cut_word_of_a_run_of_version_0_3_is_similar_at_the_formats_width(kind):
     salt, history = history_of([pay(900, TIMBER)])
     history = replace(history, runs=(replace(history.runs[0], cut_names=None),))
-    payee = Payee(TIMBER.name[:22], "LT09")
-    expected = similar(payee, "Matching words: Northern Timber.")
+    payee = Payee("Northern Timber - Supp", "LT09")
+    expected = similar(payee, "Matching words: Northern Timber -.")
     found = reported(compare([pay(900, payee)], (salt, history), kind=kind))
     assert found == [expected if kind == "nacha" else new(payee)]
 
@@ -470,8 +494,9 @@ def test_new_payee_is_not_reported_for_the_first_file_or_an_unrecorded_format():
     ("days_ago", "used", "is_within"),
     [(29, 300, True), (29, 301, False), (30, 301, True), (None, 301, True)],
 )
-def test_cap_counts_the_first_payments_of_30_days(days_ago, used, is_within):
-    found = check([pay(500, ZETA)], Run(FIRST, days_ago, first_total=used))
+def test_cap_counts_the_payments_to_unverified_payees_of_30_days(days_ago, used, is_within):
+    run = Run([*FIRST, pay(used, BOLT)], days_ago, unverified=["bolt freight"])
+    found = check([pay(500, ZETA)], run)
     assert found == [within_limit("500.00 EUR", "Zeta") if is_within else new(ZETA)]
 
 
@@ -501,7 +526,30 @@ def test_unverified_payee_stays_unverified_within_the_limit():
     result = compare([pay(500, ZETA)], history_of(UNVERIFIED, UNVERIFIED))
     text = "You have never verified Zeta, but the amount is within your limit."
     assert reported(result) == [about("Zeta", NOTE, "Unverified payee", text)]
-    assert result.details == RunDetails(DAY, False, {"zeta"}, 0)
+    assert result.details == RunDetails(DAY, False, {"zeta"}, 500)
+
+
+def test_cap_counts_repeated_payments_to_an_unverified_payee():
+    recent = UNVERIFIED._replace(days_ago=20)
+    text = (
+        "You have never verified Zeta. With 401.00 EUR more, the payments to unverified payees"
+        " exceed your cap for 30 days."
+    )
+    assert check([pay(401, ZETA)], recent) == [about("Zeta", WARNING, "Unverified payee", text)]
+    assert [it.level for it in check([pay(399, ZETA)], recent)] == [NOTE]
+    assert [it.level for it in check([pay(401, ZETA)], recent, is_repeat=True)] == [NOTE]
+
+
+@pytest.mark.parametrize("proof", [Run([pay(300, ZETA)], 10), payee_list(ZETA)])
+def test_cap_does_not_count_a_payee_who_was_verified_since(proof):
+    found = check([pay(500, BOLT)], UNVERIFIED._replace(days_ago=20), proof)
+    assert found == [within_limit("500.00 EUR", BOLT.name)]
+
+
+@pytest.mark.parametrize(("second", "level"), [(200, NOTE), (201, WARNING)])
+def test_limit_applies_to_all_the_names_of_a_new_account(second, level):
+    found = check([pay(300, ZETA), pay(second, Payee("Omega", ZETA.account))], FIRST)
+    assert [(it.level, set(it.rows)) for it in found] == [(level, {1, 2})]
 
 
 def test_unverified_payee_is_a_warning_above_the_limit():

@@ -59,14 +59,13 @@ def test_name_with_one_typing_error_is_similar(known, name, typed, correct):
 @pytest.mark.parametrize(
     ("known", "name"),
     [
-        ("Harbour Tools", "Habrour Tolos"),
         ("Harbour Tools", "Harbour Tiles"),
         ("Harbour Tools", "Habrour Foods"),
         ("Depot 12", "Depot 21"),
         ("Depot A12", "Depot A2"),
     ],
 )
-def test_name_with_two_errors_or_another_number_is_only_new(known, name):
+def test_name_with_another_word_or_another_number_is_only_new(known, name):
     assert finding_for(name, known)[0] == NOTE
 
 
@@ -120,7 +119,7 @@ def test_cut_name_next_to_the_whole_name_cannot_split_a_total():
     ("name", "kind", "is_older", "expected"),
     [
         ("CONSOLIDATED FREIGHTWA", "nacha", False, "Old account: \u2026567."),
-        ("CONSOLIDATED FREIGHTWA", "nacha", True, "Matching words: CONSOLIDATED."),
+        ("CONSOLIDATED FREIGHTWA", "nacha", True, 'instead of "freightways"'),
         ("CONSOLIDATED FRESH", "nacha", True, None),
         ("CONSOLIDATED FRESHFOOD", "csv", True, None),
         ("Consolidated Freightways", "csv", True, "New account: 999666. Verify it"),
@@ -139,7 +138,7 @@ def test_changed_account_warns_with_current_and_older_runs(name, kind, is_older,
 
 
 def test_name_cut_at_35_characters_is_similar_to_one_in_an_older_run():
-    known = Payee("Consolidated Freightways International", "1234567")
+    known = Payee("Consolidated Freightways Intercontinental", "1234567")
     history = record_payload(KeyHistory(bytes(16)), file(pay(900, known)), b"1", START)
     runs = (replace(history.payments.runs[0], cut_names=None, endings=None),)
     history = replace(history, payments=replace(history.payments, runs=runs))

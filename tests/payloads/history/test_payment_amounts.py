@@ -136,7 +136,34 @@ def test_first_total_of_a_listed_payee_is_a_warning_above_ten_times_the_limit():
     assert check([pay(5001)], payee_list(ACME), options=FIRST_FILE) == []
 
 
+def test_first_total_without_a_limit_is_a_warning_far_above_every_earlier_total():
+    runs, options = ([pay(4200, BOLT)], payee_list(ACME)), PaymentOptions(True)
+    text = (
+        f"{ACME.name} has no earlier payment in your history, and the total of 21,001.00 EUR is"
+        " far above that of any payee in earlier runs."
+    )
+    assert check([pay(21001)], *runs, options=options) == [
+        about(ACME.name, WARNING, "High first payment", text)
+    ]
+    assert check([pay(21000)], *runs, options=options) == [uncompared()]
+    assert check([pay(500_000, currency="JPY")], *runs, options=options) == [uncompared()]
+    assert check([pay(21001)], *runs, options=None) == [uncompared()]
+
+
 # --- Unusually high totals ---
+
+
+@pytest.mark.parametrize(
+    ("currency", "runs", "least"),
+    [("EUR", 1, 1100), ("JPY", 1, 100_100), ("EUR", 3, 600), ("HUF", 3, 500_100)],
+)
+def test_least_increase_scales_with_the_currency(currency, runs, least):
+    earlier = [[pay(100, currency=currency)]] * runs
+    if runs > 1:  # A steady payee's total must stay in the same kind of run.
+        earlier = [[*it, pay(9, BOLT, currency), pay(9, STAFF[0], currency)] for it in earlier]
+    for amount, labels in ((least, ["Unusually high"]), (least - 1, [])):
+        found = check([pay(amount, currency=currency), *earlier[0][1:]], *earlier)
+        assert [it.label for it in found] == labels
 
 
 @pytest.mark.parametrize(
@@ -260,10 +287,17 @@ def test_threshold_follows_a_rise_of_the_run_but_not_a_fall(others, least):
 @pytest.mark.parametrize("paid", [1, 3])
 def test_payee_is_dormant_after_13_steady_runs(paid, missed, count, options, level):
     salaries, payments = staff(*[1000] * count), [pay(), pay(9, currency="USD")]
-    runs = [*[[*payments, *salaries]] * paid, *[salaries] * missed]
-    text = f"{ACME.name} was not paid in any of the last 13 runs like this one."
+    files = [*[[*payments, *salaries]] * paid, *[salaries] * missed]
+    runs = [Run(it, 7 * (len(files) - at) + 7) for at, it in enumerate(files)]
+    text = f"{ACME.name} was not paid in any run like this one after {ago(7 * missed + 14)}."
     expected = [about(ACME.name, level, "Dormant payee", text)] if level else []
     assert check([*payments, *salaries], *runs, options=options) == expected
+
+
+@pytest.mark.parametrize(("interval", "labels"), [(30, ["Dormant payee"]), (365, [])])
+def test_steady_payee_is_dormant_unless_the_interval_is_usual(interval, labels):
+    runs = [Run([pay()], 365 + interval * count) for count in (2, 1, 0)]
+    assert [it.label for it in check([pay()], *runs, Run([pay(9, BOLT)]))] == labels
 
 
 def test_payee_of_another_kind_of_run_is_not_dormant():

@@ -157,7 +157,7 @@ RULES = {
     ),
     "dormant payee": Rule(
         WARNING,
-        "Gus Thal was not paid in any of the last 13 runs",
+        "Gus Thal was not paid in any run like this one",
         [payroll(extra=[pay(2500, Payee("Gus Thal", "DE77"))]), *[payroll()] * 13],
         payroll(extra=[pay(2500, Payee("Gus Thal", "DE77"))]),
         payroll(),
@@ -261,9 +261,12 @@ def test_payee_who_was_accepted_with_a_warning_is_verified():
     assert findings(*INVOICES, [pay(6000, NEWCOMER)], [pay(7000, NEWCOMER)]) == []
 
 
-def test_employee_who_missed_twelve_runs_is_not_dormant():
+def test_leaver_on_a_monthly_payroll_is_dormant_after_six_months():
     full = payroll(extra=[pay(2500, Payee("Gus Thal", "DE77"))])
-    assert findings(full, full, *[payroll()] * 12, full) == []
+    text = "Gus Thal was not paid in any run like this one after 2026-03-29."
+    assert findings(full, full, *[payroll()] * 5, full) == [(WARNING, text)]
+    assert findings(full, full, *[payroll()] * 5, full, last_gap=29) == []
+    assert findings(full, full, full, last_gap=300) == []  # a gap in the history
 
 
 @pytest.mark.parametrize(
