@@ -3,6 +3,7 @@
 
 from PySide6.QtWidgets import QMessageBox
 
+from approver_gui.flows.approving.profiles import read_baseline_files
 from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileDialog
 from tests.flows.approving.operation import lay_payload
@@ -150,9 +151,10 @@ def test_columns_can_be_chosen_for_a_table_that_is_not_recognised(approver):
 
 def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
     open_salaries(approver)
-    approver.click(offer_baseline(approver, (payments(staff(8)), "last month.xml")).primary)
     approver.approve()
     profiles = approver.context.approving.profiles
+    files = read_baseline_files([approver.lay(payments(staff(2)), "last month.xml")])
+    profiles.learn(profiles.all()[0][0].key, files, approver.context.clock())
     approver.page.edit_profile()
     dialog = approver.dialog(KeyProfileDialog)
     choices = QMessageBox.StandardButton
@@ -165,3 +167,30 @@ def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
     assert approver.page.review.warning.title == "Account changed: Person 4"
     approver.page.edit_profile()
     assert not approver.dialog(KeyProfileDialog).remove.isVisible()
+
+
+def test_table_can_be_read_as_a_list_or_as_payments(approver):
+    open_salaries(approver)
+    table = "Name;Account number;Turnover\nPerson 4;12345678;900.00\nPerson 6;22345678;70.00\n"
+    dialog = offer_baseline(approver, (table.encode(), "list.csv"))
+    box = dialog.details._read_as
+    assert box.currentText() == "Payee list, without amounts"
+    for index, count in ((1, 2), (0, 0)):
+        box.setCurrentIndex(index)
+        box.activated.emit(index)
+        approver.settle()
+        assert box.currentIndex() == index
+        assert len(dialog.files[0].preview.traits.payments) == count
+
+
+def test_bank_column_can_be_chosen(approver):
+    open_salaries(approver)
+    table = b"Payee;Agency;Account number\nPerson 4;601613;31926819\n"
+    dialog = offer_baseline(approver, (table, "list.csv"))
+    assert "without a bank code" in told(dialog)
+    box = dialog.details.columns["bank"]
+    box.choose((1,))
+    box.activated.emit(box.currentIndex())
+    approver.settle()
+    assert dialog.details.samples.rows.rows[0][1] == "31926819 601613"
+    assert "without a bank code" not in told(dialog)
