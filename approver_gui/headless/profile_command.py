@@ -20,12 +20,13 @@ from approver_gui.flows.approving.profile_options import (
     chain_text,
     token_text,
 )
-from approver_gui.flows.approving.profile_store import KeyProfile
+from approver_gui.flows.approving.profile_store import KeyProfile, SavedColumns
 from approver_gui.flows.approving.profiles import BaselineFile, KeyProfiles, read_baseline_files
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import show_rows
 from approver_gui.payloads.formats import Purpose
+from approver_gui.payloads.payments.payment_columns import ColumnChoice
 from approver_gui.text import safe_text, say, utc
 
 FORMAT = "approver-gui/profile/1"
@@ -163,6 +164,7 @@ def _read(
         role: getattr(arguments, f"{role.removesuffix('s')}_column") for role in ROLE_LABELS
     }
     wanted = {role: [it] if isinstance(it, str) else it for role, it in options.items() if it}
+    read_as, amounts = getattr(arguments, "read_as", None), list[SavedColumns]()
     unused = dict(wanted)
 
     def changes(layout: TableLayout) -> ColumnChanges:
@@ -172,9 +174,17 @@ def _read(
             if len(columns) == len(texts) or texts in (["none"], ["auto"]):
                 changed[role] = columns or (None if texts == ["auto"] else ())
                 unused.pop(role, None)
+        if read_as and "amount" not in changed:
+            found = layout.recall(amounts)
+            changed["amount"] = found.amount if found else ()
         return changed
 
     files = read_baseline_files(arguments.files, profiles.chooser(key, changes))
+    if read_as == "payments":  # The first reading has found the columns of amounts.
+        for file in files:
+            if file.reading and (columns := file.reading._amounts):  # noqa: SLF001
+                amounts.append(file.layout.saved(ColumnChoice(amount=columns)))
+        files = read_baseline_files(arguments.files, profiles.chooser(key, changes))
     for texts in unused.values():
         headings = tuple(dict.fromkeys(it for file in files for it in file.layout.headings))
         raise UsageError(
@@ -184,7 +194,23 @@ def _read(
                 headings=headings or say("none")
             ),
         )
+    for file in files:
+        if read_as not in (None, _read_as(file)):
+            raise UsageError(
+                say("Cannot read the file as requested"),
+                say("--read-as {kind} does not fit {file}.").put(
+                    kind=read_as, file=file.path.name
+                ),
+                say(
+                    "It applies only to CSV files. Payments need an amount column, which"
+                    " --amount-column selects, and a list has none."
+                ),
+            )
     return files
+
+
+def _read_as(file: BaselineFile) -> str:
+    return "payments" if file.preview.traits.payments else "list"
 
 
 def _show_comparison(terminal: Terminal, comparison: FileComparison) -> None:
@@ -193,6 +219,7 @@ def _show_comparison(terminal: Terminal, comparison: FileComparison) -> None:
     rows = [("Warning", str(warning)) for warning in comparison.warnings]
     if reading := file.reading:
         if reading.headings:
+            rows.append(("Read as", f"{_read_as(file)}; --read-as changes this"))
             rows.append(("Columns", "; ".join(map(str, file.layout.describe(reading.columns)))))
         rows += (("Example", " | ".join(filter(None, row))) for row in reading.samples)
     rows += (("Note", str(note)) for note in comparison.notes)
@@ -210,13 +237,14 @@ def _comparison_json(comparison: FileComparison) -> dict[str, object]:
     columns = None
     if reading and reading.headings:
         columns = {
-            role: [str(reading.headings[at]) for at in getattr(reading.columns, role)]
+            role: [str(reading.headings[at]) for at in getattr(reading.columns, role) or ()]
             for role in ROLE_LABELS
         }
     return {
         "file": file.path.name,
         "sha256": file.sha256,
         "payees": len(file.preview.traits.payees),
+        "read_as": _read_as(file),
         "columns": columns,
         "examples": reading.samples if reading else (),
         "already_loaded": comparison.is_loaded,

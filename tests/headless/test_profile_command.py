@@ -91,3 +91,14 @@ def test_mistyped_profile_is_removed_by_deleting_its_listed_files(console, tmp_p
         Path(file).unlink()
     assert console.run("profile", "list").err == ""
     assert (shown(console)["cluster"], len(shown(console)["baseline"])) == ("Payments", 1)
+
+
+def test_read_as_overrules_the_detected_kind_and_is_remembered(console, tmp_path):
+    path = tmp_path / "list.csv"
+    path.write_text("Name;Account number;Turnover\nAcme;12345678;900.00\nBolt;22345678;70.00\n")
+    learn = ("profile", "learn", "0x220e", path, "--yes", "--json")
+    for kind, expected in (("", "list"), ("payments",) * 2, ("", "payments"), ("list",) * 2):
+        ended = console.run(*learn, *(("--read-as", kind) if kind else ()))
+        assert ended.json["files"][0]["read_as"] == expected
+    path.write_text("Name;Account number\nAcme;12345678\n")
+    assert console.run(*learn, "--read-as", "payments").code == 2

@@ -2,7 +2,7 @@
 """What loading some files would change for a key, for the approver to confirm."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import Enum
@@ -12,13 +12,15 @@ from approver_gui.flows.approving.history_log import EntryHeading
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_store import baseline_ranks
 from approver_gui.flows.approving.profiles import BaselineFile, KeyProfiles
+from approver_gui.payloads.history._accounts import Notations
 from approver_gui.payloads.history.comparing import EarlierPayees, PayeeState, salted_hash
 from approver_gui.payloads.history.payment_history import OlderPayments, standing_runs
 from approver_gui.payloads.history.payment_runs import PaymentRun, by_payee, payments_of
-from approver_gui.payloads.preview import MOST_NAMED, Value
+from approver_gui.payloads.preview import MOST_NAMED, Payee, Value
 from approver_gui.text import Sentence, say
 
 _Run = tuple[bytes, PaymentRun]  # with its salt
+_NO_ACCOUNT = say("no valid account")
 
 
 class BaselineChangeKind(Enum):
@@ -28,6 +30,7 @@ class BaselineChangeKind(Enum):
     OUTDATED = say("Not in the payee list")  # from a run that is older than the list
     SKIPPED = say("Skipped")
     NEW = say("New payee")
+    ALIAS = say("Other name")
 
 
 class BaselineChange(NamedTuple):
@@ -108,7 +111,8 @@ def compare_baseline(
             message = say(
                 "New payees: {new}. Changed accounts: {changed}. Skipped rows: {rows}."
             )
-            changed, _outdated, rows, new = map(len, groups.values())
+            changed, _outdated, _skipped, new, _aliases = map(len, groups.values())
+            rows = len({row.number for row in file.reading.skipped}) if file.reading else 0
             notes.insert(0, message.put(new=new, changed=changed, rows=rows))
         ordered = tuple(change for group in groups.values() for change in group)
         compared.append(
@@ -150,10 +154,25 @@ def _warnings(
             yield message.put(file=other.name)
 
 
+def _first_change(
+    accounts: Iterable[Payee], older: OlderPayments, *, is_alias: bool
+) -> BaselineChangeKind | None:
+    """Return the change for a name that no run has, or None if version 0.2.0 recorded it."""
+    states = {older.state(it) for it in accounts} if older.exists else {None}
+    if states == {None}:
+        return BaselineChangeKind.ALIAS if is_alias else BaselineChangeKind.NEW
+    return None if states == {PayeeState.KNOWN} else BaselineChangeKind.CHANGED
+
+
 def _payee_changes(
     file: BaselineFile, added: _Run, earlier: Sequence[_Run], older: OlderPayments
 ) -> Iterator[BaselineChange]:
-    payees = by_payee(payments_of(file.preview.traits))
+    listed = file._list  # noqa: SLF001
+    payments = listed.payments if listed else payments_of(file.preview.traits)
+    payees, forms = by_payee(payments), [(salt, run.forms) for salt, run in earlier]
+    notations = Notations((payment.payee for payment in payments), forms)
+    earlier = [(salt, run._in_notations(salt, notations)) for salt, run in earlier]  # noqa: SLF001
+    aliases, holders = (listed.aliases, listed.holders) if listed else ((), ())
     keys = {
         salt: {salted_hash(salt, paid.identity): at for at, paid in enumerate(payees)}
         for salt in {salt for salt, _run in earlier}
@@ -166,13 +185,12 @@ def _payee_changes(
     for at, paid in enumerate(payees):
         written = {it: group[0].payee for it, group in paid.accounts.items()}
         name = paid.payments[0].payee.name or "-"
-        shown = ", ".join([payee.whole for payee in written.values()])
-        if at not in known:
-            states = {older.state(it) for it in written.values()} if older.exists else {None}
-            if states != {PayeeState.KNOWN}:
-                kind = (
-                    BaselineChangeKind.NEW if states == {None} else BaselineChangeKind.CHANGED
-                )
+        shown: Value = ", ".join([it.whole for it in written.values()]) or _NO_ACCOUNT
+        if at not in known or name in holders:
+            is_alias = all(it.payee.name in aliases for it in paid.payments)
+            kind = _first_change(written.values(), older, is_alias=is_alias)
+            # A payee without a valid account is already reported as skipped.
+            if kind and not (listed and shown is _NO_ACCOUNT):
                 yield BaselineChange(kind, name, shown)
             continue
         runs = {index: earlier[index][1] for index in known[at]}

@@ -41,6 +41,7 @@ from approver_gui.incoming import records
 from approver_gui.journal import Act, Fact, Journal
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.history import key_history
+from approver_gui.payloads.history._accounts import NUMBER, missing_bank_warning
 from approver_gui.payloads.history._dated_runs import count_dates, split_by_date
 from approver_gui.payloads.history.comparing import MOST_PAYEES, SALT_BYTES, remembered
 from approver_gui.payloads.history.key_history import KeyHistory
@@ -88,7 +89,7 @@ class BaselineFile:
 
     @property
     def _list(self) -> "PayeeList | None":
-        return self.reading._list if self.reading else None
+        return self.reading._list if self.reading else None  # noqa: SLF001
 
     def as_run(self, salt: bytes) -> PaymentRun:
         if self._list:
@@ -114,7 +115,8 @@ class BaselineFile:
     @property
     def warnings(self) -> tuple[Sentence, ...]:
         """The reader's warnings, which include mistyped IBANs."""
-        return (*self.preview.doubts, *self.preview.bank_notes)
+        no_bank = missing_bank_warning(self.preview.traits.payees)
+        return (*self.preview.doubts, *self.preview.bank_notes, *no_bank)
 
 
 ColumnChooser = Callable[[TableLayout], ColumnChoice | None]
@@ -153,7 +155,8 @@ def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFil
     preview, day = reading.preview, due_day(reading.preview.traits.payments)
     digest, due = hashlib.sha256(data).hexdigest(), date.fromordinal(day) if day else None
     # A list whose accounts are all blocked is useful too.
-    problem = None if reading._list and reading._list.skipped else _problem(path, preview)
+    listed = reading._list  # noqa: SLF001
+    problem = None if listed and listed.skipped else _problem(path, preview)
     return BaselineFile(path, digest, due, preview, reading, choice, problem)
 
 
@@ -476,7 +479,10 @@ def _overruled_lists(
 
 def _has_runs(entry: HistoryEntry, file: BaselineFile, salt: bytes) -> bool:
     stored, read = (
-        [(run.day, run.accounts, run.totals, run.last_days) for run in history.payments.runs or ()]
+        [
+            (it.day, it.accounts, it.totals, it.last_days, (it.forms or {}).get(NUMBER))
+            for it in history.payments.runs or ()
+        ]
         for history in (entry.history, _learned_history(file, salt, entry.heading.at))
     )
     return stored == read
@@ -484,11 +490,12 @@ def _has_runs(entry: HistoryEntry, file: BaselineFile, salt: bytes) -> bool:
 
 def _learned_history(file: BaselineFile, salt: bytes, at: datetime) -> KeyHistory:
     details = RunDetails(file.day.toordinal() if file.day else None, is_learned=True)
-    history = key_history.history_of(file.preview, salt, at.date(), details)
-    if file._list:
-        payments = replace(history.payments, runs=(file.as_run(salt),))
-        return replace(history, payments=payments)
-    return history
+    if not (listed := file._list):  # noqa: SLF001
+        return key_history.history_of(file.preview, salt, at.date(), details)
+    traits = replace(file.preview.traits, payees=tuple(listed.entries))
+    preview = replace(file.preview, traits=traits)
+    history = key_history.history_of(preview, salt, at.date(), details)
+    return replace(history, payments=replace(history.payments, runs=(listed.as_run(salt),)))
 
 
 def _columns_text(choice: ColumnChoice) -> str:
@@ -508,7 +515,7 @@ def _baseline_heading(file: BaselineFile, key: ClusterKey, now: datetime) -> Ent
         payments=len(payments_of(traits)),
         is_first=False,
         until=None,
-        day=split_by_date(payments_of(traits))[-1][0],
+        day=split_by_date(traits.payments)[-1][0] if traits.payments else None,
         columns=file.columns_id,
     )
 

@@ -8,13 +8,17 @@ reports each of them.
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from datetime import datetime
 from itertools import pairwise
 from typing import NamedTuple
 
 from approver_gui.payloads.formats import RawPayload
 from approver_gui.payloads.generic.csv_tables import CsvTable, find_table
+from approver_gui.payloads.history._payee_list import PayeeList, read_payee_list
 from approver_gui.payloads.history.payment_runs import payments_of
 from approver_gui.payloads.payments import amounts, headings
+from approver_gui.payloads.payments._bank_columns import BIC, account_number
+from approver_gui.payloads.payments._validity import validity_kind
 from approver_gui.payloads.payments.dates import DATE, certain_dates, unclear_dates_note
 from approver_gui.payloads.payments.headings import AmountRank, ColumnRole
 from approver_gui.payloads.payments.payment_checks import format_sums
@@ -31,7 +35,7 @@ from approver_gui.payloads.payments.payment_lists import (
     ListReading,
     first_cell,
 )
-from approver_gui.payloads.preview import Payee, PayloadPreview, Value
+from approver_gui.payloads.preview import PayloadPreview, Value
 from approver_gui.payloads.readers import build_preview, with_checks
 from approver_gui.text import Sentence, say
 
@@ -54,7 +58,10 @@ _STATEMENT = re.compile(
     "|(?:bank|account) statement|(?:opening|closing) balance"
 )
 _BOOKED = re.compile("buchung|book|posted|posting|transaction|valuta|completed")
-_BIC_HEADING = re.compile(r"\bbic|swift")
+_TURNOVER = re.compile(
+    r"turnover|revenue|spend|purchases|volume|\bytd|annual|year|jahr|lifetime|to date"
+    r"|20[0-9]{2}|total paid|last payment|letzte|outstanding|balance|umsae?tze?\b"
+)
 _NO_ACCOUNT, _RECEIVED = say("no account number"), say("not an outgoing payment")
 
 
@@ -75,6 +82,8 @@ class BaselineReading:
     columns: ColumnChoice = ColumnChoice((), (), (), ())  # noqa: RUF009 - immutable
     skipped: tuple[SkippedRow, ...] = ()
     is_statement: bool = False
+    _list: PayeeList | None = None  # set for a CSV payee list
+    _amounts: tuple[int, ...] = ()  # the amount columns if the table is read as payments
 
     @property
     def samples(self) -> tuple[tuple[str, str, str, str], ...]:
@@ -103,6 +112,7 @@ class BaselineReading:
         has_credits = any((it.amount or 0) < 0 for it in payments)
         is_doubtful = has_credits and len({it.due for it in payments}) > 1
         kind = [statement] * self.is_statement + [doubt] * is_doubtful
+        kind += self._list.notes if self._list else ()
         return (*kind, *filter(None, [unclear]), *amount)
 
 
@@ -120,7 +130,12 @@ def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> Basel
     found = find_table(source.text, choice) if preview.traits.kind == "csv" else None
     if found is None:
         return BaselineReading(preview)
-    if choice.amount is None and _has_occasional_numbers(found.table):
+    detected = found
+    if choice.amount == ():
+        detected = find_table(source.text, replace(choice, amount=None)) or found
+    elif choice.amount is None and (
+        _has_occasional_numbers(found.table) or _has_turnover(found, choice)
+    ):
         found = find_table(source.text, replace(choice, amount=())) or found
     table = found.table if choice.date is not None else _with_booking_date(found.table)
     statement = _as_statement(found, table, choice) if table.columns.accounts else None
@@ -134,7 +149,7 @@ def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> Basel
     }
     kept = [at for at in range(len(table.rows)) if at not in reasons]
     preview = found.preview(table, kept if needs_account else None)
-    traits = preview.traits
+    traits, listed = preview.traits, None
     if statement:
         # The skipped rows also show whether the day or the month comes first.
         days = certain_dates(first_cell(row, columns.due) for row in table.rows)
@@ -144,21 +159,49 @@ def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> Basel
         )
         traits = replace(traits, payments=tuple(paid))
     elif needs_account:
-        payees = (
-            Payee(columns.name_in(table.rows[at]), *account)
-            for at in kept
-            for account in _accounts(table.rows[at], columns)
-        )
-        traits = replace(traits, payees=tuple(dict.fromkeys(payees)))
+        today = datetime.now().astimezone().date()
+        with_accounts = replace(table, rows=[table.rows[at] for at in kept])
+        listed = read_payee_list(with_accounts, _accounts, today, has_aliases=not choice.name)
+        traits = replace(traits, payees=tuple(listed.payees))
+        columns = replace(columns, names=listed.name_columns)
     skipped = [(found.data[at], reason) for at, reason in reasons.items()]
+    skipped += [(found.data[kept[at]], why) for at, why in (listed.skipped if listed else ())]
     skipped += [(line, say("a title, total or remark")) for line in found.other_lines]
+    skipped.sort(key=lambda it: it[0].number)
     return BaselineReading(
         with_checks(replace(preview, traits=traits), source),
         tuple(table.titles),
         columns.taken,
-        tuple(sorted(SkippedRow(line.number, line.text, reason) for line, reason in skipped)),
+        tuple(SkippedRow(line.number, line.text, reason) for line, reason in skipped),
         bool(statement),
+        listed,
+        tuple(columns.amounts or detected.table.columns.amounts),
     )
+
+
+def _has_turnover(found: CsvTable, choice: ColumnChoice) -> bool:
+    """Return whether the supposed amounts are a statistic in a payee list.
+
+    A table with payment dates or references, or a bank statement, is not such a list.
+    """
+    table, columns = found.table, found.table.columns
+    has_validity = any(
+        validity_kind(it.words) not in (None, "status") for it in columns.headings
+    )
+    is_statistic = [
+        _TURNOVER.search(it.words)
+        or (has_validity and it.rank in (AmountRank.NONE, AmountRank.TOTAL))
+        for it in map(columns.headings.__getitem__, columns.amounts)
+    ]
+    if not (is_statistic and columns.accounts and all(is_statistic)):
+        return False
+    dates = (columns.headings[index] for index in _with_booking_date(table).columns.due)
+    has_dates = any(
+        (it.role is ColumnRole.DUE or _BOOKED.search(it.words) or it.words == "")
+        and not re.search("last|letzte", it.words)
+        for it in dates
+    )
+    return not (has_dates or columns.references or _as_statement(found, table, choice))
 
 
 def _has_occasional_numbers(table: EntryTable) -> bool:
@@ -177,22 +220,19 @@ def _with_booking_date(table: EntryTable) -> EntryTable:
 
 
 def _accounts(row: Row, columns: Columns) -> Iterator[tuple[str, str]]:
-    """Yield each account of a row with its bank code. "Account 2" takes "Sort code 2"."""
-
-    def number(index: int) -> str:
-        return re.sub("[^2-9]", "", columns.headings[index].words)
-
+    """Yield each account of a row with its bank code."""
+    titles = columns.headings
     cells = {i: plain_account(row[i]) for i in columns.accounts if re.search("[1-9@]", row[i])}
+    ibans = {account_number(titles[i]) for i in cells if has_iban_form(cells[i])}
     for index, account in cells.items():
-        codes = [i for i in columns.bank_codes if row[i] and number(i) == number(index)]
-        ibans = [i for i in cells if has_iban_form(cells[i]) and number(i) == number(index)]
-        if index in ibans:
+        if has_iban_form(account):
             yield account, ""
             continue
-        if ibans:  # The BIC belongs to the IBAN, and a number without a bank is not an account.
-            codes = [i for i in codes if not _BIC_HEADING.search(columns.headings[i].words)]
-        if codes or not ibans:
-            yield account, " ".join(row[i] for i in codes)
+        bank, has_iban = columns._bank_of(row, index), account_number(titles[index]) in ibans  # noqa: SLF001
+        # The BIC belongs to the IBAN, and a number without a bank is not an account.
+        codes = [row[i] for i in bank if not (has_iban and BIC.search(titles[i].words))]
+        if codes or not has_iban:
+            yield account, " ".join(codes).strip()
 
 
 # --- Bank statements ---

@@ -216,7 +216,8 @@ class PaymentRun:
             own = {salted_hash(salt, it): _ending(rows) for it, rows in paid.accounts.items()}
             accounts[key] = " ".join(own)
             endings.update(own)
-            payees.update(zip(own, [it[0].payee for it in paid.accounts.values()], strict=False))
+            first = [rows[0].payee for rows in paid.accounts.values()]
+            payees.update(zip(own, first, strict=False))
             for start in cut_forms(paid.payments[0].payee.name):
                 digest = salted_hash(salt, start)
                 cut_names[digest] = f"{cut_names[digest]} {key}" if digest in cut_names else key

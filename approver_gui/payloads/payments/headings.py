@@ -12,6 +12,7 @@ from enum import Enum, IntEnum, auto
 from functools import lru_cache
 
 from approver_gui.payloads.payments import amounts
+from approver_gui.payloads.payments._validity import validity_kind
 
 _LONGEST_HEADING = 120
 
@@ -250,6 +251,7 @@ def _role(heading: str) -> ColumnRole:
     is_party = _NAME.search(heading) or _PAYEE.search(heading) or _PAYER.fullmatch(heading)
     is_money = bool(_rank(heading)) and not (is_other or is_dated)
     rules = (
+        (validity_kind(heading), ColumnRole.OTHER),
         (
             _CURRENCY.search(last if is_amount else heading) and " in " not in heading,
             ColumnRole.CURRENCY,

@@ -114,7 +114,7 @@ class _FileDetails(QWidget):
         for role, box in self.columns.items():
             caption = Label(box.accessibleName(), role="small")
             caption.setBuddy(box)
-            box.set_width_in_characters(10)
+            box.set_width_in_characters(7)
             box.activated.connect(partial(self._choose, role))
             fields.append(vbox(None, caption, box, spacing=2))
         hint = tr(
@@ -136,7 +136,7 @@ class _FileDetails(QWidget):
     def show_file(self, comparison: FileComparison) -> None:
         reading, layout = comparison.file.reading, comparison.file.layout
         self._choice.setVisible(bool(layout.headings))
-        amounts = reading._amounts if reading else ()
+        amounts = reading._amounts if reading else ()  # noqa: SLF001
         kinds = [((), tr("Payee list, without amounts")), (amounts, tr("Payments"))]
         self._read_as.offer(kinds if amounts else kinds[:1])
         self._read_as.choose(reading.columns.amount if reading else ())

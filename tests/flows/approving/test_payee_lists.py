@@ -1,0 +1,165 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the other names, closed accounts and turnover columns in payee lists."""
+
+from datetime import date
+
+import pytest
+
+from approver_gui.payloads.history.baseline_tables import read_baseline
+from tests.flows.approving.operation import Request
+from tests.flows.approving.test_baseline_changes import (
+    CHANGED,
+    changes,
+    listing,
+    load,
+    paying,
+    review,
+    urgent,
+)
+from tests.flows.approving.test_profiles import approve
+from tests.ui.payload.test_content_view import iban
+
+HOLDERS = "Name;IBAN;Account holder\n"
+
+
+def names(text):
+    return {it.name for it in read_baseline(text.encode())._list.entries}
+
+
+@pytest.mark.parametrize(
+    "headings",
+    [
+        "Name (Adressattyp Unternehmen);Abw. Kontoinhaber 1",
+        "Lieferant;Abweichender Kontoinhaber",
+        "*ContactName;LegalName",
+        "*ContactName;BankAccountName",
+        "NAME1;KOINH",
+        "Company Name;Legal Name",
+        "Vendor;Print on check as",
+    ],
+)
+def test_every_name_of_a_payee_has_the_same_accounts(approver, headings):
+    loaded = load(approver, f"{headings};IBAN\nAcme;Nord;{iban(1)}\nBolt;;{iban(2)}\n")
+    assert [it[0] for it in changes(loaded)] == ["NEW", "NEW", "ALIAS"]
+    for name in ("Acme", "Nord"):
+        assert urgent(review(approver, paying(**{name: 1}))) == []
+        assert urgent(review(approver, paying(**{name: 9}))) == [f"Account changed: {name}"]
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells"),
+    [
+        ("Name;Contact", "Jo Lee"),
+        ("Vendor Name;Contact Name", "Jo Lee"),
+        ("Lieferant;Ansprechpartner", "Jo Lee"),
+        ("*ContactName;FirstName;LastName", "Jo;Lee"),
+        ("Firma;Vorname;Name", "Jo;Lee"),
+        ("Vendor;Owner", "Jo Lee"),
+        ("Vendor;Company", "Own Ltd"),
+        ("Vendor;Bank name", "City Bank"),
+        ("Vendor;Legal name", "n/a"),
+    ],
+)
+def test_contact_person_and_own_company_are_not_aliases(headings, cells):
+    text = f"{headings};IBAN\nAcme;{cells};{iban(1)}\nBolt;{cells};{iban(2)}\n"
+    assert names(text) == {"Acme", "Bolt"}
+
+
+def test_second_line_of_a_name_is_not_an_alias_by_itself():
+    text = f"Name;Name 2;IBAN\nAcme;North;{iban(1)}\nBolt;;{iban(2)}\n"
+    assert names(text) == {"Acme", "Acme North", "Bolt"}
+
+
+def test_factor_keeps_its_accounts_until_their_suppliers_change_them(approver):
+    load(approver, paying(Nord=7))
+    load(approver, f"{HOLDERS}Acme;{iban(1)};Nord\nBolt;{iban(1)};Nord\nCole;{iban(3)};Nord\n")
+    assert not load(approver, f"{HOLDERS}Dorn;{iban(4)};Nord\n").warnings
+    assert urgent(review(approver, paying(Acme=1, Bolt=1, Nord=3))) == []
+    load(approver, listing(Acme=5, Cole=6))
+    for account in (1, 4, 7):
+        assert urgent(review(approver, paying(Nord=account))) == []
+    assert urgent(review(approver, paying(Nord=3))) == ["Account changed: Nord"]
+    assert urgent(review(approver, paying(Bolt=4))) == ["Account changed: Bolt"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "closed", "valid"),
+    [
+        ("Valid until", "2020-12-31", "9999-12-31"),
+        ("IBAN valid to", "01/02/2020", ""),
+        ("Bankverb 1 G\u00fcltig bis", "31122020", "31129999"),
+        ("KOBIS", "20201231", "00000000"),
+        ("Zahlungssperre bis", "31.12.2999", "31.12.2020"),
+        ("Blocked", "Payment", "_x0020_"),
+        ("Zahlsperre", "A", ""),
+        ("Konto gesperrt", "ja", "nein"),
+        ("isInactive", "T", "F"),
+        ("Active", "false", "true"),
+        ("Status", "Inaktiv", "Aktiv"),
+    ],
+)
+def test_closed_account_is_skipped(heading, closed, valid):
+    text = f"Name;IBAN;{heading}\nAcme;{iban(1)};{closed}\nBolt;{iban(2)};{valid}\n"
+    reading = read_baseline(text.encode())
+    assert [it.name for it in reading.preview.traits.payees] == ["Bolt"]
+    assert [it.number for it in reading.skipped] == [2]
+    assert [*map(str, reading.notes)] == [
+        "Expired or blocked accounts, which are not trusted: 1."
+    ]
+
+
+@pytest.mark.parametrize("heading", ["Contract valid until", "Adresse G\u00fcltig bis"])
+def test_other_expiry_dates_are_ignored(heading):
+    assert not read_baseline(f"Name;IBAN;{heading}\nAcme;{iban(1)};2020-01-31".encode()).skipped
+
+
+def test_numbered_expiry_date_applies_only_to_its_account(approver):
+    headings = "Name;IBAN-Nr. 1;Bankverb 1 Gueltig bis;IBAN-Nr. 2;Bankverb 2 Gueltig bis"
+    loaded = load(approver, f"{headings}\nAcme;{iban(1)};;{iban(9)};31122020\n")
+    assert changes(loaded)[0][2] == f"the account {iban(9)} expired on 2020-12-31"
+    assert urgent(review(approver, paying(Acme=1))) == []
+    assert urgent(review(approver, paying(Acme=9))) == CHANGED
+
+
+def test_blocked_account_is_distrusted_under_any_name_until_it_is_listed_again(approver):
+    approve(approver, Request(paying(Acme=1, Old=1).encode(), "first.csv"))
+    loaded = load(approver, f"Name;IBAN;Blocked\nAcme;{iban(1)};yes\n")
+    assert "This list replaces the accounts of: Acme." in map(str, loaded.warnings)
+    assert urgent(review(approver, paying(Acme=1))) == CHANGED
+    assert urgent(review(approver, paying(Old=1))) == ["Account changed: Old"]
+    load(approver, listing(Acme=1))
+    assert urgent(review(approver, paying(Acme=1))) == []
+
+
+def test_closed_account_is_recognised_in_another_notation(approver):
+    load(approver, paying(Old=1))
+    bank, number = iban(1)[4:12], iban(1)[12:]
+    loaded = load(
+        approver, f"Name;BLZ;Kontonummer;IBAN 2;Gesperrt\nAcme;{bank};{number};{iban(2)};x"
+    )
+    assert "Skipped rows: 1." in str(loaded.notes[0])
+    assert urgent(review(approver, paying(Old=1))) == ["Account changed: Old"]
+
+
+def test_account_expires_after_the_list_was_loaded(approver):
+    year = date.today().year + 1  # noqa: DTZ011
+    load(approver, f"Name;IBAN;Valid until\nAcme;{iban(1)};{year}-06-30\n")
+    assert urgent(review(approver, paying(f"{year}-06-30", Acme=1))) == []
+    assert urgent(review(approver, paying(f"{year}-07-01", Acme=1))) == CHANGED
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "is_list"),
+    [
+        ("Umsatz", "", True),
+        ("Jahresumsatz", "", True),
+        ("Turnover 2025", "", True),
+        ("Purchases (LCY)", "", True),
+        ("Payments (LCY);Blocked", ";no", True),
+        ("Amount;Blocked", ";no", False),
+        ("Umsatz;Buchungstag", ";2026-01-30", False),
+    ],
+)
+def test_turnover_is_not_read_as_payments(headings, cells, is_list):
+    text = f"Name;IBAN;{headings}\nAcme;{iban(1)};900.00{cells}\nBolt;{iban(2)};70.00{cells}\n"
+    assert bool(read_baseline(text.encode()).preview.traits.payments) != is_list
