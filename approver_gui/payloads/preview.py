@@ -175,6 +175,8 @@ class Payee:
     account: str
     # the bank, routing number or alias, if the account number is not unique without it
     route: str = ""
+    # the route that versions up to 0.4.0 read and stored, if it differs
+    former_route: str | None = field(default=None, compare=False, repr=False)
 
     @property
     def whole(self) -> str:
@@ -199,6 +201,8 @@ class Payment:
     due: str = ""  # the execution date as the file states it, if it does
     # True if ``due`` is from a column of dates whose heading does not give their meaning
     is_due_guessed: bool = field(default=False, compare=False)
+    # the routing field "bank" that versions up to 0.4.0 stored, if it included the own bank
+    former_bank: str = field(default="", compare=False, repr=False)
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,7 @@ from approver_gui.text import Sentence, same_name, say
 ROLE_LABELS = {
     "name": say("Name"),
     "accounts": say("Account"),
+    "bank": say("Bank code"),
     "amount": say("Amount"),
     "date": say("Date"),
 }
@@ -83,6 +84,7 @@ def with_chosen_columns(related: RelatedFiles, profile: KeyProfile | None) -> Re
         layout = TableLayout(baseline_tables.read_baseline(preview.raw).headings)
         recalled = layout.recall(saved) or ColumnChoice()
         choice = ColumnChoice(**{role: getattr(recalled, role) or None for role in ROLE_LABELS})
+        choice = replace(choice, bank=recalled.bank)  # It is part of each stored account.
         if (chosen := tuple(layout.describe(choice))) or attached.saved_columns:
             preview = baseline_tables.preview_with_columns(preview.raw, choice)
         if chosen:

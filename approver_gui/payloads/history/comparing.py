@@ -587,7 +587,8 @@ def _numbers(payee: Payee, salt: bytes) -> set[str]:
 
 def _account_hash(payee: Payee, salt: bytes) -> str:
     account = "".join(payee.account.split()).upper()
-    return check_number(salt, f"account {account} {payee.route}")
+    route = payee.route if payee.former_route is None else payee.former_route
+    return check_number(salt, f"account {account} {route}")
 
 
 def _skeleton_hash(name: str, salt: bytes) -> str:

@@ -379,7 +379,8 @@ class OlderPayments:
 
     def state(self, payee: Payee) -> PayeeState | None:
         """Return whether a name had this account or another, or None if it is unknown."""
-        if state := self._state(same_name(payee.name) or former_text(payee), former_text(payee)):
+        account = former_text(payee)
+        if state := self._state(same_name(payee.name) or account, account):
             return state
         return self._names().state_by_name(payee) if self._has_older else None
 
@@ -594,7 +595,7 @@ class AccountChecks:
             same_type = [other for other in earlier if other[0] == tag[0]]
             # File formats differ in how much detail they give about the payee's bank.
             is_detail = (
-                before.kind != self._kind
+                (before.kind != self._kind or not (before.totals or earlier))  # or a payee list
                 and tag[0] != _OTHER_ROUTING
                 and (not same_type or (tag[0] == _BANK_DETAIL and tags.keys() & same_type))
             )

@@ -195,14 +195,14 @@ class PaymentRun:
     cut_names: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
     # For each account's hash, its last characters. None up to version 0.3.0.
     endings: Annotated[StringMap | None, Omitted(None)] = field(default=None, repr=False)
-    # In a payee list: the payees that only hold the accounts of others, such as a factor.
-    holders: Annotated[frozenset[str] | None, Omitted(None)] = None
-    # In a payee list: the last valid day of each account that expires or is blocked.
-    last_days: Annotated[Mapping[str, int] | None, Omitted(None)] = None
     # Its place among the payee lists and other runs. It is not stored: see ``ranked``.
     rank: Annotated[tuple[float, ...] | None, Omitted(None)] = field(
         default=None, compare=False
     )
+    # In a payee list: the payees that only hold the accounts of others, such as a factor.
+    holders: Annotated[frozenset[str] | None, Omitted(None)] = None
+    # In a payee list: the last valid day of each account that expires or is blocked.
+    last_days: Annotated[Mapping[str, int] | None, Omitted(None)] = None
     # The national forms of its accounts. None up to version 0.4.0.
     forms: Annotated[_accounts.Forms | None, Omitted(None)] = field(default=None, repr=False)
 

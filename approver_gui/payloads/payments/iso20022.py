@@ -71,6 +71,7 @@ class _Scheme:
         self.name, self.alias = f"{party}/Nm", f"{party}Acct/Prxy/Id"
         self.accounts = tuple(f"{party}Acct/Id/{name}" for name in _ACCOUNT_IDS)
         self.banks = tuple(f"{party}Agt/FinInstnId/{name}" for name in _BANK_IDS)
+        self.clearing = tuple(path for path in self.banks if "ClrSysMmbId" in path)
         self.ultimate = (f"Ultmt{party}/Nm", f"Ultmt{party}/Id/OrgId/Othr/Id")
         self.routing = (
             *(f"{party}Agt", f"{party}Acct/Prxy", f"Ultmt{party}/Nm", f"Ultmt{party}/Id"),
@@ -280,9 +281,12 @@ def _read(
     name, account = record.claim(scheme.name), record.claim(*scheme.accounts)
     alias = record.claim(scheme.alias)
     bank = "" if _IBAN.fullmatch(account) else record.claim(*scheme.banks)
+    code = (bank and record.claim(*scheme.clearing)) or bank  # It is more exact than a BIC.
     account_cell: Value = account
     if bank:
-        account_cell = say("{account} at {bank}").put(account=account, bank=bank)
+        shown = bank if code == bank else f"{code} ({bank})"
+        account_cell = say("{account} at {bank}").put(account=account, bank=shown)
+    former = None if code == bank else f"{bank} {alias}".strip()
     if alias:
         template = say("{account} (alias {alias})") if account else say("alias {alias}")
         account_cell = template.put(account=account_cell, alias=alias)
@@ -305,7 +309,7 @@ def _read(
     routing_paths, reference_paths = _history_paths(scheme, tuple(fields))
     payment = Payment(
         number,
-        Payee(name, account, f"{bank} {alias}".strip()),
+        Payee(name, account, f"{code} {alias}".strip(), former),
         amount,
         currency or "?",
         " ".join([fields[path] for path in reference_paths]),

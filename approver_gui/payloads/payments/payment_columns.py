@@ -5,8 +5,10 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice, pairwise
+from typing import Annotated
 
-from approver_gui.payloads.payments import amounts, headings
+from approver_gui.incoming.records import Omitted
+from approver_gui.payloads.payments import _bank_columns, amounts, headings
 from approver_gui.payloads.payments.account_checks import (
     has_check_digits,
     is_rounded,
@@ -46,7 +48,8 @@ _LONGEST_WHOLE_AMOUNT = 7
 
 def plain_account(cell: str) -> str:
     """Normalise an account for comparison, removing spaces and spreadsheet quoting."""
-    return "".join(cell.split()).strip("=\"'").upper()
+    account = "".join(cell.split()).strip("=\"'")
+    return account if _bank_columns.CASED_ADDRESS.fullmatch(cell.strip()) else account.upper()
 
 
 def has_iban_form(account: str) -> bool:
@@ -89,6 +92,7 @@ class ColumnChoice:
     accounts: tuple[int, ...] | None = None
     amount: tuple[int, ...] | None = None
     date: tuple[int, ...] | None = None
+    bank: Annotated[tuple[int, ...] | None, Omitted(None)] = None  # Several are joined.
 
 
 @dataclass(slots=True)
@@ -113,16 +117,20 @@ class Columns:
     is_debit: bool = False
     is_ledger: bool = False
     supplier_numbers: list[int] = field(default_factory=list)  # ignored in a payee list
+    # each entry is one column of the payees' bank codes, or a pair of bank and branch columns
+    banks: list[tuple[int, ...]] = field(default_factory=list)
+    own_banks: list[int] = field(default_factory=list)
 
     @property
     def taken(self) -> ColumnChoice:
         """The columns in use. A row with an empty name or date falls back on other columns."""
         name, due = self.names[0] if self.names else (), self.due[:1] if self.amounts else ()
-        return ColumnChoice(name, (*self.accounts,), (*self.amounts,), (*due,))
+        bank = self.banks[0] if self.banks else None
+        return ColumnChoice(name, (*self.accounts,), (*self.amounts,), (*due,), bank)
 
     def with_choice(self, choice: ColumnChoice) -> "Columns":
         """Return a copy in which the chosen columns have the chosen roles and no others."""
-        chosen = (choice.name, choice.accounts, choice.amount, choice.date)
+        chosen = (choice.name, choice.accounts, choice.amount, choice.date, choice.bank)
         used = {index for indexes in chosen for index in indexes or ()}
 
         def pick(found: Sequence[int], indexes: Sequence[int] | None = None) -> list[int]:
@@ -133,6 +141,9 @@ class Columns:
         names = [name for name in self.names if used.isdisjoint(name)]
         if choice.name is not None:
             names = [(*name,)] if (name := pick((), choice.name)) else []
+        banks = [bank for bank in self.banks if used.isdisjoint(bank)]
+        if choice.bank is not None:
+            banks = [(*bank,)] if (bank := pick((), choice.bank)) else []
         paid = pick(self.amounts, choice.amount)
         accounts = [i for i in self.accounts if paid or i not in self.supplier_numbers]
         return replace(
@@ -140,7 +151,10 @@ class Columns:
             names=names,
             accounts=pick(accounts, choice.accounts),
             own_accounts=pick(self.own_accounts),
-            bank_codes=pick(self.bank_codes),
+            bank_codes=[
+                i for i in self.bank_codes if i not in used or i in (choice.bank or ())
+            ],
+            banks=banks,
             references=pick(self.references),
             amounts=paid,
             summed=pick(self.summed) if choice.amount is None else paid,
@@ -153,6 +167,17 @@ class Columns:
         """Return a row's payee, from the most likely column that is not empty."""
         names = (" ".join([row[index] for index in parts]).strip() for parts in self.names)
         return next(filter(None, names), "")
+
+    def _bank_of(self, row: Row, account: int) -> tuple[int, ...]:
+        """Return the columns with an account's bank. "Account 2" takes "Sort code 2"."""
+        number = _bank_columns.account_number
+        for bank in self.banks:
+            if any([row[index] for index in bank]) and (  # noqa: C419
+                len(self.accounts) == 1
+                or number(self.headings[bank[0]]) == number(self.headings[account])
+            ):
+                return bank
+        return ()
 
     @property
     def leading(self) -> tuple[int, ...]:
@@ -196,6 +221,7 @@ class _Finder:
         self.columns.is_ledger = any(headings.LEDGER.search(h.words) for h in self.headings)
         self._find_bank_codes()
         self._find_accounts()
+        self._find_banks()
         self._find_details()
         self._find_amounts()
         self._find_supplier_numbers()
@@ -299,6 +325,35 @@ class _Finder:
         if accounts:
             columns.accounts = [best, *(index for index in others if index not in own)]
         columns.own_accounts = own
+
+    def _find_banks(self) -> None:
+        columns, titles = self.columns, self.headings
+        codes = [i for i, it in enumerate(titles) if it.role is ColumnRole.BANK_CODE]
+        codes = [i for i in codes if self.samples[i] and i not in columns.accounts]
+        if any(not is_iban(cell) for i in columns.accounts for cell in self.samples[i]):
+            codes += self._take(
+                [
+                    index
+                    for index in self._with_role(ColumnRole.OTHER, ColumnRole.UNKNOWN)
+                    if _bank_columns.POSSIBLE_BANK.search(titles[index].words)
+                    and self._mostly(index, _bank_columns.POSSIBLE_CODE.fullmatch)
+                ]
+            )
+        columns.own_banks = [i for i in codes if self._is_own_bank(i, codes)]
+        codes = [i for i in {*codes, *columns.bank_codes} if i not in columns.own_banks]
+        for account in columns.accounts[:1]:
+            columns.banks = _bank_columns.ranked_banks(titles, sorted(codes), account)
+
+    def _is_own_bank(self, index: int, codes: Sequence[int]) -> bool:
+        """Return whether a bank column belongs to the own account, by heading or position."""
+        columns, heading = self.columns, self.headings[index]
+        if heading.is_payee or _bank_columns.is_paying_side(heading):
+            return heading.is_payee == columns.is_debit
+        own, other = (
+            min((abs(index - it) for it in accounts), default=len(self.headings))
+            for accounts in (columns.own_accounts, columns.accounts)
+        )
+        return own == 1 < other and len(codes) > 1 and self._is_constant(index)
 
     def _is_own_account(self, index: int, best: int) -> bool:
         """Return whether a second account column is the payer's, despite its heading."""

@@ -267,17 +267,23 @@ class ListReading:
     def _payment(self, at: int, first_number: int) -> Payment:
         columns, row, context = self.table.columns, self.table.rows[at], self.table.contexts[at]
         account, routing = self._account(at)
-        route = ""
-        if codes := [row[index] for index in columns.bank_codes if row[index]]:
-            if has_iban_form(account):
-                routing.append(("bank", " ".join(map(plain_account, codes))))
-            else:
-                route = " ".join(row[index] for index in columns.bank_codes).strip()
+        route = former = former_bank = ""
+        codes = [index for index in columns.bank_codes if row[index]]
+        if codes and has_iban_form(account):
+            former_bank = " ".join([row[index] for index in codes])
+        elif codes or columns.banks:
+            main = next((index for index in columns.accounts if row[index]), 0)
+            bank = columns._bank_of(row, main)  # noqa: SLF001
+            route = "" if has_iban_form(account) else " ".join(row[i] for i in bank).strip()
+            former = " ".join(row[index] for index in codes)
+            codes = [index for index in codes if index not in bank]
+        if others := [row[index] for index in codes if index not in columns.own_banks]:
+            routing.append(("bank", " ".join(map(plain_account, others))))
         routing += [(columns.headings[i].words, row[i]) for i in columns.routing if row[i]]
         amount, currency = self._amount(at)
         return Payment(
             first_number + at,
-            Payee(columns.name_in(row), account, route),
+            Payee(columns.name_in(row), account, route, None if former == route else former),
             amount,
             currency,
             " ".join([row[index] for index in columns.references if row[index]]),
@@ -286,6 +292,7 @@ class ListReading:
             columns.is_debit,
             first_cell(row, columns.due) or context.due,
             bool(columns.due) and columns.headings[columns.due[0]].role is not ColumnRole.DUE,
+            former_bank,
         )
 
     def _check_accounts(self) -> Iterator[PayloadCheck]:

@@ -114,7 +114,7 @@ class _FileDetails(QWidget):
         for role, box in self.columns.items():
             caption = Label(box.accessibleName(), role="small")
             caption.setBuddy(box)
-            box.set_width_in_characters(7)
+            box.set_width_in_characters(10)
             box.activated.connect(partial(self._choose, role))
             fields.append(vbox(None, caption, box, spacing=2))
         hint = tr(
@@ -127,7 +127,8 @@ class _FileDetails(QWidget):
         caption = Label(self._read_as.accessibleName(), role="small")
         caption.setBuddy(self._read_as)
         kind = FlowLayout(caption, self._read_as)
-        vbox(self._choice, kind, Label(hint, role="small", wrap=True), hbox(*fields), spacing=4)
+        rows = hbox(*fields[:3]), hbox(*fields[3:])
+        vbox(self._choice, kind, Label(hint, role="small", wrap=True), *rows, spacing=4)
         vbox(self, self._choice, self.samples, self.changes)
 
     def _choose(self, role: str, _index: int) -> None:

@@ -192,7 +192,7 @@ def test_chosen_name_is_kept_if_a_rarely_used_column_is_ignored():
         "number and codes": (
             "Account;Sort code;BIC",
             "1234567;20-00-00;BARCGB22",
-            ["1234567 20-00-00 BARCGB22"],
+            ["1234567 20-00-00"],
         ),
         "number without a bank": ("Bank account", "1234567", ["1234567"]),
         "empty code": ("Account;Sort code;BIC", "1234567;20-00-00;", ["1234567 20-00-00"]),

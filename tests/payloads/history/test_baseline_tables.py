@@ -71,7 +71,7 @@ def test_wide_export_is_read_with_second_accounts_and_skipped_rows():
         (1, "a title, total or remark"),
         (6, "no account number"),
     ]
-    assert reading.columns == ColumnChoice((1,), (7, 6, 8), (), ())
+    assert reading.columns == ColumnChoice((1,), (7, 6, 8), (), (), (5,))
 
 
 @pytest.mark.parametrize(

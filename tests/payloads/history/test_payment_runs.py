@@ -138,6 +138,7 @@ def test_run_stores_hashes_totals_and_at_most_half_of_each_account():
     ]
     details = RunDetails(DAY, True, frozenset(["b northern timber"]), Decimal("1E+1"))
     first, second = hashed("a northern timber"), hashed("b northern timber")
+    forms = {"DE1234567890": "DE1234567890", "99/12345": "12345 99", "1": "1"}
     assert PaymentRun.of(payments, SALT, details) == PaymentRun(
         DAY,
         True,
@@ -152,13 +153,15 @@ def test_run_stores_hashes_totals_and_at_most_half_of_each_account():
         # The cuts at 15 and 16 characters differ only in a space.
         {hashed("northern timber"): f"{first} {first} {second} {second}"},
         {hashed("DE1234567890"): "7890", hashed("12345 99"): "45", hashed("1"): ""},
+        forms={"number": {hashed(form): hashed(text) for form, text in forms.items()}},
     )
 
 
 def test_run_is_undated_approved_and_verified_by_default():
     run = PaymentRun.of([], SALT, RunDetails())
-    assert astuple(run) == (None, False, {}, {}, {}, frozenset(), "0", {}, {}, None)
-    assert astuple(RUN)[5:] == (frozenset(), "0", None, None, None)
+    assert astuple(run)[:10] == (None, False, {}, {}, {}, frozenset(), "0", {}, {}, None)
+    assert astuple(RUN)[5:10] == (frozenset(), "0", None, None, None)
+    assert (run.forms, RUN.forms) == ({}, None)
 
 
 def test_repr_of_a_run_has_no_payees_or_amounts():

@@ -510,7 +510,7 @@ def test_choice_decides_on_supplier_numbers_and_direction(table, choice, expecte
     {
         "everything": (
             {**FULL, "Customer": NAMES, "IBAN 2": OTHER_IBANS, "Date": DATES},
-            ColumnChoice((0,), (1, 9), (2,), (4,)),
+            ColumnChoice((0,), (1, 9), (2,), (4,), (6,)),
             (0, 1),
         ),
         "accounts": ({"Due": DATES, "IBAN": IBANS}, ColumnChoice((), (1,), (), ()), (1,)),
