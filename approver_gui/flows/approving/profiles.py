@@ -492,7 +492,9 @@ def _learned_history(file: BaselineFile, salt: bytes, at: datetime) -> KeyHistor
     details = RunDetails(file.day.toordinal() if file.day else None, is_learned=True)
     if not (listed := file._list):  # noqa: SLF001
         return key_history.history_of(file.preview, salt, at.date(), details)
-    traits = replace(file.preview.traits, payees=tuple(listed.entries))
+    traits = replace(
+        file.preview.traits, payees=(*listed.entries,), payments=(*listed.payments,)
+    )
     preview = replace(file.preview, traits=traits)
     history = key_history.history_of(preview, salt, at.date(), details)
     return replace(history, payments=replace(history.payments, runs=(listed.as_run(salt),)))

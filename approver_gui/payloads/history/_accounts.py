@@ -39,6 +39,7 @@ _BANK_LENGTHS, _ROUTING_LENGTH, _SHORTEST_JOINED, _LONGEST = range(3, 11), 9, 10
 _PUNCTUATION = re.compile(r"[\W_]+")
 _ADDRESS = re.compile(r"@|^\$|\.[A-Za-z]{3,}$")  # an e-mail address, a tag or a domain name
 _CZECH = re.compile(r"(?:([0-9]{1,6})-)?([0-9]{2,10})[/ ]([0-9]{4})")
+_HEAD_OFFICE = re.compile("^([A-Z]{6}[A-Z0-9]{2})XXX$")  # the same BIC as without XXX
 _CLEARING_SYSTEM = re.compile("^(?:USABA|GBDSC|DEBLZ|ATBLZ|AUBSB|CACPA|CHBCC|IENCC|NZNCC)")
 
 
@@ -52,7 +53,7 @@ def _parts(payee: Payee) -> tuple[str, str]:
     if not payee.account.isalnum() and (czech := _CZECH.fullmatch(payee.whole)):
         prefix, number, bank = czech.groups()
         return (prefix + number.zfill(10) if prefix else number), bank
-    return compact(payee.account), compact(payee.route)
+    return compact(payee.account), _HEAD_OFFICE.sub(r"\1", compact(payee.route))
 
 
 def _is_address(payee: Payee) -> bool:

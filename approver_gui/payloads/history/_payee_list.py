@@ -18,6 +18,7 @@ from approver_gui.payloads.history.payment_runs import (
     name_words,
 )
 from approver_gui.payloads.payments import headings
+from approver_gui.payloads.payments._bank_columns import account_number
 from approver_gui.payloads.payments._validity import BLOCKED, Validity
 from approver_gui.payloads.payments.payment_columns import Columns, Row
 from approver_gui.payloads.payments.payment_lists import EntryTable
@@ -51,13 +52,18 @@ class PayeeList:
     aliases: set[str] = field(default_factory=set)
     holders: set[str] = field(default_factory=set)  # the aliases that are only account holders
     last_days: dict[str, date] = field(default_factory=dict)  # by account
+    # The BICs next to a national bank code, by account.
+    bics: dict[str, tuple[tuple[str, str], ...]] = field(default_factory=dict)
     closed: list[Payee] = field(default_factory=list)
     skipped: list[tuple[int, Sentence]] = field(default_factory=list)  # by row index
     notes: list[Sentence] = field(default_factory=list)
 
     @property
     def payments(self) -> list[Payment]:
-        return [Payment(number, it, None) for number, it in enumerate(self.entries, 1)]
+        return [
+            Payment(number, it, None, routing=self.bics.get(it.whole, ()))
+            for number, it in enumerate(self.entries, 1)
+        ]
 
     def as_run(self, salt: bytes) -> PaymentRun:
         holders = (" ".join(sorted(name_words(name))) for name in self.holders)
@@ -116,6 +122,16 @@ class _Names:
         own, holders = texts(self.own)[:1] + texts(self._aliases), texts(self._holders)
         return own or holders[:1] or [self._columns.name_in(row)], holders
 
+    def held_by(self, holder: str, row: Row) -> Row:
+        """Return a row with only a holder's accounts. "Holder 2" has only "IBAN 2"."""
+        titles, accounts = self._columns.headings, self._columns.accounts
+        own = [titles[at] for (at,) in self._holders if row[at].strip() == holder]
+        numbers = {account_number(it) for it in own}
+        if len(self._holders) == 1 and numbers == {""}:
+            return row
+        others = [at for at in accounts if account_number(titles[at]) not in numbers]
+        return ["" if at in others else cell for at, cell in enumerate(row)]
+
 
 def read_payee_list(
     table: EntryTable,
@@ -136,12 +152,16 @@ def read_payee_list(
         for day in sorted({*days.values()}):
             cells = ["" if days.get(index, day) < day else it for index, it in enumerate(row)]
             accounts.update((it, day) for it in accounts_in(cells, columns) if it in accounts)
+        held = {it: {*accounts_in(names.held_by(it, row), columns)} for it in holders}
         for account, day in accounts.items():
             key = account_of(payee := Payee(own[0], *account))
             listed.last_days[key] = max(day, listed.last_days.get(key, day))
             if day >= today:
                 listed.payees[payee] = None
-                listed.entries.update((Payee(it, *account), None) for it in (*own, *holders))
+                if payee.route:
+                    listed.bics[payee.whole] = (*columns._bics(row).values(),)  # noqa: SLF001
+                every = (*own, *(it for it in holders if account in held[it]))
+                listed.entries.update((Payee(it, *account), None) for it in every)
                 continue
             closed += filter(None, own)
             listed.closed.append(payee)

@@ -58,6 +58,7 @@ _STATEMENT = re.compile(
     "|(?:bank|account) statement|(?:opening|closing) balance"
 )
 _BOOKED = re.compile("buchung|book|posted|posting|transaction|valuta|completed")
+_DATE_HEADING = re.compile(r"(?:date|datum|tag)\b")
 _TURNOVER = re.compile(
     r"turnover|revenue|spend|purchases|volume|\bytd|annual|year|jahr|lifetime|to date"
     r"|20[0-9]{2}|total paid|last payment|letzte|outstanding|balance|umsae?tze?\b"
@@ -214,8 +215,14 @@ def _has_occasional_numbers(table: EntryTable) -> bool:
 
 def _with_booking_date(table: EntryTable) -> EntryTable:
     columns = table.columns
-    dated = [index for index, cell in enumerate(table.rows[0]) if DATE.fullmatch(cell)]
-    booked = [index for index in dated if _BOOKED.search(columns.headings[index].words)]
+    booked = [
+        index
+        for index, title in enumerate(str(it).casefold() for it in table.titles)
+        if _BOOKED.search(columns.headings[index].words) or title in ("date", "datum")
+        # Unreadable dates are reported. The first rows may be pending, and have no date.
+        if _DATE_HEADING.search(title)
+        or 2 * sum(bool(DATE.fullmatch(row[index])) for row in table.rows) >= len(table.rows)
+    ]
     return replace(table, columns=replace(columns, due=columns.due or booked))
 
 

@@ -179,6 +179,15 @@ class Columns:
                 return bank
         return ()
 
+    def _bics(self, row: Row) -> dict[int, tuple[str, str]]:
+        """Return the BICs of the payee's banks as routing fields, by column."""
+        return {
+            index: ("bic", plain_account(row[index]))
+            for index in self.bank_codes
+            if row[index] and index not in self.own_banks
+            if _bank_columns.BIC.search(self.headings[index].words)
+        }
+
     @property
     def leading(self) -> tuple[int, ...]:
         """The columns to show first: the payee's name and account."""

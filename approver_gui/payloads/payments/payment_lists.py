@@ -276,7 +276,9 @@ class ListReading:
             bank = columns._bank_of(row, main)  # noqa: SLF001
             route = "" if has_iban_form(account) else " ".join(row[i] for i in bank).strip()
             former = " ".join(row[index] for index in codes)
-            codes = [index for index in codes if index not in bank]
+            bics = columns._bics(row)  # noqa: SLF001
+            routing += [bic for index, bic in bics.items() if index not in bank]
+            codes = [index for index in codes if index not in bank and index not in bics]
         if others := [row[index] for index in codes if index not in columns.own_banks]:
             routing.append(("bank", " ".join(map(plain_account, others))))
         routing += [(columns.headings[i].words, row[i]) for i in columns.routing if row[i]]

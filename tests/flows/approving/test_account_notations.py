@@ -52,6 +52,7 @@ SAME = {
         ("Code banque;Code guichet;Compte", "20041;01005;0500013M02606"),
         one("FR1420041010050500013M02606"),
     ),
+    "BIC": (("SWIFT;Account", "HSBCHKHH;12345678"), ("SWIFT;Account", "HSBCHKHHXXX;12345678")),
     "phone": (one("+44 7700 900123"), one("00447700900123")),
     "e-mail": (one("A.B@example.com"), one("a.b@example.com")),
 }
@@ -172,3 +173,19 @@ def test_account_is_known_as_an_earlier_version_stored_it(stored, account):
     assert labels(payments(account), (salt, former)) == []
     if len(stored) == 1 and "/" not in account[1]:
         assert labels(payments(account), (salt, known)) == ["Account changed"]
+
+
+@pytest.mark.parametrize("has_amount", [False, True])
+@pytest.mark.parametrize(("bic", "count"), [("NWBKGB2LXXX", 0), ("SCBLHKHH", 1)])
+def test_changed_bic_next_to_a_national_number_warns(approver, has_amount, bic, count):
+    titles = f"BIC;{SPLIT}"
+    load(approver, table((titles, "NWBKGB2L;601613;31926819"), amount=has_amount))
+    text = table((titles, f"{bic};601613;31926819")).replace("90.00", "91.00")
+    assert len(review(approver, text).enclosed.compared.doubts) == count
+
+
+def test_numbered_holder_has_only_the_account_with_that_number(approver):
+    load(approver, f"Name;IBAN 1;IBAN 2;Account holder 2\nAcme;{DE};{GB};Coface\n")
+    for account, expected in ((GB, []), (DE, ["Account changed: Coface"])):
+        text = table(one(account)).replace("Acme", "Coface")
+        assert urgent(review(approver, text)) == expected

@@ -122,3 +122,13 @@ def test_statement_that_was_stored_as_one_run_is_split_if_it_is_loaded_again(app
     assert warnings(approver, (1, "Acme", 1, 84000, "")) == ""
     assert not load(approver, table(YEAR)).is_loaded
     assert "usual amount" in warnings(approver, (1, "Acme", 1, 84000, ""))
+
+
+@pytest.mark.parametrize("heading", ["Booking date", "Buchungstag", "Date"])
+def test_booking_dates_are_used_or_reported(approver, heading):
+    def statement(*days):
+        rows = "".join(f"{day};Acme;{iban(1)};-4200.00\n" for day in days)
+        return load(approver, f"{heading};Name;IBAN;Amount\n{rows}").file
+
+    assert "3 runs" in str(statement("Pending", "2025-02-03", "2025-01-03").summary)
+    assert "45691 cannot be read" in " ".join(map(str, statement("45691", "45660").notes))

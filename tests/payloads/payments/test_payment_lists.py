@@ -68,9 +68,7 @@ def test_payment_has_the_cells_of_its_row_and_otherwise_the_defaults_of_the_file
 def test_bank_codes_belong_to_the_payee_if_the_account_is_not_an_iban():
     reading = read("Account;BSB;BIC;Amount", "123456;062-000;CTBAAU2S;5", "654321;;CTBAAU2S;6")
     assert reading.payments == [
-        Payment(
-            11, Payee("", "123456", "062-000"), Decimal(5), routing=(("bank", "CTBAAU2S"),)
-        ),
+        Payment(11, Payee("", "123456", "062-000"), Decimal(5), routing=(("bic", "CTBAAU2S"),)),
         Payment(12, Payee("", "654321", "CTBAAU2S"), Decimal(6)),
     ]
 
