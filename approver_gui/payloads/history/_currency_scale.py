@@ -21,9 +21,9 @@ _SCALES = {
     code: Decimal(10) ** exponent
     for exponent, codes in _CODES_BY_EXPONENT.items()
     for code in codes.split()
-}
+} | dict.fromkeys(("BHD", "KWD", "OMR"), Decimal("0.3"))
 
 
 def currency_scale(code: str) -> Decimal:
-    """Return the units of a currency that are worth one euro, as a power of ten."""
+    """Return the units of a currency that are worth very roughly one euro."""
     return _SCALES.get(code, Decimal(1))

@@ -29,14 +29,17 @@ def shared_sums(
     return shared
 
 
-def unverified_money(runs: Sequence[tuple[int, PaymentRun]], after_day: int) -> Decimal:
+def unverified_money(
+    runs: Sequence[tuple[int, PaymentRun]], after_day: int, verified: set[str]
+) -> Decimal:
     """Return the sum paid after a day to the payees who are still not verified.
 
-    Each run is given with the index of its history, because their hashes differ.
+    Each run is given with the index of its history, because their hashes differ. For the same
+    reason, a payee whom another history verifies is left out only if they are in ``verified``.
     """
     total = Decimal()
     for source, run in runs:
-        keys = run.unverified if (run.day or 0) > after_day else frozenset()
+        keys = run.unverified - verified if (run.day or 0) > after_day else frozenset()
         for other in (it for at, it in runs if at == source) if keys else ():
             keys -= (other.accounts.keys() & keys) - other.unverified
         total += sum(Decimal(it.get(key, 0)) for it in run.totals.values() for key in keys)

@@ -31,6 +31,11 @@ _GREEK, _CYRILLIC = range(0x3B1, 0x3CA), range(0x430, 0x460)
 _ALPHABETS = (ascii_lowercase, *("".join(map(chr, it)) for it in (_GREEK, _CYRILLIC)))
 _WORD = re.compile(r"\w+")
 _ABBREVIATED = re.compile(r"(?<![\w.])[^\W\d]+(?=\.(?!\w\b))")  # "Eng.", but not "S.A."
+_SHORT_FORMS = name_words(  # These are often written without a full stop.
+    "assn assoc bldg bros constr ctr dept dist distr elec eng engr equip gebr ges grp hldgs"
+    " ind inds intl maint masch mfg mgmt mgt mktg natl serv svc svcs sys univ verw"
+)
+_TITLES = name_words("dr mr mrs ms prof st")
 _SHORTEST_ALTERED = 5
 _MOST_COMPLETIONS = 25  # After this many words, only two missing letters are tried.
 
@@ -136,8 +141,10 @@ class PayeeIndex:
             yield from (word + "".join(it) for it in product(ascii_lowercase, repeat=count))
 
     def _abbreviation(self, name: str) -> Sentence | None:
-        """Name the shared words, if the others end with a full stop and may be abbreviated."""
-        short = name_words(" ".join(_ABBREVIATED.findall(name))) - LEGAL_FORMS
+        """Name the shared words, if the others may be abbreviations."""
+        name = re.sub("(?i)(?<=t)['\u2019](?=l\\b)", "", name)  # "Int'l"
+        short = name_words(" ".join(_ABBREVIATED.findall(name))) - LEGAL_FORMS - _TITLES
+        short |= name_words(name) & _SHORT_FORMS
         whole = name_words(name) - short
         rest, words = self.hashed(whole), self.hashed(name_words(name))
         if not short or all(len(self._with_word.get(it, ())) >= _COMMON_FROM for it in rest):

@@ -21,7 +21,7 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property, partial
 from heapq import merge
-from itertools import chain, pairwise
+from itertools import chain, compress, pairwise
 from statistics import median
 from typing import NamedTuple
 
@@ -616,7 +616,8 @@ class _RunComparison:
         limit, payees = self._options.new_payees, [*self._unverified, *new]
         totals = {it: total for it in payees if (total := self._within_limit(it))}
         shared = shared_sums((it.paid for it in payees), limit.limit) if limit else {}
-        used = unverified_money(self._runs, self._day - CAP_DAYS) if totals else Decimal()
+        verified = {key for it in {*self._payees} - {*payees} if it.runs for key in it.keys}
+        used = unverified_money(self._runs if totals else (), self._day - CAP_DAYS, verified)
         for payee in sorted(totals, key=totals.__getitem__):
             # A payee who has another warning is about to be verified.
             total = Decimal() if self._has_warning(payee) else totals[payee]
@@ -780,9 +781,7 @@ class _RunComparison:
         has_kind = bool(kind) or any(item.has_kind for item in compared)
         is_steady_run = has_kind and in_step >= max(STEADY_PAYEES, len(ratios) / 2)
         steady = [it.has_kind and (is_steady_run or _is_steady(it.earlier)) for it in compared]
-        steady_ratios = [
-            ratio for ratio, is_steady in zip(ratios, steady, strict=True) if is_steady
-        ]
+        steady_ratios = list(compress(ratios, steady))
         # A rise that the whole run shares, such as a 13th salary, is reported once.
         rise = Decimal(1)
         if len(steady_ratios) >= STEADY_PAYEES:
@@ -881,13 +880,13 @@ def _count_near(values: Sequence[Decimal], target: Decimal) -> int:
 
 
 def _is_steady(totals: Sequence[Decimal]) -> bool:
-    if len(totals) < STEADY_TOTALS:
-        return False
     return _count_near(totals, totals[-1]) >= max(STEADY_TOTALS, len(totals) / 2)
 
 
 def _is_high(item: _Amounts, rise: Decimal | None, scale: Decimal) -> bool:
     """Return whether a total is unusual. ``rise`` is None unless the payee is steady."""
+    if rise is None and _is_steady(item.earlier):  # The rise made this another kind of run.
+        return item.total >= item.usual + VARIABLE_INCREASE * scale
     if rise is None:
         least = max(VARIABLE_FACTOR * item.usual, item.usual + VARIABLE_INCREASE * scale)
         return item.total >= max(least, _HIGHEST_FACTOR * item.highest)

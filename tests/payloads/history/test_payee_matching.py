@@ -402,6 +402,9 @@ def test_owner_in_a_run_outranks_a_close_name_of_an_older_version():
         ("Ahorn Metallbau GmbH", "Birke Metallb. GmbH", None),
         ("Ahorn Metallbau GmbH", "Ahorn s.r.o.", None),
         ("J. Smith", "Kev. Smith", None),
+        ("Harlow Brothers Ltd", "Harlow Bros Ltd", "Matching words: Harlow."),
+        ("Ahorn International", "Ahorn Int'l", "Matching words: Ahorn."),
+        ("Weber Elektrotechnik", "Dr. Weber", None),
     ],
 )
 def test_abbreviated_or_misspelt_name_with_a_new_account_is_similar(known, name, evidence):

@@ -3,10 +3,12 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 
 from approver_gui.payloads.history.payment_rules import PaymentOptions
+from approver_gui.payloads.history.payment_runs import NewPayeeLimit
 from approver_gui.payloads.preview import Payee
 from tests.payloads.history.payment_cases import (
     ACME,
@@ -150,12 +152,21 @@ def test_first_total_without_a_limit_is_a_warning_far_above_every_earlier_total(
     assert check([pay(21001)], *runs, options=None) == [uncompared()]
 
 
+def test_payee_who_was_listed_later_no_longer_counts_towards_the_cap():
+    options = PaymentOptions(True, NewPayeeLimit(Decimal(5000), Decimal(5000), "EUR"))
+    approved = history_of(Run([pay(4000)], 20, unverified=("acme tools",)))
+    baseline = history_of(payee_list(ACME), salt=b"b" * 16)
+    payments = [pay(3900), pay(1050, BOLT)]
+    assert compare(payments, approved, options=options).warnings
+    assert not compare(payments, baseline, approved, options=options).warnings
+
+
 # --- Unusually high totals ---
 
 
 @pytest.mark.parametrize(
     ("currency", "runs", "least"),
-    [("EUR", 1, 1100), ("JPY", 1, 100_100), ("EUR", 3, 600), ("HUF", 3, 500_100)],
+    [("EUR", 1, 1100), ("JPY", 1, 100_100), ("KWD", 3, 250), ("HUF", 3, 500_100)],
 )
 def test_least_increase_scales_with_the_currency(currency, runs, least):
     earlier = [[pay(100, currency=currency)]] * runs
@@ -181,6 +192,7 @@ def test_least_increase_scales_with_the_currency(currency, runs, least):
         pytest.param([700, 800, 900, 1100, *[1000] * 3], 5000, 1000, id="fewer are steady"),
         pytest.param([*[1000] * 3, 900], 5000, 1000, id="last total differs"),
         pytest.param([100] * 3, 1100, 100, id="steady in another kind"),
+        pytest.param([300] * 3, 1300, 300, id="steady: four to five times"),
     ],
 )
 def test_total_is_unusually_high_from_its_threshold(earlier, least, usual):
