@@ -126,7 +126,8 @@ def test_guides_are_linked_from_the_readme_and_do_not_mention_the_source_tree():
     )
     assert {*linked} == {f"{page}.md" for page in ENGLISH}
     for page in PAGES.glob("*.md"):
-        assert not re.search(r"packaging/|dev\.py|README|CONTRIBUTING", page.read_text("utf-8"))
+        text = page.read_text("utf-8")  # An export has a README.txt.
+        assert not re.search(r"packaging/|dev\.py|README(?!\.txt)|CONTRIBUTING", text)
 
 
 @pytest.mark.parametrize("page", ["coordinator-reference.md", "coordinator-reference.de.md"])

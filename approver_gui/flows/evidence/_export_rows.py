@@ -147,7 +147,7 @@ def instructions(
             " command in this folder:"
         ).put(version=__version__),
         "approver-gui report --verify .",
-        say("On Windows, use PowerShell, and start each command with the program's path:"),
+        say("In PowerShell on Windows, start each command with the program's path:"),
         r"& 'C:\Program Files\Approver GUI\approver-gui.exe' report --verify .",
         say(
             "It works offline. It checks SHA256SUMS and the journals' hash chains, compares"
