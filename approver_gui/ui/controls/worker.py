@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from threading import Event
-from typing import Generic, TypeVar
+from typing import Any, Generic, TypeVar
 from weakref import WeakSet
 
 from PySide6.QtCore import QObject, QRunnable, Qt, QThreadPool, QTimer, Signal, Slot
@@ -36,6 +36,13 @@ TURN_S = 0.005
 _PAINT_S = 0.005
 PRELOAD_DELAY_MS, PRELOAD_STEP_MS = 300, 25
 _WORKERS: "WeakSet[Worker]" = WeakSet()
+_Call = list[Callable[[], Any]]
+"""A job, followed by the delivery of its outcome.
+
+Only the window's thread empties the list. A callable may hold the last reference to a QObject,
+and destroying that in the pool's thread can crash the process.
+"""
+_UNDELIVERED: list[_Call] = []
 
 
 def ignore(_answer: object) -> None:
@@ -118,17 +125,34 @@ class Worker(QObject):
         if self._waiting == 1:
             self.busy_changed.emit(True)
 
-        def work() -> None:
+        def work() -> Callable[[], None]:
             try:
                 value = _run_and_wipe(job, secrets)
             except ApproverError as error:
-                self._send(failed, error, is_last=True)
+                return partial(failed, error)
             except Exception as bug:  # noqa: BLE001 - passed to the crash dialog
-                self._send(self.crashed.emit, bug, is_last=True)
-            else:
-                self._send(done, value, is_last=True)
+                return partial(self.crashed.emit, bug)
+            return partial(done, value)
 
-        self._pool.start(_Job(work))
+        while _UNDELIVERED:
+            _UNDELIVERED.pop().clear()
+        self._pool.start(_Job(partial(self._perform, [work])))
+
+    def _perform(self, call: _Call) -> None:
+        call.append(call[0]())
+        try:
+            self._answer.emit(partial(self._deliver, call))
+        except RuntimeError:  # the worker has been deleted with its window
+            _UNDELIVERED.append(call)
+
+    def _deliver(self, call: _Call) -> None:
+        _work, answer = call
+        call.clear()
+        self._waiting -= 1
+        if not self._waiting:
+            self.busy_changed.emit(False)
+        if self._open:
+            answer()
 
     def defer(self, step: Callable[[], None]) -> None:
         """Call ``step`` in the window's thread after a short time for input and painting.
@@ -183,13 +207,9 @@ class Worker(QObject):
     def _take(self, answer: Callable[[], None]) -> None:
         answer()
 
-    def _send(self, callback: Callable[[T], None], value: T, *, is_last: bool = False) -> None:
+    def _send(self, callback: Callable[[T], None], value: T) -> None:
 
         def deliver() -> None:
-            if is_last:
-                self._waiting -= 1
-                if not self._waiting:
-                    self.busy_changed.emit(False)
             if self._open:
                 callback(value)
 

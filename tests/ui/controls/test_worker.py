@@ -47,6 +47,23 @@ def test_jobs_run_in_order_on_one_thread_and_report_on_main_thread(worker, qtbot
     assert len(threads - {threading.get_ident()}) == len(threads) == 1
 
 
+@pytest.mark.parametrize("holder", range(3), ids=["job", "done", "failed"])
+def test_callables_are_released_in_the_main_thread_after_delivery(worker, qtbot, holder):
+    events, may_end = [], threading.Event()
+
+    class Watched:
+        def __del__(self):
+            events.append(threading.current_thread())
+
+    calls = [may_end.wait, lambda _result: events.append("delivered"), pytest.fail]
+    calls[holder] = lambda *result, call=calls[holder], _held=Watched(): call(*result)  # noqa: B008
+    worker.run(*calls)
+    calls.clear()
+    may_end.set()
+    qtbot.waitUntil(lambda: len(events) == 2)
+    assert events == ["delivered", threading.main_thread()]
+
+
 @pytest.mark.parametrize("error", [None, RefusedError(say("No"), say("So."), say("Go."))])
 def test_secrets_are_wiped_after_job_succeeds_or_fails(worker, qtbot, error):
     secrets = Secret("word"), Secret("another")
