@@ -8,10 +8,18 @@ _RECEIPTS = ("flows/evidence/test_receipt*", f"{_APPROVING}*receipt*", "test_ver
 _TRANSACTIONS = ("coins/test_*", f"{_APPROVING}transaction_checks")
 _EXECUTOR = ("flows/executor/test_s*", "flows/executor/test_rejections")
 _PAYMENT_FILES = ("payloads/payments/test_*", "payloads/generic/test_*")
-_PAYMENT_RULES = ("payloads/history/test_*",)
+_PAYMENT_RULES = ("payloads/history/test_*", f"{_APPROVING}dated_runs")
 _BASELINES = ("payloads/history/test_baseline*", f"{_APPROVING}baseline*")
 _INBOX = (f"{_APPROVING}inbox*",)
 _BACKUP = ("flows/backup/test_*",)
+_MERGING = ("headless/test_merge*", "keys/test_loose_files", "ui/approver/test_combine_page")
+_PEOPLE = ("flows/people/test_*", "headless/test_roster*", "headless/test_policy_rejections")
+_CHANGES = ("flows/setup/test_people*", "flows/setup/test_outdated_roster")
+_SET_UP = ("flows/setup/test_runner", "flows/setup/test_re[gj]*", *_CHANGES)
+_PLANS = ("headless/test_setup_observed", "headless/test_setup_people", *_SET_UP)
+_REJECTIONS = (f"{_CEREMONY}final_check*", f"{_CEREMONY}*rejections", *_PEOPLE)
+_EXPORTS = ("flows/evidence/test_*export*",)
+_ACCOUNTS = (f"{_APPROVING}account_notations", f"{_APPROVING}payee_lists", *_BASELINES)
 TARGETS: Mapping[str, tuple[str, ...]] = {
     "signing/*": ("signing/test_*",),
     "tokens/approval_count": ("tokens/test_*", f"{_CEREMONY}sheets", *_RECEIPTS),
@@ -77,5 +85,26 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "flows/exchange/places": ("flows/exchange/test_*", f"{_CEREMONY}final_check*"),
     "flows/executor/installation": ("flows/executor/test_installation*",),
     "flows/executor/rejections": ("flows/executor/test_*rejections*",),
+    "flows/approving/flow": (f"{_APPROVING}*", "headless/test_sign*"),
+    "flows/people/[a-z]*": _PEOPLE,
+    "flows/people/_[a-z]*": (*_PEOPLE, *_CHANGES, "ui/coordinator/people/test_first_login"),
+    "flows/setup/runner": _PLANS,
+    "flows/setup/people_runner": _PLANS,
+    "flows/setup/_signing_key": _PLANS,
+    "flows/practice/isolation": ("ui/practice/test_*",),
+    "flows/_combining": _MERGING,
+    "keys/_loose_files": _MERGING,
+    "keys/_rejection_signers": _REJECTIONS,
+    "flows/ceremony/_*rejection*": _REJECTIONS,
+    "flows/ceremony/_loose_signatures": ("ui/coordinator/ceremony/test_loose_signatures",),
+    "flows/evidence/period": _EXPORTS,
+    "flows/evidence/audit_export": _EXPORTS,
+    "flows/backup/creating": _BACKUP,
+    "flows/backup/_rotation": _BACKUP,
+    "payloads/history/_accounts": _ACCOUNTS,
+    "payloads/history/_listed_accounts": _ACCOUNTS,
+    "payloads/history/_payee_list": _ACCOUNTS,
+    "payloads/history/_dated_runs": _PAYMENT_RULES,
+    "payloads/history/_unverified": _PAYMENT_RULES,
 }
 """The modules in ``approver_gui`` to mutate and their nearest files in ``tests``, as globs."""
