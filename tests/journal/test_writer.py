@@ -22,6 +22,7 @@ from approver_gui.errors import (
 from approver_gui.journal import (
     MAX_FACT_CHARACTERS,
     MAX_LINE_BYTES,
+    Act,
     Journal,
     Task,
     TaskOutcome,
@@ -76,7 +77,10 @@ def test_times_are_stored_in_utc_and_naive_times_rejected(tmp_path):
         Journal(tmp_path / "j", lambda: NOW.replace(tzinfo=None)).record("key_made")
 
 
-def test_entry_is_synced_to_disk_before_record_returns(tmp_path, monkeypatch):
+@pytest.mark.parametrize(
+    "act", ["key_made", Act.APPROVAL_DECIDED, Act.TOKEN_SIGNED, Act.SIGNED_FILE_SAVED]
+)
+def test_every_entry_but_token_opened_is_synced_at_once(tmp_path, monkeypatch, act):
     journal, synced, real = a_journal(tmp_path), [], os.fsync
 
     def fsync(descriptor):
@@ -84,7 +88,8 @@ def test_entry_is_synced_to_disk_before_record_returns(tmp_path, monkeypatch):
         synced.append(os.fstat(descriptor).st_size)
 
     monkeypatch.setattr(os, "fsync", fsync)
-    journal.record("key_made")
+    journal.record(Act.TOKEN_OPENED)
+    journal.record(act)
     assert synced == [journal.path.stat().st_size]
 
 
