@@ -78,9 +78,9 @@ def test_times_are_stored_in_utc_and_naive_times_rejected(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "act", ["key_made", Act.APPROVAL_DECIDED, Act.TOKEN_SIGNED, Act.SIGNED_FILE_SAVED]
+    "act", ["key_made", Act.TOKEN_OPENED, Act.APPROVAL_DECIDED, Act.TOKEN_SIGNED]
 )
-def test_every_entry_but_token_opened_is_synced_at_once(tmp_path, monkeypatch, act):
+def test_every_entry_but_signed_file_saved_is_synced(tmp_path, monkeypatch, act):
     journal, synced, real = a_journal(tmp_path), [], os.fsync
 
     def fsync(descriptor):
@@ -88,7 +88,7 @@ def test_every_entry_but_token_opened_is_synced_at_once(tmp_path, monkeypatch, a
         synced.append(os.fstat(descriptor).st_size)
 
     monkeypatch.setattr(os, "fsync", fsync)
-    journal.record(Act.TOKEN_OPENED)
+    journal.record(Act.SIGNED_FILE_SAVED)
     journal.record(act)
     assert synced == [journal.path.stat().st_size]
 
