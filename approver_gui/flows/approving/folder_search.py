@@ -26,7 +26,7 @@ from approver_gui.flows.approving.sheet import (
     TransactionPart,
     preview_for,
 )
-from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange.listing import FolderListing, list_folder
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name, read_file, read_in_pieces
 from approver_gui.incoming.file_types import FileKind, identify_file
@@ -73,6 +73,18 @@ def related_files(
     the name ``like``, which defaults to the name of ``path``. Hidden and temporary files are
     included only if they are expected, or if ``path`` is one itself.
     """
+    listing = list_folder(path.parent, MOST_NAMES)  # Opening ``path`` itself reports any error.
+    return _ranked(listing, path, *expected, like=like, most_bytes=most_bytes)
+
+
+def _ranked(
+    listing: FolderListing,
+    path: Path,
+    *expected: str,
+    like: str = "",
+    most_bytes: int | None = None,
+) -> Sequence[Path]:
+    """Like :func:`related_files`, for a folder that is already listed."""
     stem = (like or path.name).partition(".")[0].casefold()
 
     def rank(entry: "os.DirEntry[str]") -> tuple[tuple[bool, ...], int, str]:
@@ -80,7 +92,6 @@ def related_files(
         matches = (name.startswith(stem), stem in name, name.endswith(_STATEMENT_ENDINGS))
         return (entry.name not in expected, *(not it for it in matches)), len(name), entry.name
 
-    listing = list_folder(path.parent, MOST_NAMES)  # Opening ``path`` itself reports any error.
     is_ignored = any(entry.name == path.name for entry in listing.ignored)
     wanted = (entry for entry in listing.ignored if is_ignored or entry.name in expected)
     named = sorted((*listing.files, *listing.links, *wanted), key=rank)
@@ -88,7 +99,7 @@ def related_files(
     for entry in named[:MOST_FILES]:
         with suppress(OSError):
             if entry.is_file() and (most_bytes is None or entry.stat().st_size <= most_bytes):
-                files.append(Path(entry.path))
+                files.append(listing.folder / entry.name)
     return files
 
 
@@ -216,7 +227,8 @@ def find_related_files(path: Path) -> Reading:
     digest = hashlib.sha256(token.approval_data).digest()
     stem = token_path.stem
     sheet_names = tuple(f"{base}{SHEET_ENDING}" for base in (stem, stem.removesuffix(".token")))
-    files = related_files(token_path, *sheet_names, most_bytes=MAX_FILE_BYTES)
+    listing = list_folder(token_path.parent, MOST_NAMES)
+    files = _ranked(listing, token_path, *sheet_names, most_bytes=MAX_FILE_BYTES)
     contents = tuple(objects(files))
     all_sheets = tuple(_operations(contents))
     matching = [(where, file) for where, file in all_sheets if file.sheet.token == digest]
@@ -226,8 +238,8 @@ def find_related_files(path: Path) -> Reading:
         for _where, file in all_sheets
         if file.sheet.token != digest and file.sheet.payload not in own_payloads
     ]
-    strays = _strays(token_path, others)
-    limits = tuple(_folder_limits(token_path, files, sheet_names))
+    strays = _strays(listing, token_path, others)
+    limits = tuple(_folder_limits(listing, files, sheet_names))
     if not matching:
         # ``files`` lacks a sheet that is too large or beyond the folder's limits.
         candidates = (token_path.with_name(name) for name in sheet_names)
@@ -248,9 +260,7 @@ def find_related_files(path: Path) -> Reading:
     attached = AttachedSheet(where, combined, seen, payload, preview, several)
     if sheet.is_transaction:
         attached = _with_other_parts(attached, token, files)
-        limits = tuple(
-            _folder_limits(token_path, files, sheet_names, MOST_READ_FOR_TRANSACTION)
-        )
+        limits = tuple(_folder_limits(listing, files, sheet_names, MOST_READ_FOR_TRANSACTION))
     if sheet.payload and payload is None:
         limits += tuple(_hashing_limit(token_path, sheet.payload))
     # This token's own payload is identified only by its digest, not by its size.
@@ -412,13 +422,12 @@ def _with_request_payload(
 
 
 def _folder_limits(
-    token_path: Path,
+    listing: FolderListing,
     small_files: Sequence[Path],
     sheet_names: Sequence[str],
     most: int = MOST_READ,
 ) -> Iterator[Sentence]:
     """Yield a message for each search limit that caused files to be skipped."""
-    listing = list_folder(token_path.parent, MOST_NAMES)
     names = [entry.name for entry in (*listing.files, *listing.links)]
     if len(names) > MOST_FILES:
         message = say(
@@ -435,7 +444,7 @@ def _folder_limits(
         yield message.put(count=most, size=MOST_READ_BYTES // _MIB)
     sheet_like = (name for name in names if name in sheet_names or name.endswith(SHEET_ENDING))
     for name in islice(sheet_like, MOST_FILES):
-        if (_size(token_path.with_name(name)) or 0) > MAX_FILE_BYTES:
+        if (_size(listing.folder / name) or 0) > MAX_FILE_BYTES:
             message = say(
                 "{name} was not read because it exceeds the {size} MiB limit for sheets."
             )
@@ -639,7 +648,9 @@ def _hash(path: Path, size: int) -> Generator[HashingProgress, None, _Hashed]:
     return _Hashed(path, digest.digest(), head)
 
 
-def _strays(token_path: Path, others: Sequence[OperationRequest]) -> tuple[str, ...]:
+def _strays(
+    listing: FolderListing, token_path: Path, others: Sequence[OperationRequest]
+) -> tuple[str, ...]:
     """Return the names of the unrelated files in the token's folder.
 
     A file is unrelated if its type is not recognised and no sheet refers to it.
@@ -653,7 +664,7 @@ def _strays(token_path: Path, others: Sequence[OperationRequest]) -> tuple[str, 
     sizes = {payload.size for payload in payloads}
     return tuple(
         path.name
-        for path in related_files(token_path)[:MOST_READ]
+        for path in _ranked(listing, token_path)[:MOST_READ]
         if path != token_path
         and path.name not in named
         and _size(path) not in sizes
