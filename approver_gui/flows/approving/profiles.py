@@ -496,8 +496,9 @@ def _learned_history(file: BaselineFile, salt: bytes, at: datetime) -> KeyHistor
         file.preview.traits, payees=(*listed.entries,), payments=(*listed.payments,)
     )
     preview = replace(file.preview, traits=traits)
-    history = key_history.history_of(preview, salt, at.date(), details)
-    return replace(history, payments=replace(history.payments, runs=(listed.as_run(salt),)))
+    run = listed.as_run(salt)
+    history = key_history.history_of(preview, salt, at.date(), replace(details, _run=run))
+    return replace(history, payments=replace(history.payments, runs=(run,)))
 
 
 def _columns_text(choice: ColumnChoice) -> str:

@@ -53,7 +53,8 @@ def _parts(payee: Payee) -> tuple[str, str]:
     if not payee.account.isalnum() and (czech := _CZECH.fullmatch(payee.whole)):
         prefix, number, bank = czech.groups()
         return (prefix + number.zfill(10) if prefix else number), bank
-    return compact(payee.account), _HEAD_OFFICE.sub(r"\1", compact(payee.route))
+    bank = payee.route and _HEAD_OFFICE.sub(r"\1", compact(payee.route))
+    return compact(payee.account), bank
 
 
 def _is_address(payee: Payee) -> bool:

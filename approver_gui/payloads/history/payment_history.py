@@ -240,7 +240,7 @@ def _of_run(
         directions=frozenset(_directions(payments)),
         is_truncated=len(payments) < len(every),
         unlabelled=unlabelled or None,
-        runs=(PaymentRun.of(payments, salt, details),),
+        runs=(details._run or PaymentRun.of(payments, salt, details),),  # noqa: SLF001
     )
 
 

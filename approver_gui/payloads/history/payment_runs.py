@@ -172,6 +172,7 @@ class RunDetails:
     is_learned: bool = False  # whether it is part of a baseline
     unverified: frozenset[str] = frozenset()  # the identities of payees who were only a note
     first_total: Decimal = Decimal()  # the sum paid to them; only older versions read it
+    _run: "PaymentRun | None" = field(default=None, repr=False)  # if it is already built
 
 
 def _ending(payments: Sequence[Payment]) -> str:
