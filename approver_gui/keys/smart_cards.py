@@ -29,7 +29,6 @@ from approver_gui.keys.inserted_cards import (
 )
 from approver_gui.keys.pem import PublicKeyText
 from approver_gui.keys.sealed import MAX_NAME_CHARACTERS, check_name
-from approver_gui.keys.signatures import digest_info
 from approver_gui.signing import rsa_key
 from approver_gui.signing.messages import Secret
 from approver_gui.text import say
@@ -84,11 +83,11 @@ class CardSigner:
 
     def sign(self, digest: bytes) -> bytes:
         """Sign a pre-computed SHA-256 digest."""
-        signature = self._client.sign(digest_info("sha256", digest))
+        signature = self._sign_digest("sha256", digest)
         return self._verified(signature, is_good=self.public.verify(digest, signature))
 
     def sign_sheet(self, encoding: bytes) -> bytes:
-        signature = self._client.sign(digest_info("sha512", hashlib.sha512(encoding).digest()))
+        signature = self._sign_digest("sha512", hashlib.sha512(encoding).digest())
         return self._verified(signature, is_good=self.public.verify_sheet(encoding, signature))
 
     def certify(self, builder: "x509.CertificateBuilder") -> "x509.Certificate":
@@ -126,6 +125,11 @@ class CardSigner:
 
     def close(self) -> None:
         self._client.close()
+
+    def _sign_digest(self, hash_name: str, digest: bytes) -> bytes:
+        from approver_gui.keys.signatures import digest_info  # noqa: PLC0415
+
+        return self._client.sign(digest_info(hash_name, digest))
 
     def _verified(self, signature: bytes, *, is_good: bool) -> bytes:
         if is_good:

@@ -4,19 +4,17 @@
 from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_options import ProfileChange
 from approver_gui.flows.approving.profile_store import KeyProfile
-from approver_gui.flows.approving.profiles import (
-    BaselineFile,
-    ColumnChooser,
-    KeyProfiles,
-    read_baseline_files,
-)
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.text import say
+
+if TYPE_CHECKING:
+    from approver_gui.flows.approving.profiles import BaselineFile, ColumnChooser, KeyProfiles
 
 
 def needs_baseline(attached: AttachedSheet | None) -> bool:
@@ -28,12 +26,14 @@ def needs_baseline(attached: AttachedSheet | None) -> bool:
 
 
 def read_other_files(
-    paths: Sequence[Path], reviewed: AttachedSheet | None, choose: ColumnChooser | None = None
-) -> tuple[BaselineFile, ...]:
+    paths: Sequence[Path], reviewed: AttachedSheet | None, choose: "ColumnChooser | None" = None
+) -> "tuple[BaselineFile, ...]":
     """Read baseline files, refusing the payload under review even if it was saved again.
 
     Raises RefusedError or FileAccessError.
     """
+    from approver_gui.flows.approving.profiles import read_baseline_files
+
     files = read_baseline_files(paths, choose)
     preview = reviewed.picture if reviewed else None
     for file in files:
@@ -53,9 +53,9 @@ def read_other_files(
 
 
 def load_baseline(
-    profiles: KeyProfiles,
+    profiles: "KeyProfiles",
     key: ClusterKey,
-    files: Sequence[BaselineFile],
+    files: "Sequence[BaselineFile]",
     change: ProfileChange,
     now: datetime,
 ) -> None:

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from approver_gui.flows.approving.profile_store import KeyProfile, SavedColumns
 from approver_gui.flows.approving.sheet import RelatedFiles
-from approver_gui.payloads.payments.payment_columns import ColumnChoice
+from approver_gui.payloads.payments._column_choice import ColumnChoice
 from approver_gui.payloads.preview import Value
 from approver_gui.text import Sentence, same_name, say
 

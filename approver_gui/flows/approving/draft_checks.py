@@ -7,15 +7,18 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import islice
+from typing import TYPE_CHECKING
 
 from approver_gui.flows.approving.history_types import ApprovedCrl
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.incoming.file_types import SEQUENCE, whole_elements
-from approver_gui.payloads.history.comparing import StoredFacts, check_number, check_numbers
 from approver_gui.payloads.preview import MOST_NAMED, CrlFacts, Value, cut
 from approver_gui.signing.checks import Finding, doubt, good, note
 from approver_gui.text import grouped, say
 from approver_gui.tokens.content import json_digest
+
+if TYPE_CHECKING:
+    from approver_gui.payloads.history.comparing import StoredFacts
 
 _SEQUENCE_HEADER = re.compile(b"0(?:[\0-\x7f]|\x81.|\x82..|\x83...|\x84....)", re.DOTALL)
 _CRL_TAGS = re.compile(b"\x02?00[\x17\x18]")
@@ -49,7 +52,7 @@ def _checked(
     untrusted: bytes, algorithm: tuple[str, str], key_sha256: bytes | None
 ) -> CheckedDraft | None:
     # Imported late, so that other payloads do not load the cryptography library.
-    from approver_gui.pki.drafts import check_draft, read_draft  # noqa: PLC0415
+    from approver_gui.pki.drafts import check_draft, read_draft
 
     draft = read_draft(untrusted)
     if draft is None:
@@ -156,11 +159,13 @@ def _check_number(number: int | None, last: int | None) -> Finding:
     return replace(doubt("K5", message, number=number, last=last), subject="number")
 
 
-def _check_with_hashes(crl: CrlFacts, last: StoredFacts) -> Iterator[Finding]:
+def _check_with_hashes(crl: CrlFacts, last: "StoredFacts") -> Iterator[Finding]:
     """Compare with a CRL of which an older version stored only hashed serial numbers."""
     if last.items is None:
         yield note("K4", say("The revocations of the last approved CRL were not recorded."))
     else:
+        from approver_gui.payloads.history.comparing import check_number, check_numbers
+
         hashes = {check_number(last.salt, serial) for serial in crl.serials}
         yield _check_revocations(len({*check_numbers(last.items.get("", ""))} - hashes))
     yield _check_number(crl.number, None)

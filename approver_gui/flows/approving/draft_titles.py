@@ -11,7 +11,6 @@ from functools import lru_cache
 
 from approver_gui.flows.files import portable_file_name
 from approver_gui.payloads.preview import PayloadPreview
-from approver_gui.payloads.readers import build_preview
 from approver_gui.text import Sentence, say
 
 _CERTIFICATE, _CRL = say("Certificate for {name}"), say("CRL {number}")
@@ -50,6 +49,8 @@ def _is_der_sequence(untrusted: bytes) -> bool:
 
 @lru_cache(maxsize=16)
 def _decoded_title(untrusted: bytes) -> Sentence | None:
+    from approver_gui.payloads.readers import build_preview
+
     return draft_title(build_preview(untrusted))
 
 

@@ -37,7 +37,6 @@ from approver_gui.payloads.preview import (
     MAX_DRAWN_BYTES,
     PayloadPreview,
 )
-from approver_gui.payloads.readers import build_large_preview
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, policy, rejection, request_file
@@ -635,6 +634,8 @@ def _checked_preview(
     if hashed is None or hashed.path != path:
         hashed = yield from _hash(path, wanted.size)
     is_same = hashed.digest == wanted.sha256
+    from approver_gui.payloads.readers import build_large_preview
+
     return build_large_preview(hashed.head, wanted.size) if is_same else None
 
 

@@ -4,15 +4,22 @@
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import TYPE_CHECKING
 
-from approver_gui.payloads.history.comparing import PayeeState, PayloadDifference, StoredFacts
-from approver_gui.payloads.history.payment_history import LastAmounts
-from approver_gui.payloads.history.payment_runs import RunDetails
 from approver_gui.text import Sentence
 from approver_gui.tokens.sheet import (
     OperationRequest,
     SheetKey,
 )
+
+if TYPE_CHECKING:
+    from approver_gui.payloads.history.comparing import (
+        PayeeState,
+        PayloadDifference,
+        StoredFacts,
+    )
+    from approver_gui.payloads.history.payment_history import LastAmounts
+    from approver_gui.payloads.history.payment_runs import RunDetails
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +76,7 @@ class ApprovedPayload:
     at: datetime
     name: str  # the file name in its sheet
     key: ClusterKey
-    kept: StoredFacts
+    kept: "StoredFacts"
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,18 +96,18 @@ class Comparison:
     """The result of comparing a payload with those approved earlier for the same key."""
 
     last: ApprovedPayload | None = None
-    found: tuple[PayloadDifference, ...] = ()  # empty if the files are identical
+    found: "tuple[PayloadDifference, ...]" = ()  # empty if the files are identical
     doubts: tuple[Sentence, ...] = ()  # warnings from the comparison with the whole history
     notes: tuple[Sentence, ...] = ()
     has_history: bool = False  # whether anything was approved for this key
     earlier_checks: frozenset[str] = frozenset()  # the payload checks that ran for this key
     # None if the history has no payments to compare with
-    last_amounts: LastAmounts | None = field(default=None, repr=False, compare=False)
-    addresses: Mapping[str, PayeeState] = field(default_factory=dict, repr=False)
+    last_amounts: "LastAmounts | None" = field(default=None, repr=False, compare=False)
+    addresses: "Mapping[str, PayeeState]" = field(default_factory=dict, repr=False)
     has_own_entry: bool = False  # whether the history has this operation, which was left out
     is_damaged: bool = False  # whether a part of the history could not be read
     is_writable: bool = True
     # the names of the approved certificates that a CRL lists, by serial number
     revoked_names: Mapping[str, str] = field(default_factory=dict, repr=False)
     within_limit: Sentence | None = None  # the note about new payees within the profile's limit
-    details: RunDetails | None = field(default=None, repr=False)  # for the operation's entry
+    details: "RunDetails | None" = field(default=None, repr=False)  # for the operation's entry

@@ -15,7 +15,6 @@ from approver_gui.flows.approving.profile_store import (
     PayeeLimit,
 )
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.payments.amounts import currency_of
 from approver_gui.signing.checks import is_hsm_name
 from approver_gui.text import Sentence, is_one_line, misleading, say
 
@@ -129,6 +128,8 @@ def _amount(untrusted: str) -> Decimal:
 
 
 def _currency(untrusted: str) -> str:
+    from approver_gui.payloads.payments.amounts import currency_of  # noqa: PLC0415
+
     if currency_of(code := untrusted.strip().upper()) != code or not code.isalpha():
         message = say("{value} is not a currency code, such as EUR.")
         raise ProfileOptionError(message.put(value=untrusted))

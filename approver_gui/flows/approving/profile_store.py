@@ -13,17 +13,18 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from decimal import Decimal
 from pathlib import Path
-from typing import Annotated, TypeVar
+from typing import TYPE_CHECKING, Annotated, TypeVar
 
 from approver_gui.files import locked, make_private_folder, read_limited, write_atomically
-from approver_gui.flows.approving.history_log import EntryHeading, HistoryLog
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.files import writing
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Between, Form, Omitted, Text
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.history._dated_runs import not_after
-from approver_gui.payloads.payments.payment_columns import ColumnChoice
+from approver_gui.payloads.payments._column_choice import ColumnChoice
+
+if TYPE_CHECKING:
+    from approver_gui.flows.approving.history_log import EntryHeading, HistoryLog
 
 PROFILE_FORMAT = "approver-gui/key-profile/1"
 MAX_DECIMALS = 36
@@ -89,7 +90,7 @@ class StoredProfile:
     profile: KeyProfile | None = None
     path: Path | None = None
     damaged: tuple[Path, ...] = ()  # unreadable files that may belong to this key
-    baseline: HistoryLog | None = field(default=None, repr=False)
+    baseline: "HistoryLog | None" = field(default=None, repr=False)
 
 
 def oldest_first(files: Sequence[_File], day: Callable[[_File], int | None]) -> list[_File]:
@@ -98,11 +99,13 @@ def oldest_first(files: Sequence[_File], day: Callable[[_File], int | None]) -> 
     return [next(dated) if day(file) else file for file in files]
 
 
-def baseline_ranks(files: Iterable[EntryHeading]) -> Iterator[tuple[float, float]]:
+def baseline_ranks(files: "Iterable[EntryHeading]") -> Iterator[tuple[float, float]]:
     """Yield the rank of each of a baseline's files, which are given in the order of loading.
 
     A file ranks by the time when it was loaded, or by its payments' day if that is earlier.
     """
+    from approver_gui.payloads.history._dated_runs import not_after
+
     loaded = 0.0
     for position, file in enumerate(files):
         loaded = max(loaded, file.at.timestamp())
@@ -156,6 +159,8 @@ class ProfileStore:
         matching = (path for path, profile in profiles.items() if profile.key.is_same(key))
         if (path := max(matching, key=closeness, default=None)) is None:
             return StoredProfile(damaged=damaged)
+        from approver_gui.flows.approving.history_log import HistoryLog
+
         baseline = self._baselines.setdefault(path, HistoryLog(path.with_suffix(".jsonl")))
         try:
             if baseline.keys or baseline.is_damaged or os.path.lexists(baseline.path):

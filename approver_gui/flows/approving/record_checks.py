@@ -31,7 +31,6 @@ from approver_gui.flows.approving.sheet import (
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name
 from approver_gui.journal import Act, Entry, Fact, Journal
-from approver_gui.payloads.payments.payment_checks import format_sums, sums_by_currency
 from approver_gui.signing.checks import (
     Finding,
     Record,
@@ -286,6 +285,11 @@ def inbox_facts(related: RelatedFiles) -> dict[str, Fact]:
         payload = attached.file.sheet.payload
         facts["payload_name"] = payload.name if payload else ""
         if attached.picture and not attached.picture.has_unread_payments:
+            from approver_gui.payloads.payments.payment_checks import (
+                format_sums,
+                sums_by_currency,
+            )
+
             total = format_sums(sums_by_currency(attached.picture.traits.payments))
             facts |= {"payment_total": str(total)} if total else {}
     return facts

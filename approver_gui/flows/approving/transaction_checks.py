@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 
 from approver_gui.flows.approving.profile_store import KeyProfile
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles
-from approver_gui.payloads.history.comparing import PayeeState
 from approver_gui.payloads.preview import MOST_NAMED, about_rows, capped
 from approver_gui.signing.checks import Finding, doubt, good, stop
 from approver_gui.text import say
@@ -143,6 +142,8 @@ def check_payees(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     facts = enclosed.picture.transaction if enclosed and enclosed.picture else None
     if enclosed is None or facts is None or enclosed.compared is None:
         return
+    from approver_gui.payloads.history.comparing import PayeeState
+
     states, look_alikes, new = enclosed.compared.addresses, [], []
     for use in facts.addresses:
         state = states.get(use.address, PayeeState.NEW)

@@ -5,10 +5,9 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice, pairwise
-from typing import Annotated
 
-from approver_gui.incoming.records import Omitted
 from approver_gui.payloads.payments import _bank_columns, amounts, headings
+from approver_gui.payloads.payments._column_choice import ColumnChoice as ColumnChoice  # noqa: PLC0414
 from approver_gui.payloads.payments.account_checks import (
     has_check_digits,
     is_rounded,
@@ -82,17 +81,6 @@ def is_account_number(cell: str) -> bool:
     return (digits >= _ACCOUNT_DIGITS and not amounts.has_money_format(cell)) or is_rounded(
         cell
     )
-
-
-@dataclass(frozen=True, slots=True)
-class ColumnChoice:
-    """Column indexes by role. None means that the columns are found automatically."""
-
-    name: tuple[int, ...] | None = None  # Several columns are joined.
-    accounts: tuple[int, ...] | None = None
-    amount: tuple[int, ...] | None = None
-    date: tuple[int, ...] | None = None
-    bank: Annotated[tuple[int, ...] | None, Omitted(None)] = None  # Several are joined.
 
 
 @dataclass(slots=True)

@@ -3,13 +3,13 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QBoxLayout, QButtonGroup, QPushButton, QStackedWidget, QWidget
+from PySide6.QtWidgets import QButtonGroup, QPushButton, QStackedWidget, QWidget
 
 from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.history_types import Comparison
-from approver_gui.flows.approving.overview import OperationOverview, operation_facts
+from approver_gui.flows.approving.overview import operation_facts
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.payloads.display import COVERAGE_WORDS
 from approver_gui.payloads.history.comparing import lists_no_content
@@ -23,7 +23,6 @@ from approver_gui.ui.controls.fields import FilterField
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     clear,
-    direction,
     hbox,
     reading_order,
     set_tab_order,
@@ -32,8 +31,9 @@ from approver_gui.ui.controls.layouts import (
 )
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Label, button, set_accessible, set_property
+from approver_gui.ui.controls.widgets import Label, button, set_accessible
 from approver_gui.ui.controls.worker import Timer
+from approver_gui.ui.payload._headline_view import HeadlineView as HeadlineView  # noqa: PLC0414
 from approver_gui.ui.payload.content_table import ContentModel, ContentTable, RowFlags
 from approver_gui.ui.payload.dialogs import CompareDigestDialog, RawContentDialog
 from approver_gui.ui.payload.paged_text import PagedText
@@ -55,63 +55,6 @@ _ROWS_PER_STEP, _STEP_INTERVAL_MS = 2000, 1
 """The search index is built in steps, so that the window stays responsive."""
 _MOST_ACKNOWLEDGED = 20
 """The number of accepted payments whose numbers are listed in the journal."""
-_LONGEST_HERO = 32
-"""The length above which a headline is shown in a smaller font."""
-_DETAIL_GAP = 14
-
-
-class HeadlineView(QWidget):
-    """An operation's main fact in large type, with its action above and a line of detail."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.kicker = Label(role="muted", wrap=True)
-        self.headline = Label(role="hero", wrap=True)
-        self.detail = Label(role="muted", wrap=True)
-        self._is_compact = False
-        self._line = QBoxLayout(direction(beside=False))
-        self._line.addWidget(self.headline)
-        self._line.addWidget(self.detail)
-        vbox(self, self.kicker, self._line, spacing=2)
-
-    def show_overview(self, overview: OperationOverview) -> None:
-        self.kicker.show_text(translate(overview.kicker))
-        headline = translate(overview.headline)
-        if tr(overview.headline.template)[:1].islower():  # never changes a value from the file
-            headline = headline[:1].upper() + headline[1:]
-        if address := dict(overview.headline.values).get("address"):  # it starts a new line
-            headline = headline.replace(f" {address}", f"\n{address}")
-        self.headline.show_text(headline)
-        self.detail.tell(translate(overview.detail))
-        self.set_compact(self._is_compact)
-
-    def set_compact(self, is_compact: bool) -> None:
-        """Use a smaller font, which leaves more space for the content in a short window."""
-        self._is_compact = is_compact
-        role = "hero" if len(self.headline.text()) <= _LONGEST_HERO else "headline"
-        set_property(self.headline, "role", "question" if is_compact else role)
-        for label in (self.kicker, self.detail):
-            set_property(label, "role", "small" if is_compact else "muted")
-        self._arrange()
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        self._arrange()
-
-    def _arrange(self) -> None:
-        """Place the detail next to the headline if both fit on one line."""
-        labels = self.headline, self.detail
-        for label in labels:
-            label.ensurePolished()
-        needed = sum(label.fontMetrics().horizontalAdvance(label.text()) for label in labels)
-        fits = needed + 2 * _DETAIL_GAP <= self.width()
-        self.headline.setWordWrap(not fits)
-        # Without an explicit minimum, the unwrapped headline would keep the window wide.
-        self.headline.setMinimumWidth(1)
-        self.detail.setAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
-        self._line.setDirection(direction(beside=fits))
-        self._line.setSpacing(_DETAIL_GAP if fits else 2)
-        self._line.setStretch(1, int(fits))
 
 
 class ContentView(Surface):

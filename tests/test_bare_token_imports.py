@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a bare token is shown without the code for payloads, profiles and QR codes."""
+
+import json
+import shutil
+
+import pytest
+
+from tests.headless.console import ROOT, SAMPLE
+from tests.test_app import python
+
+OPERATION = ROOT / "resources" / "samples" / "operation"
+ON_FIRST_USE = (
+    *("codes", "coins", "payloads.history", "payloads.readers", "payloads.main_list"),
+    *("payloads.payments.amounts", "payloads.payments.dates", "flows.approving.profiles"),
+    *("flows.backup.creating", "ui.approver.profile_dialogs", "ui.payload.content_view"),
+)
+_INSPECT = """
+import json, sys
+from approver_gui.app import main
+main(["inspect", sys.argv[1]])
+print(json.dumps(sorted(sys.modules)))
+"""
+_WINDOW = """
+import json, os, pathlib, sys
+from approver_gui import dependencies, launcher
+from approver_gui.settings import AppFolders
+def shown(window):
+    from approver_gui.flows.approving.judging import TokenOpened
+    from approver_gui.ui.controls.worker import Timer
+    def look():
+        controller = window.controller
+        is_shown = isinstance(controller.approve.state, TokenOpened)
+        if is_shown and controller.preloader.is_finished:
+            print(json.dumps(sorted(sys.modules)), flush=True)
+            os._exit(0)
+    Timer(window, 10, look).start()
+places, ports = AppFolders.from_environment(os.environ), dependencies.real_ports()
+launcher.open_approver([pathlib.Path(sys.argv[1])], places, ports, None, shown)
+"""
+ENTRY_POINTS = pytest.mark.parametrize("source", [_INSPECT, _WINDOW], ids=["inspect", "window"])
+
+
+def loaded_on_first_use(source, token, home):
+    done = python(source, token, home=home, QT_QPA_PLATFORM="offscreen")
+    assert done.returncode == 0, done.stderr
+    modules = json.loads(done.stdout.splitlines()[-1])
+    return {name for name in ON_FIRST_USE if f"approver_gui.{name}" in modules}
+
+
+@ENTRY_POINTS
+@pytest.mark.parametrize("sample", [SAMPLE, OPERATION / "token.json"], ids=["user", "key"])
+def test_bare_token_loads_no_code_for_payloads(source, sample, tmp_path):
+    (folder := tmp_path / "drive").mkdir()
+    assert loaded_on_first_use(source, shutil.copy(sample, folder), tmp_path) == set()
+
+
+@ENTRY_POINTS
+def test_payload_loads_readers_and_history(source, tmp_path):
+    token = shutil.copytree(OPERATION, tmp_path / "drive") / "token.json"
+    loaded = loaded_on_first_use(source, token, tmp_path)
+    assert loaded >= {"payloads.readers", "payloads.history"}
