@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """The rules for signing an approval, in the order in which they are applied.
 
-1. A stop needs a typed reason, and a warning needs a typed acknowledgement. ``approve`` repeats
+1. A sheet that names another token is refused, regardless of any typed reason.
+2. A stop needs a typed reason, and a warning needs a typed acknowledgement. ``approve`` repeats
    every token check that needs no clock or sheet. The caller's findings can only add to them.
-2. The decision is logged before signing, and the signing is logged before the signature is
+3. The decision is logged before signing, and the signing is logged before the signature is
    returned. If logging fails, the approval is aborted.
-3. Every signature is verified before use, and again before the signed file is written.
+4. Every signature is verified before use, and again before the signed file is written.
 """
 
+import json
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import Enum
@@ -21,6 +24,8 @@ from approver_gui.signing.token_file import Approval, ClusterToken, ServiceToken
 
 ROLES = ("crypto-user", "admin")
 MIN_REASON_CHARACTERS = 3
+_IN_TOTO_HEADER = re.compile(rb"DSSEv1 28 application/vnd\.in-toto\+json \d+ ")
+_SHEET_TYPE = "urn:approver-gui:operation:1"
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +70,7 @@ def approve(
 
     Args:
         token: The result of ``token_file.parse``, or None to approve only a statement.
-        statement: The encoded operation sheet, or None if there is no sheet.
+        statement: An encoded operation sheet or other statement to sign as well, or None.
         findings: The results of checks that only the caller can run (age, sheet, history).
         decision: The approver's input.
         key: The unlocked signing key.
@@ -74,12 +79,16 @@ def approve(
     findings = tuple(findings)  # an empty iterator would count as true
     if not findings:
         raise ValueError("cannot sign a token that has not been checked")
+    wanted = token_file.digests(token) if token else ()
+    if token and statement and _is_another_tokens_sheet(statement, wanted):
+        hint = say("Ask the coordinator to send the sheet again. This copy was not modified.")
+        detail = say("The sheet belongs to another token.")
+        raise RefusedError(say("Invalid operation sheet"), detail, hint)
     repeated = checks.check_without_clock(token) if token else ()
     if statement:  # A key-management token's code is unknown, so the caller judges its sheet.
         repeated = tuple(it for it in repeated if it.subject != "key-management")
     require_consent(worst_verdict((*findings, *repeated)), decision)
     log(Event.DECIDED)
-    wanted = token_file.digests(token) if token else ()
     signatures = [_sign_and_verify(key, digest, decision) for digest in wanted]
     over_statement = None
     if statement is not None:
@@ -152,6 +161,26 @@ def with_ours(
     if isinstance(token, ServiceToken):
         return token.with_approval(Approval(decision.username, decision.role, signatures[0]))
     return token_file.with_signatures(token, signatures)
+
+
+def _is_another_tokens_sheet(statement: bytes, digests: Sequence[bytes]) -> bool:
+    """Return whether a statement is a sheet that does not name exactly these digests."""
+    if not (header := _IN_TOTO_HEADER.match(statement)):
+        return False
+    body = statement[header.end() :]
+    # Accept all that the sheet's reader accepts: UTF-16, UTF-32 and non-ASCII white space.
+    text = re.sub(r"[^ -~]", " ", body.decode(json.detect_encoding(body), "replace"))
+    try:
+        content = json.loads(text)
+    except (ValueError, RecursionError):
+        return _SHEET_TYPE in text
+    if not isinstance(content, dict) or content.get("predicateType") != _SHEET_TYPE:
+        return False
+    try:
+        named = [it["digest"]["sha256"] for it in content["subject"] if it["name"] == "token"]
+    except (KeyError, TypeError):
+        return True
+    return named != [digest.hex() for digest in digests]
 
 
 def _has_our_signatures(token: ClusterToken, decision: Decision, public: PublicKey) -> bool:

@@ -17,6 +17,7 @@ from approver_gui.signing.approval import (
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.signing.messages import BadSignatureError, RefusedError, TokenFileError, say
 from approver_gui.signing.token_file import digests, parse
+from approver_gui.tokens.operation_file import PREDICATE_TYPE, encoding, write_statement
 from tests.builders import (
     a_login_token,
     a_registration_token,
@@ -76,6 +77,61 @@ def test_approve_logs_the_decision_then_signs_then_logs_the_signature(kind):
     assert approver.calls == [Event.DECIDED, *digests(token), STATEMENT, Event.SIGNED]
     assert digests(signed) == digests(token)
     assert over_statement == a_key().sign_sheet(STATEMENT)
+
+
+def a_sheet_body(digest, kind=PREDICATE_TYPE):
+    return write_statement(kind, {"payload": bytes(32), "token": digest}, {"reason": "M\xe4rz"})
+
+
+BODY_FORMS = {
+    "plain": lambda body: body,
+    "marked": lambda body: body.decode().encode("utf-8-sig"),
+    "utf-16": lambda body: body.decode().encode("utf-16"),
+    "utf-16-be": lambda body: body.decode().encode("utf-16-be"),
+    "no-break space": lambda body: body.replace(b"{", "{\xa0".encode()),
+    "escaped": lambda body: body.replace(b"urn:", rb"\u0075rn:"),
+}
+
+
+@pytest.mark.parametrize("form", BODY_FORMS)
+@pytest.mark.parametrize("kind", TOKENS)
+def test_approve_refuses_sheet_of_another_token(kind, form):
+    approver, sheet = Harness(), encoding(BODY_FORMS[form](a_sheet_body(b"x" * 32)))
+    overruled = replace(ACKNOWLEDGED, overrule="I am sure")
+    with pytest.raises(RefusedError, match="sheet"):
+        approver.approve(TOKENS[kind], sheet, decision=overruled)
+    assert approver.calls == []
+
+
+@pytest.mark.parametrize(
+    "damage", [(b'"token"', b'"other"'), (b'"digest"', b'"other"'), (b"{", b"")]
+)
+def test_approve_refuses_sheet_without_readable_token_digest(damage):
+    body = a_sheet_body(TOKENS["service"].digest).replace(*damage)
+    with pytest.raises(RefusedError, match="sheet"):
+        Harness().approve(statement=encoding(body))
+
+
+def test_approve_compares_sheet_with_the_digest_that_it_signs():
+    token = replace(TOKENS["service"], digest=b"x" * 32)
+    sheet = encoding(a_sheet_body(TOKENS["service"].digest))
+    with pytest.raises(RefusedError, match="sheet"):
+        Harness().approve(token, sheet, decision=replace(DECISION, overrule="I am sure"))
+
+
+@pytest.mark.parametrize(
+    "statement",
+    [
+        *(encoding(it(a_sheet_body(TOKENS["service"].digest))) for it in BODY_FORMS.values()),
+        encoding(a_sheet_body(b"x" * 32, "urn:example:other")),
+        encoding(a_sheet_body(b"x" * 32), "text/plain"),
+        encoding(b"not JSON"),
+        encoding(b"[]"),
+    ],
+    ids=[*BODY_FORMS, "other predicate", "other payload type", "text", "list"],
+)
+def test_approve_signs_matching_sheet_and_other_statements(statement):
+    assert Harness().approve(statement=statement)[1] == a_key().sign_sheet(statement)
 
 
 def test_approve_appends_to_existing_approvals():
