@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from approver_gui import __version__
+from approver_gui.headless._allowed_modules import is_allowed
 
 PACKAGE = Path(__file__).parents[1]
 LIST = "signing.sha256"
@@ -29,16 +30,45 @@ def sums(package: Path = PACKAGE) -> str:
     loaded instead of it.
     """
     folder = package / "signing"
-    names = sorted(
+    return _checksums(folder, _file_names(folder))
+
+
+def _file_names(folder: Path) -> list[str]:
+    return sorted(
         path.relative_to(folder).as_posix()
         for path in folder.rglob("*")
         if path.is_file() and path.parent.name != "__pycache__"
     )
+
+
+def _checksums(folder: Path, names: list[str]) -> str:
     hashes = (hashlib.sha256((folder / name).read_bytes()).hexdigest() for name in names)
     return "".join(f"{digest}  {name}\n" for digest, name in zip(hashes, names, strict=True))
 
 
+def _allowed_files(package: Path) -> list[str]:
+    """Return the names of the files from which Python could load an allowed module."""
+    return [
+        name
+        for name in _file_names(package)
+        if name.endswith((".py", ".pyc", ".pyd", ".so"))
+        and is_allowed(name.partition(".")[0].replace("/", ".").removesuffix(".__init__"))
+    ]
+
+
 def report(package: Path = PACKAGE) -> ReleaseReport:
+    """Compare the signing code with the release, and hash all of the approver's modules."""
+    text, is_changed = _signing_report(package)
+    names = _allowed_files(package)
+    overall = hashlib.sha256(_checksums(package, names).encode()).hexdigest()
+    text += (
+        f"\n{overall}  all {len(names)} modules that the approver's process may load\n"
+        "Compare this hash with that of another copy; no list was shipped for it.\n"
+    )
+    return ReleaseReport(text, is_changed)
+
+
+def _signing_report(package: Path) -> ReleaseReport:
     """Compare the signing code with the release's checksum list, if there is one."""
     checksums = sums(package)
     overall = hashlib.sha256(checksums.encode()).hexdigest()
