@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Find incompatible changes to the public API of a released version.
+"""Find incompatible changes and additions to the public API of a released version.
 
 ``tests/data/released-VERSION.json`` lists that version's public names by module: functions
 with their parameters, classes with their fields and methods, and constants. For ``ui``, only
 the names are compared, because members and parameters are internal to the windows.
 """
 
+import ast
 import dataclasses
 import inspect
 import re
@@ -102,3 +103,58 @@ def _named_on_self(kind):
         return frozenset()  # The class is not written in Python.
     inside = re.search(rf"^class {kind.__name__}\b.*?(?=^[\w@#]|\Z)", source, re.M | re.S)
     return frozenset(re.findall(r"self\.([a-z]\w*)", inside[0] if inside else ""))
+
+
+def stored_names(released):
+    """Yield each module, ``module:name`` and ``module:Class.member`` of a stored release."""
+    for module, names in released.items():
+        yield module
+        for name, (kind, *more) in names.items():
+            yield f"{module}:{name}"
+            if kind == "class":
+                yield from (f"{module}:{name}.{it.lstrip('.')}" for it in (*more[0], *more[1]))
+
+
+def public_names(package):
+    """Yield the public names in a package's source, in the form of ``stored_names``."""
+    for path in package.rglob("*.py"):
+        parts = path.relative_to(package.parent).with_suffix("").parts
+        module = ".".join(parts).removesuffix(".__init__")
+        if "._" in module:
+            continue
+        yield module
+        is_ui = parts[1] == "ui"
+        for node in ast.parse(path.read_bytes()).body:
+            if is_ui and not isinstance(node, ast.ClassDef | ast.FunctionDef):
+                continue
+            for name in _defined(node):
+                yield f"{module}:{name}"
+                if isinstance(node, ast.ClassDef) and not is_ui:
+                    yield from (f"{module}:{name}.{member}" for member in _members(node))
+
+
+def _defined(node):
+    if isinstance(node, ast.ClassDef | ast.FunctionDef):
+        names = [node.name]
+    else:
+        names = [it.id for it in _assigned(node) if isinstance(it, ast.Name)]
+    return [name for name in names if name[0] != "_"]
+
+
+def _assigned(node):
+    if isinstance(node, ast.AnnAssign):
+        return ast.walk(node.target)
+    targets = node.targets if isinstance(node, ast.Assign) else ()
+    return [part for target in targets for part in ast.walk(target)]
+
+
+def _members(kind):
+    """Yield a class's public members. The stored releases omit properties and inner classes."""
+    for node in kind.body:
+        decorators = " ".join(map(ast.unparse, getattr(node, "decorator_list", ())))
+        if not isinstance(node, ast.ClassDef) and "property" not in decorators:
+            yield from _defined(node)
+        if isinstance(node, ast.FunctionDef) and node.name == "__init__":
+            for target in (it for inner in ast.walk(node) for it in _assigned(inner)):
+                if re.fullmatch(r"self\.[a-zA-Z]\w*", ast.unparse(target)):
+                    yield target.attr
