@@ -89,6 +89,44 @@ class Heartbeat:
         self.longest_ms, self._last = max(self.longest_ms, (now - self._last) * 1000), now
 
 
+def first_files(home: Path) -> None:
+    """Report the lines loaded for a bare token, and the stall at the first payment file.
+
+    Both files are in the parent folder of ``home``.
+    """
+    from approver_gui import dependencies, launcher
+    from approver_gui.settings import AppFolders
+
+    def shown(top: "QWidget") -> None:
+        from approver_gui.ui.approver.window import ApproverController
+
+        (controller,) = top.findChildren(ApproverController)
+        page = controller.approve
+        controller.open_files([home.parent / "bare" / "token.json"])
+        _wait(lambda: controller.preloader.is_finished and page.review.isVisible())
+        modules = [it for name, it in sys.modules.items() if name.startswith("approver_gui")]
+        lines = sum(Path(str(it.__file__)).read_bytes().count(b"\n") for it in modules)
+        heart = Heartbeat()
+        controller.open_files([home.parent / "request" / "token.json"])
+        _wait(lambda: page.review.summary.isVisible() and not page.review.content.is_building)
+        top.repaint()
+        heart.beat()
+        _end(lines, heart.longest_ms)
+
+    launcher.open_approver((), AppFolders.under(home), dependencies.real_ports(), None, shown)
+
+
+def _wait(is_done: Callable[[], bool]) -> None:
+    """Process events without the rehearsal's driver, which would load further modules."""
+    from PySide6.QtCore import QEventLoop, QTimer
+
+    loop, timer = QEventLoop(), QTimer()
+    timer.timeout.connect(lambda: is_done() and loop.quit())
+    timer.start(5)
+    QTimer.singleShot(60_000, lambda: os._exit(1))
+    loop.exec()
+
+
 def journey(home: Path) -> None:
     """Generate a key, then open, sign and save a token, measuring GUI thread stalls."""
     import shutil
@@ -611,6 +649,8 @@ if __name__ == "__main__":
             blank()
         case "approver" | "coordinator":
             window(Path(folder), of_coordinator=name == "coordinator")
+        case "first-files":
+            first_files(Path(folder))
         case "session":
             session(Path(folder))
         case "crowd":

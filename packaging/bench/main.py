@@ -28,7 +28,7 @@ from bench.figures import best_times, busy_cores, child, say
 from bench.inbox import measure_inbox
 from bench.journal import journals, write_journal
 from bench.merging import merging, stall
-from bench.payments import measure_payments
+from bench.payments import measure_first_files, measure_payments
 from bench.year import measure_year
 from cryptography.hazmat.primitives.asymmetric import padding
 from cryptography.hazmat.primitives.asymmetric.utils import Prehashed
@@ -101,6 +101,11 @@ def _window_starts(home: Path) -> None:
         goal = "" if name == "blank" else "<= 1000 ms"
         say(f"start-up time: {what}", f"{elapsed * 1000:.0f} ms", goal)
         say("  memory", f"{peak_mib:.0f} MiB")
+        if name != "blank":
+            ratio = elapsed / min(blank_s for (blank_s, _), *_ in runs)
+            goal = "<= 3.0" if name == "approver" else ""
+            say("  relative to a blank window", f"{ratio:.1f}", goal)
+    measure_first_files(home, SAMPLE)
 
 
 def write_returning_home(home: Path) -> None:

@@ -48,6 +48,25 @@ def measure_payments(folder: Path) -> None:
     say("  any step, with a baseline of 10,000 payees", f"{stall_ms:.0f} ms", "<= 100 ms")
 
 
+def measure_first_files(folder: Path, bare_token: Path) -> None:
+    """Print what a bare token loads, and the stall when the first payment file follows it."""
+    now = datetime.now(UTC).replace(microsecond=0)
+    write_request(folder / "request", "payments.xml", _payment_order(now.date(), 100), now)
+    (folder / "bare").mkdir()
+    token = shutil.copyfile(bare_token, folder / "bare" / "token.json")
+    windows = [child("first-files", folder / f"window{run}")[1] for run in range(WINDOW_RUNS)]
+    lines, stall_ms = map(min, zip(*windows, strict=True))
+    say("lines loaded when a bare token is shown", f"{lines:,.0f}", "<= 33,000")
+    say("longest stall at the first payment file", f"{stall_ms:.0f} ms", "<= 100 ms")
+    commands = (
+        ["-m", "approver_gui", "--home", str(folder / "home"), "inspect", str(token)],
+        ["-c", "import approver_gui.signing.__main__"],
+    )
+    runs = [[_cpu_seconds(it, folder) for it in commands] for _ in range(INSPECT_RUNS)]
+    inspect_s, import_s = map(min, zip(*runs, strict=True))
+    say("inspect of a bare token / import of signing", f"{inspect_s / import_s:.1f}", "<= 2.2")
+
+
 def _cpu_seconds(arguments: list[str], folder: Path) -> float:
     """Run Python in a child process and return its CPU time in seconds.
 
@@ -62,7 +81,7 @@ def _cpu_seconds(arguments: list[str], folder: Path) -> float:
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
-def _payment_order(due: date) -> bytes:
+def _payment_order(due: date, count: int = PAYMENTS) -> bytes:
     """Return a file that pays the same payees on any date, for that month's invoices."""
     rows = [
         TransferRow(
@@ -71,6 +90,6 @@ def _payment_order(due: date) -> bytes:
             (100 + number % 900) * 100 + due.month,
             f"Invoice {due:%Y%m}-{number}",
         )
-        for number in range(1, PAYMENTS + 1)
+        for number in range(1, count + 1)
     ]
     return as_pain_001(rows, due, f"BENCH-{due:%Y%m}")
