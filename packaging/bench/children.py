@@ -121,7 +121,7 @@ def _wait(is_done: Callable[[], bool]) -> None:
     from PySide6.QtCore import QEventLoop, QTimer
 
     loop, timer = QEventLoop(), QTimer()
-    timer.timeout.connect(lambda: is_done() and loop.quit())
+    timer.timeout.connect(lambda: loop.quit() if is_done() else None)
     timer.start(5)
     QTimer.singleShot(60_000, lambda: os._exit(1))
     loop.exec()
