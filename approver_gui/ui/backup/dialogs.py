@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
@@ -339,6 +339,7 @@ class RestoreRecordsDialog(TaskDialog):
         self._sets_aside = False
         self.set_aside = button(tr("Set aside and restore"), self._restore_anyway)
         self.show_below(self.set_aside)
+        self._below.setAlignment(self.set_aside, Qt.AlignmentFlag.AlignLeft)
         self.set_aside.hide()
         self.file.textChanged.connect(self.set_aside.hide)
         self.file.editingFinished.connect(self._find_keys)
