@@ -273,6 +273,7 @@ def test_unsupported_operations_are_refused_before_a_token_is_requested(coordina
     host, large = coordinator.host, coordinator.folder / "large"
     large.write_bytes(bytes(17 * 2**20))
     review = ("request", "create", *coordinator.login, "--out", coordinator.folder / "review")
+    review += ("--roster", host.roster)
     results = [
         coordinator.execute("--sign", large, "--key", LABEL, "--hash", "sha384"),
         coordinator.run(*review, "--sign", large, "--key", LABEL, "--hash", "sha384"),

@@ -538,7 +538,10 @@ class FileRosterKeeper:
         had_policy = isinstance(kept, Roster) and not present_terms(kept).is_free
         if not (had_policy or self._memory.last(cluster)):
             return
-        hint = say("Import the latest roster on the People page, or copy it to that path.")
+        hint = say(
+            "Import the latest roster on the People page, copy it to that path, or use --roster"
+            " with execute and request."
+        )
         if kept:
             hint = say("{hint} The last one saved here is {copy}.").put(
                 hint=hint, copy=str(copy)
