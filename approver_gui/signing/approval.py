@@ -169,7 +169,9 @@ def _is_another_tokens_sheet(statement: bytes, digests: Sequence[bytes]) -> bool
         return False
     body = statement[header.end() :]
     # Accept all that the sheet's reader accepts: UTF-16, UTF-32 and non-ASCII white space.
-    text = re.sub(r"[^ -~]", " ", body.decode(json.detect_encoding(body), "replace"))
+    if (encoding := json.detect_encoding(body)) == "utf-8" and 0 in body:  # undetected UTF-16
+        encoding = "utf-16-le" if body.index(0) % 2 else "utf-16-be"
+    text = re.sub(r"[^ -~]", " ", body.decode(encoding, "replace"))
     try:
         content = json.loads(text)
     except (ValueError, RecursionError):

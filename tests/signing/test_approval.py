@@ -88,6 +88,8 @@ BODY_FORMS = {
     "marked": lambda body: body.decode().encode("utf-8-sig"),
     "utf-16": lambda body: body.decode().encode("utf-16"),
     "utf-16-be": lambda body: body.decode().encode("utf-16-be"),
+    "space, utf-16-le": lambda body: f"\u2003{body.decode()}".encode("utf-16-le"),
+    "space, utf-16-be": lambda body: f"\u2003{body.decode()}".encode("utf-16-be"),
     "no-break space": lambda body: body.replace(b"{", "{\xa0".encode()),
     "escaped": lambda body: body.replace(b"urn:", rb"\u0075rn:"),
 }
