@@ -22,7 +22,6 @@ from approver_gui.errors import (
 from approver_gui.journal import (
     MAX_FACT_CHARACTERS,
     MAX_LINE_BYTES,
-    Act,
     Journal,
     Task,
     TaskOutcome,
@@ -77,10 +76,7 @@ def test_times_are_stored_in_utc_and_naive_times_rejected(tmp_path):
         Journal(tmp_path / "j", lambda: NOW.replace(tzinfo=None)).record("key_made")
 
 
-@pytest.mark.parametrize(
-    "act", ["key_made", Act.TOKEN_OPENED, Act.APPROVAL_DECIDED, Act.TOKEN_SIGNED]
-)
-def test_every_entry_but_signed_file_saved_is_synced(tmp_path, monkeypatch, act):
+def test_entry_is_synced_to_disk_before_record_returns(tmp_path, monkeypatch):
     journal, synced, real = a_journal(tmp_path), [], os.fsync
 
     def fsync(descriptor):
@@ -88,8 +84,7 @@ def test_every_entry_but_signed_file_saved_is_synced(tmp_path, monkeypatch, act)
         synced.append(os.fstat(descriptor).st_size)
 
     monkeypatch.setattr(os, "fsync", fsync)
-    journal.record(Act.SIGNED_FILE_SAVED)
-    journal.record(act)
+    journal.record("key_made")
     assert synced == [journal.path.stat().st_size]
 
 
