@@ -12,7 +12,7 @@ _PAYMENT_RULES = ("payloads/history/test_*", f"{_APPROVING}dated_runs")
 _BASELINES = ("payloads/history/test_baseline*", f"{_APPROVING}baseline*")
 _INBOX = (f"{_APPROVING}inbox*",)
 _BACKUP = ("flows/backup/test_*",)
-_MERGING = ("headless/test_merge*", "keys/test_loose_files", "ui/approver/test_combine_page")
+_MERGING = ("headless/test_merge*", "keys/test_loose_files")
 _PEOPLE = ("flows/people/test_*", "headless/test_roster*", "headless/test_policy_rejections")
 _CHANGES = ("flows/setup/test_people*", "flows/setup/test_outdated_roster")
 _SET_UP = ("flows/setup/test_runner", "flows/setup/test_re[gj]*", *_CHANGES)
@@ -87,16 +87,14 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "flows/executor/rejections": ("flows/executor/test_*rejections*",),
     "flows/approving/flow": (f"{_APPROVING}*", "headless/test_sign*"),
     "flows/people/[a-z]*": _PEOPLE,
-    "flows/people/_[a-z]*": (*_PEOPLE, *_CHANGES, "ui/coordinator/people/test_first_login"),
+    "flows/people/_[a-z]*": (*_PEOPLE, *_CHANGES),
     "flows/setup/runner": _PLANS,
     "flows/setup/people_runner": _PLANS,
     "flows/setup/_signing_key": _PLANS,
-    "flows/practice/isolation": ("ui/practice/test_*",),
     "flows/_combining": _MERGING,
     "keys/_loose_files": _MERGING,
     "keys/_rejection_signers": _REJECTIONS,
     "flows/ceremony/_*rejection*": _REJECTIONS,
-    "flows/ceremony/_loose_signatures": ("ui/coordinator/ceremony/test_loose_signatures",),
     "flows/evidence/period": _EXPORTS,
     "flows/evidence/audit_export": _EXPORTS,
     "flows/backup/creating": _BACKUP,

@@ -20,7 +20,7 @@ from approver_gui.payloads.preview import MOST_NAMED, Payee, Value
 from approver_gui.text import Sentence, say
 
 _Run = tuple[bytes, PaymentRun]  # with its salt
-_NO_ACCOUNT = say("no valid account")
+_NO_ACCOUNT = say("no active account")
 
 
 class BaselineChangeKind(Enum):

@@ -183,6 +183,6 @@ def read_payee_list(
         message = say("Expired or blocked accounts, which are not trusted: {count}.")
         listed.notes.append(message.put(count=len(listed.skipped)))
     for cell in validity.unreadable[:1]:
-        message = say("The date {text} cannot be read, so its account counts as valid.")
+        message = say("The date {text} cannot be read, so its account counts as active.")
         listed.notes.append(message.put(text=cell))
     return listed

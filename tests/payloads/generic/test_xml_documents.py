@@ -151,7 +151,8 @@ def test_stray_text_is_reported_even_if_an_earlier_payment_has_the_same_structur
 def test_fields_without_a_column_are_listed_with_their_payment():
     first, second, third = map(dict, build_preview(TRANSFERS).parts[0].other_fields)
     assert first["CdtrAgt/FinInstnId/BICFI"] == "CHASUS33"
-    assert second["CdtrAgt/FinInstnId/ClrSysMmbId/MmbId"] == "987654321"
+    assert "CdtrAgt/FinInstnId/ClrSysMmbId/MmbId" not in second  # It is part of the account.
+    assert build_preview(TRANSFERS).traits.payments[1].payee.route == "987654321"
     assert second["RmtInf/Ustrd[2]"] == "Invoice 2"
     assert third == {}
 

@@ -92,7 +92,7 @@ def within_limit(total, names, rows=(1,)):
 
 
 def test_file_without_payments_has_an_empty_result():
-    nothing = ((), (), frozenset(), None, None, (None, False, frozenset(), 0))
+    nothing = ((), (), frozenset(), None, None, (None, False, frozenset(), 0, None))
     assert astuple(compare([], history_of([pay()]))) == nothing
 
 
