@@ -25,13 +25,13 @@ def test_sample_larger_than_the_population_contains_every_mutant():
     assert draw("abc", 1, 200) == ["a", "b", "c"]
 
 
-def test_every_target_exists_and_has_tests_without_windows():
+def test_every_target_and_its_tests_exist():
     nearest = nearest_tests(ROOT)
     assert (
         "tests/flows/evidence/test_receipt.py"
         in nearest["approver_gui/flows/receipts/receipt.py"]
     )
-    assert not [file for files in nearest.values() for file in files if "/ui/" in file]
+    assert all(nearest.values())
 
 
 def test_target_that_was_moved_is_an_error(tmp_path):
