@@ -14,6 +14,8 @@ ON_FIRST_USE = (
     *("codes", "coins", "payloads.history", "payloads.readers", "payloads.main_list"),
     *("payloads.payments.amounts", "payloads.payments.dates", "flows.approving.profiles"),
     *("flows.backup.creating", "ui.approver.profile_dialogs", "ui.payload.content_view"),
+    *("keys.pem", "flows.backup.contents", "ui.approver.approve_dialogs"),
+    *("ui.controls.fields", "ui.controls.password_fields", "ui.controls.tables"),
 )
 _INSPECT = """
 import json, sys

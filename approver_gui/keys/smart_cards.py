@@ -20,6 +20,7 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from approver_gui.errors import BadSignatureError, KeyStoreError, _file_advice
 from approver_gui.files import locked, make_private_folder, read_limited, write_atomically
 from approver_gui.incoming.records import Form, Named, Omitted, Text, dump, load
+from approver_gui.keys._public_key_text import PublicKeyText
 from approver_gui.keys.inserted_cards import (
     Card,
     CardKey,
@@ -27,7 +28,6 @@ from approver_gui.keys.inserted_cards import (
     modules,
     tool_for_new_keys,
 )
-from approver_gui.keys.pem import PublicKeyText
 from approver_gui.keys.sealed import MAX_NAME_CHARACTERS, check_name
 from approver_gui.signing import rsa_key
 from approver_gui.signing.messages import Secret

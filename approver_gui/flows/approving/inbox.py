@@ -42,7 +42,7 @@ from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.statements import as_title
 
 if TYPE_CHECKING:
-    from approver_gui.flows.approving.inbox_scan import InboxFiles, ReceiptOnDrive
+    from approver_gui.flows.approving._inbox_files import InboxFiles, ReceiptOnDrive
     from approver_gui.tokens.rejection import RejectionFile
 
 MAX_APPROVALS = 2_000

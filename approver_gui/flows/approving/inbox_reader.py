@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keep an approver's inbox up to date: scan, build the rows, and act on them."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
@@ -9,20 +9,21 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from approver_gui.errors import ApproverError, JournalError
+from approver_gui.flows.approving._inbox_files import InboxFiles, ReceiptOnDrive
 from approver_gui.flows.approving.inbox import Inbox, build_inbox, check_receipt
-from approver_gui.flows.approving.inbox_scan import InboxScanner, ReceiptOnDrive
 from approver_gui.flows.approving.own_rejections import (
     recognise_rejections,
     unrecorded_rejections,
 )
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.replies import ReplyStore
-from approver_gui.flows.approving.request_list import ListedRequest
+from approver_gui.flows.approving.request_list import ListedRequest, latest_scans
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.text import say
 
 if TYPE_CHECKING:
+    from approver_gui.flows.approving.inbox_scan import InboxScanner
     from approver_gui.signing.checks import Verdict
     from approver_gui.tokens.rejection import RejectionFile
 
@@ -44,12 +45,26 @@ class InboxReader:
         self._replies = ReplyStore(journal, received)
         self._verdicts: dict[ReceiptOnDrive, Verdict | None] = {}
         self._tried: set[tuple[Path, RejectionFile]] = set()
-        self.scanner = InboxScanner()
+        self._scanner: InboxScanner | None = None
+
+    @property
+    def scanner(self) -> "InboxScanner":
+        """The scanner, which is loaded and created on first use."""
+        if self._scanner is None:
+            from approver_gui.flows.approving.inbox_scan import InboxScanner
+
+            self._scanner = InboxScanner()
+        return self._scanner
+
+    def _scan(self, places: Sequence[Path]) -> Iterator[bool]:
+        """Run the scanner, unless there has never been a folder to read."""
+        if self._scanner or places or latest_scans(self._received):
+            yield from self.scanner.scan(places, self._received)
 
     def refresh(self, places: Sequence[Path]) -> Inbox:
         """Run all steps once for the connected drives and folders, and return the result."""
         self.forget_failures()
-        for _is_changed in self.scanner.scan(places, self._received):
+        for _is_changed in self._scan(places):
             pass
         inbox = self.build()
         if inbox.rejections:
@@ -64,7 +79,8 @@ class InboxReader:
     ) -> Inbox:
         """Return the inbox for the files scanned so far. See :func:`build_inbox`."""
         # The verdicts are copied first, so that the records include each one's entry.
-        verdicts, files, records = self._verdicts.copy(), self.scanner.files, OperationRecords()
+        verdicts, records = self._verdicts.copy(), OperationRecords()
+        files = self._scanner.files if self._scanner else InboxFiles()
         try:
             records = records_of(self._journal)
         except JournalError as error:

@@ -16,6 +16,7 @@ from itertools import islice
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, OtherFileError
+from approver_gui.flows.approving._inbox_files import InboxFiles, ReceiptOnDrive
 from approver_gui.flows.approving.request_list import (
     ListedRequest,
     joined_transactions,
@@ -37,7 +38,7 @@ from approver_gui.signing.token_file import (
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, rejection, request_file
 from approver_gui.tokens.codec import Token, parse
-from approver_gui.tokens.content import RejectionScope, content_digest, rejection_scope
+from approver_gui.tokens.content import content_digest, rejection_scope
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import OperationRequest
@@ -60,27 +61,6 @@ _UNREADABLE = say("{file} is not listed. {title}. {detail}")
 
 
 @dataclass(frozen=True, slots=True)
-class ReceiptOnDrive:
-    """An unverified receipt file. It compares equal for as long as the file is unchanged."""
-
-    path: Path
-    digest: str  # of its token, in hex
-    stamp: tuple[int, ...]
-    payload_name: str = ""
-    scope: RejectionScope = field(default=RejectionScope(""), compare=False)  # of its sheet
-
-
-@dataclass(frozen=True, slots=True)
-class InboxFiles:
-    """The listed files of one or more folders, and a message for each that is not listed."""
-
-    rows: tuple[ListedRequest, ...] = ()
-    receipts: tuple[ReceiptOnDrive, ...] = ()
-    problems: tuple[Sentence, ...] = ()
-    rejections: tuple[tuple[Path, RejectionFile], ...] = ()  # unverified, by anyone
-
-
-@dataclass(frozen=True, slots=True)
 class _TokenCopy:
     row: ListedRequest
     signatures: int
@@ -97,7 +77,7 @@ class _ScannedFolder:
     parsed: dict[str, tuple[tuple[int, ...], _Parsed]] = field(default_factory=dict)
     links: tuple[str, ...] = ()
     inner: tuple[str, ...] = ()  # the operations' folders in an operation's folder
-    files: InboxFiles = InboxFiles()
+    files: InboxFiles = field(default_factory=InboxFiles)
 
 
 class InboxScanner:

@@ -23,7 +23,6 @@ from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of, log_task
 from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
-from approver_gui.keys.pem import private_block
 from approver_gui.keys.records_cipher import MAGIC
 from approver_gui.keys.sealed import (
     GROUP_CHARACTERS,
@@ -72,6 +71,8 @@ class GivenBackup:
 
 def inspect_key(path: Path) -> GivenKey:
     """Inspect a PEM private key file without decrypting it."""
+    from approver_gui.keys.pem import private_block
+
     block = private_block(files.read_file(path, MAX_KEY_FILE_BYTES))
     return GivenKey(path, block.is_encrypted)
 

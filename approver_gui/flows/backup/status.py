@@ -13,7 +13,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from approver_gui.files import read_limited
-from approver_gui.flows.backup.contents import DECISIONS
+from approver_gui.flows.backup._decisions import DECISIONS
 from approver_gui.journal.entry import Entry, entry_of
 from approver_gui.journal.search import blocks_from_the_end
 from approver_gui.journal.verifier import blocks_of, reading

@@ -14,7 +14,7 @@ from approver_gui.flows.approving.key_management import KeyManager
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyInfo, KeyList, KeyStore
 from approver_gui.settings import AppFolders, Settings
-from approver_gui.ui.controls.password_fields import KeyringStatus
+from approver_gui.ui.controls._keyring_status import KeyringStatus
 from approver_gui.ui.shell.context import WindowContext
 
 

@@ -181,7 +181,7 @@ class RequestFinder(QObject):
             if is_stale:
                 yield build(reader)
             has_news, start, due_s = False, time.monotonic(), PARTIAL_S
-            for is_changed in reader.scanner.scan(places, received):
+            for is_changed in reader._scan(places):  # noqa: SLF001
                 has_news |= is_changed
                 yield None
                 if has_news and time.monotonic() - start > due_s:

@@ -2,6 +2,7 @@
 """The navigation bar above an open request, and the names of the queued files."""
 
 from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
@@ -10,11 +11,13 @@ from approver_gui.flows.approving.request_list import ListedRequest, NextStep
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.controls.blocks import icon_button
-from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import hbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import ElidedLabel, Label, shortened
+
+if TYPE_CHECKING:
+    from approver_gui.ui.controls.fields import ComboBox
 
 FEWEST_LETTERS = 16
 _STEP_MARKS = {NextStep.REVIEW: "clock", NextStep.CONFIRM: "good", NextStep.TOKEN: "waiting"}
@@ -60,19 +63,31 @@ class FileQueue(QWidget):
         super().__init__()
         self.back = icon_button("back", tr("Requests"), role="link")
         self.back.setAccessibleName(tr("Back to the list of requests"))
-        self.line, self._count = ComboBox(tr("Open files")), ElidedLabel(role="small")
-        self.line.set_width_in_characters(FEWEST_LETTERS)
-        self.line.setMaximumWidth(scaled(460))
-        self.line.activated.connect(lambda at: self.chosen.emit(self.line.itemData(at)))
+        self._line: ComboBox | None = None
+        self._count = ElidedLabel(role="small")
         self.read_code = icon_button("qr", tr("Scan QR code..."), role="link")
         self.operation_id = Label(role="muted", wrap=True)
-        parts = self.back, self.operation_id, self.line, self._count, self.read_code
-        row = hbox(*parts, spacing=12, margin=(20, 4, 20, 0))
-        row.setStretch(2, 3)
-        row.setStretch(3, 1)
+        parts = self.back, self.operation_id, self._count, self.read_code
+        self._row = row = hbox(*parts, spacing=12, margin=(20, 4, 20, 0))
+        row.setStretch(2, 1)
         row.setAlignment(self._count, Qt.AlignmentFlag.AlignVCenter)
         self.setLayout(row)
         self.hide()
+
+    @property
+    def line(self) -> "ComboBox":
+        """The choice between the queued files, which is loaded and created on first use."""
+        if self._line is None:
+            from approver_gui.ui.controls.fields import ComboBox
+
+            self._line = line = ComboBox(tr("Open files"))
+            line.set_width_in_characters(FEWEST_LETTERS)
+            line.setMaximumWidth(scaled(460))
+            line.activated.connect(lambda at: self.chosen.emit(line.itemData(at)))
+            line.hide()
+            self._row.insertWidget(2, line, 3)
+            self.setTabOrder(self.back, line)
+        return self._line
 
     def show_queue(self, rows: Sequence[ListedRequest], current: int | None) -> None:
         """List the queued files. An expired or replaced file is listed only while open."""
@@ -83,6 +98,8 @@ class FileQueue(QWidget):
         waiting = sum(row.outcome is FileOutcome.WAITING for row in rows)
         count = tr("{waiting} of {all} to review").format(waiting=waiting, all=len(shown))
         self._count.show_text(count if len(shown) > 1 else "")
+        if self._line is None and len(shown) <= 1:
+            return
         self.line.setVisible(len(shown) > 1)
         self.line.clear()
         for at in shown:

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.backup._with_keys import BackupFolder, CompleteBackup
     from approver_gui.flows.backup.restoring import RestoredRecords
     from approver_gui.keys.store import KeyStore
-    from approver_gui.ui.controls.password_fields import KeyringStatus
+    from approver_gui.ui.controls._keyring_status import KeyringStatus
 
 _POLL_MS, _SHOWN_PATHS = 3000, 3
 

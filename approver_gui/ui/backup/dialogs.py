@@ -37,12 +37,13 @@ from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.text import local_time
 from approver_gui.ui.backup._key_fields import KeyFields
+from approver_gui.ui.controls._keyring_status import KeyringStatus
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_folder
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import hbox, marked, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
-from approver_gui.ui.controls.password_fields import KeyringStatus, ProtectionField
+from approver_gui.ui.controls.password_fields import ProtectionField
 from approver_gui.ui.controls.recovery_code import CODE_PX, RecoveryCodeField
 from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button, set_property

@@ -18,6 +18,7 @@ _YOUNG_COLLECTIONS = 1_000
 def start_collector(app: QObject) -> None:
     """Collect garbage only in the event loop of ``app``, for the rest of the process."""
     gc.disable()
+    gc.freeze()  # The modules imported so far are never garbage, so do not scan them.
     timer = QTimer(app, interval=_INTERVAL_MS)
     timer.timeout.connect(_collect)
     timer.start()

@@ -7,10 +7,10 @@ first by habit.
 
 from collections.abc import Callable
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from approver_gui.errors import ApproverError, KeyStoreError
+from approver_gui.errors import KeyStoreError
 from approver_gui.keys.passphrase import (
     MIN_CHARACTERS,
     Level,
@@ -19,9 +19,10 @@ from approver_gui.keys.passphrase import (
     strength,
 )
 from approver_gui.keys.sealed import MAX_NAME_CHARACTERS
-from approver_gui.keys.store import KeyringAbsentError, Protection
+from approver_gui.keys.store import Protection
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence
+from approver_gui.ui.controls._keyring_status import KeyringStatus
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
 from approver_gui.ui.controls.fields import CheckBox
 from approver_gui.ui.controls.layouts import hbox, vbox
@@ -34,7 +35,6 @@ from approver_gui.ui.controls.widgets import (
     progress_bar,
     set_property,
 )
-from approver_gui.ui.controls.worker import Worker
 
 FULL_STRENGTH_BITS = 80
 ADVICE_LINES = 3
@@ -77,44 +77,6 @@ class NameField(QLineEdit):
         set_property(self.advice, "role", role)
         self.advice.show_text(hint)
         self.setAccessibleDescription(hint)
-
-
-class KeyringStatus(QObject):
-    """The result of searching for the desktop keyring, shared between dialogs.
-
-    ``name`` is None until a keyring is found. ``trouble`` is the error of a failed search, and
-    None while searching. If ``may_exist`` is false, as for a portable folder, no search is
-    made.
-    """
-
-    changed = Signal()
-
-    def __init__(
-        self, worker: Worker, ask: Callable[[], str], *, may_exist: bool = True
-    ) -> None:
-        super().__init__(worker)
-        self._worker, self._ask, self._may_exist = worker, ask, may_exist
-        self.name: str | None = None
-        self.trouble: ApproverError | None = None
-
-    @property
-    def is_absent(self) -> bool:
-        """Whether there is no keyring at all.
-
-        This is false if a keyring exists but is locked or reports an error.
-        """
-        return not self._may_exist or isinstance(self.trouble, KeyringAbsentError)
-
-    def look(self) -> None:
-        self._set_result(None, None)
-        if self._may_exist:
-            self._worker.run(
-                self._ask, self._set_result, lambda error: self._set_result(None, error)
-            )
-
-    def _set_result(self, name: str | None, error: ApproverError | None = None) -> None:
-        self.name, self.trouble = name, error
-        self.changed.emit()
 
 
 class ProtectionChoice(CheckBox):

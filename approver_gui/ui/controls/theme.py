@@ -56,6 +56,7 @@ _IS_STYLED = "approver_wears"
 _TEXT_SIZE, _NORMAL_POINTS = "approver_text_size", "approver_normal_points"
 _TRANSLATED: dict[str, str] = {}
 """The translations for the current language. Empty for English."""
+_QT_TRANSLATORS: list[QTranslator] = []  # findChildren() would create most of QtCore's classes
 
 
 def _themed(light: str, dark: str) -> str:
@@ -342,14 +343,15 @@ def install_translations(
     ``words`` maps standard messages to their replacements for this operating system.
     """
     _TRANSLATED.clear()
-    for earlier in app.findChildren(QTranslator):
-        app.removeTranslator(earlier)
+    while _QT_TRANSLATORS:
+        app.removeTranslator(earlier := _QT_TRANSLATORS.pop())
         earlier.deleteLater()
     if language_of(language) == "de":
         _TRANSLATED.update(german())
         qt_translator, place = QTranslator(app), QLibraryInfo.LibraryPath.TranslationsPath
         if qt_translator.load("qtbase_de", QLibraryInfo.path(place)):
             app.installTranslator(qt_translator)
+        _QT_TRANSLATORS.append(qt_translator)
     _TRANSLATED.update({usual: tr(own.template) for usual, own in words.items()})
 
 

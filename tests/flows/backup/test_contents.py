@@ -7,8 +7,9 @@ import zipfile
 import pytest
 
 from approver_gui.errors import FileAccessError, WrongPassphraseError
+from approver_gui.flows.backup._decisions import DECISIONS
 from approver_gui.flows.backup.archive import CHUNK_BYTES, is_records_backup, open_backup
-from approver_gui.flows.backup.contents import DECISIONS, JOURNAL
+from approver_gui.flows.backup.contents import JOURNAL
 from approver_gui.journal import Act
 from approver_gui.settings import Settings, save
 from tests.flows.backup.homes import (

@@ -17,6 +17,7 @@ from approver_gui.flows.setup.flow import FILE_NAMES, LEAST_WORDS, HostPlan, Roo
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.signing.approval import is_reason
 from approver_gui.text import safe_text, say, utc
+from approver_gui.ui.controls._keyring_status import KeyringStatus
 from approver_gui.ui.controls.dialogs import (
     SecretField,
     TaskDialog,
@@ -29,7 +30,6 @@ from approver_gui.ui.controls.layouts import FlowLayout
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.password_fields import (
-    KeyringStatus,
     NewPassphraseField,
     ProtectionField,
 )
