@@ -12,6 +12,7 @@ import hashlib
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from approver_gui.tokens.sheet import OperationRequest
 
@@ -34,9 +35,12 @@ def json_digest(value: object) -> str:
     return hashlib.sha256(json.dumps(value).encode()).hexdigest()
 
 
+_digest_of_fields = lru_cache(maxsize=8)(json_digest)  # Most checks need the content digest.
+
+
 def content_digest(sheet: OperationRequest) -> str:
     """Return the content digest in hex. All parts of a transaction have the same one."""
-    return json_digest(content_fields(sheet))
+    return _digest_of_fields(content_fields(sheet))
 
 
 def content_facts(sheet: OperationRequest) -> dict[str, str]:

@@ -237,9 +237,10 @@ def find_related_files(path: Path) -> Reading:
         for _where, file in all_sheets
         if file.sheet.token != digest and file.sheet.payload not in own_payloads
     ]
-    strays = _strays(listing, token_path, others)
+    known = {where.name for where, _file in all_sheets}
     limits = tuple(_folder_limits(listing, files, sheet_names))
     if not matching:
+        strays = _strays(listing, token_path, others, known)
         # ``files`` lacks a sheet that is too large or beyond the folder's limits.
         candidates = (token_path.with_name(name) for name in sheet_names)
         misfit, why = next(filter(os.path.isfile, candidates), None), None
@@ -255,7 +256,7 @@ def find_related_files(path: Path) -> Reading:
         return RelatedFiles(token_path, token, None, misfit.name, why, strays, limits)
     where, combined, several = _combined(matching, path)
     sheet = combined.sheet
-    payload, seen, preview = yield from _payload(token_path, sheet, hashed)
+    payload, seen, preview = yield from _payload(listing, token_path, sheet, hashed)
     attached = AttachedSheet(where, combined, seen, payload, preview, several)
     if sheet.is_transaction:
         attached = _with_other_parts(attached, token, files)
@@ -263,7 +264,7 @@ def find_related_files(path: Path) -> Reading:
     if sheet.payload and payload is None:
         limits += tuple(_hashing_limit(token_path, sheet.payload))
     # This token's own payload is identified only by its digest, not by its size.
-    strays = tuple(name for name in strays if payload is None or name != payload.name)
+    strays = _strays(listing, token_path, others, known | {payload.name} if payload else known)
     own = {digest, *(part.file.sheet.token for part in attached.other_parts)}
     claims = _rejections(token_path, own, sheet, files, contents)
     return RelatedFiles(
@@ -310,7 +311,8 @@ def rejected_operation(
     The result includes the rejected digests in hex, one for each token of a transaction. If the
     sheet has been removed, ``by_id`` accepts another one with the ID in the name of ``path``.
     """
-    files = [*_operations(objects(related_files(path, most_bytes=MAX_FILE_BYTES)))]
+    listing = list_folder(path.parent, MOST_NAMES)
+    files = [*_operations(objects(_ranked(listing, path, most_bytes=MAX_FILE_BYTES)))]
     matches = [
         (where, file)
         for where, file in files
@@ -324,7 +326,7 @@ def rejected_operation(
     where, file = matches[0]
     sheet, attached = file.sheet, AttachedSheet(where, file, PayloadFacts.ABSENT)
     if sheet.payload and sheet.payload.size <= MAX_DRAWN_BYTES:  # It may determine the scope.
-        payload, seen, preview = _finished(_payload(where, sheet, None))
+        payload, seen, preview = _finished(_payload(listing, where, sheet, None))
         attached = AttachedSheet(where, file, seen, payload, preview)
     parts = (it.token for it in issued if it.token and sheet.token and it.is_issued_with(sheet))
     return attached, tuple(it.hex() for it in dict.fromkeys((digest, *parts)))
@@ -400,8 +402,8 @@ def _signers(token: ServiceToken) -> set[str]:
 def _with_request_payload(
     path: Path, request: ReviewRequest, hashed: _Hashed | None
 ) -> Reading:
-    wanted = request.sheet.payload
-    payload, seen, preview = yield from _payload(path, request.sheet, hashed)
+    wanted, listing = request.sheet.payload, list_folder(path.parent, MOST_NAMES)
+    payload, seen, preview = yield from _payload(listing, path, request.sheet, hashed)
     limits = tuple(_hashing_limit(path, wanted)) if wanted and payload is None else ()
     attached = AttachedSheet(path, request.as_sheet, seen, payload, preview)
     namesake = path.with_name(portable_file_name(wanted.name)) if wanted else None
@@ -597,12 +599,12 @@ def _token_with(sheet: Path, wanted: bytes) -> tuple[Path, Token] | None:
 
 
 def _payload(
-    token_path: Path, sheet: OperationRequest, hashed: _Hashed | None
+    listing: FolderListing, token_path: Path, sheet: OperationRequest, hashed: _Hashed | None
 ) -> Generator[HashingProgress, None, tuple[Path | None, PayloadFacts, PayloadPreview | None]]:
     if (wanted := sheet.payload) is None:
         return None, PayloadFacts.NONE, None
     likely_names = (wanted.name, portable_file_name(wanted.name))
-    files = related_files(token_path, *likely_names, like=wanted.name)
+    files = _ranked(listing, token_path, *likely_names, like=wanted.name)
     same_size = [path for path in files if _size(path) == wanted.size]
     if hashed and hashed.digest == wanted.sha256:
         same_size = [hashed.path]
@@ -650,14 +652,18 @@ def _hash(path: Path, size: int) -> Generator[HashingProgress, None, _Hashed]:
 
 
 def _strays(
-    listing: FolderListing, token_path: Path, others: Sequence[OperationRequest]
+    listing: FolderListing,
+    token_path: Path,
+    others: Sequence[OperationRequest],
+    known: set[str],
 ) -> tuple[str, ...]:
     """Return the names of the unrelated files in the token's folder.
 
-    A file is unrelated if its type is not recognised and no sheet refers to it.
+    A file is unrelated if its type is not recognised and no sheet refers to it. The files
+    named in ``known`` are already recognised, and are not read again.
     """
     payloads = [sheet.payload for sheet in others if sheet.payload]
-    named = {
+    named = known | {
         name
         for payload in payloads
         for name in (payload.name, portable_file_name(payload.name))

@@ -288,7 +288,7 @@ class HistoryLog:
                 self._restart(first_line)
             file.seek(self._length)
             # A last line without a line feed is still being written, or its writer was killed.
-            *lines, _unfinished = file.read(MAX_FILE_BYTES).split(b"\n")
+            *lines, _unfinished = file.read(status.st_size).split(b"\n")
         self.is_damaged |= not first_line
         for line in lines:
             self._length += len(line) + 1
