@@ -15,7 +15,8 @@ _BACKUP = ("flows/backup/test_*",)
 _MERGING = ("headless/test_merge*", "keys/test_loose_files")
 _PEOPLE = ("flows/people/test_*", "headless/test_roster*", "headless/test_policy_rejections")
 _CHANGES = ("flows/setup/test_people*", "flows/setup/test_outdated_roster")
-_SET_UP = ("flows/setup/test_runner", "flows/setup/test_re[gj]*", *_CHANGES)
+_FIRST_RUNS = ("flows/setup/test_further_hsms", "headless/test_setup_[cr]*")
+_SET_UP = ("flows/setup/test_runner*", "flows/setup/test_re[gj]*", *_CHANGES)
 _PLANS = ("headless/test_setup_observed", "headless/test_setup_people", *_SET_UP)
 _REJECTIONS = (f"{_CEREMONY}final_check*", f"{_CEREMONY}*rejections", *_PEOPLE)
 _EXPORTS = ("flows/evidence/test_*export*",)
@@ -88,9 +89,9 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "flows/approving/flow": (f"{_APPROVING}*", "headless/test_sign*"),
     "flows/people/[a-z]*": _PEOPLE,
     "flows/people/_[a-z]*": (*_PEOPLE, *_CHANGES),
-    "flows/setup/runner": _PLANS,
+    "flows/setup/runner": (*_PLANS, *_FIRST_RUNS),
     "flows/setup/people_runner": _PLANS,
-    "flows/setup/_signing_key": _PLANS,
+    "flows/setup/_signing_key": ("flows/setup/test_signing_key", *_PLANS),
     "flows/practice/isolation": ("ui/practice/test_practice",),
     "tokens/_persons": _PEOPLE,
     "flows/_combining": _MERGING,
