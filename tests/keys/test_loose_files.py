@@ -4,6 +4,7 @@
 import base64
 import hashlib
 import json
+from dataclasses import replace
 
 import pytest
 
@@ -13,9 +14,18 @@ from approver_gui.keys._loose_files import (
     name_in,
     read_signatures,
     signer_of,
+    wrong_size,
 )
 from approver_gui.keys.roster import Roster, RosterUser
-from tests.builders import a_file, a_service_token, a_signature
+from approver_gui.signing.token_file import MAX_TEXT_CHARACTERS
+from tests.builders import (
+    UNKNOWN_CODE,
+    a_file,
+    a_service_token,
+    a_signature,
+    an_approval,
+    approval_data,
+)
 from tests.keys.stand_ins import a_key, another_key
 
 SIGNATURE = a_signature()
@@ -142,3 +152,63 @@ def test_bare_signature_of_shared_key_belongs_to_user_who_can_approve():
 
     assert approval_of(loose, TOKEN, roster, "a_admin").username == "b_user"
     assert approval_of(loose, TOKEN, roster, "c_user").username == "c_user"
+
+
+@pytest.mark.parametrize(("size", "count"), [(65_536, 1), (65_537, 0)])
+def test_file_size_is_limited(size, count):
+    assert len(read_signatures(ENTRY.encode().ljust(size))) == count
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({"role": "admin"}, (None, "admin")),
+        ({"username": ""}, (None, None)),
+        ({"username": "a" * MAX_TEXT_CHARACTERS}, ("a" * MAX_TEXT_CHARACTERS, None)),
+        ({"username": "a" * (MAX_TEXT_CHARACTERS + 1)}, None),
+        ({"username": "ann", "role": ["admin"]}, None),
+        ({"username": "ann", "format": "other"}, None),
+        ({"username": "ann", "signature": 7}, None),
+        ({"key": "release"}, None),
+    ],
+)
+def test_entry_needs_valid_names_and_no_foreign_format(fields, expected):
+    signatures = read_signatures(json.dumps({"signature": TEXT, **fields}).encode())
+    assert signatures == ((LooseSignature(SIGNATURE, *expected),) if expected else ())
+
+
+@pytest.mark.parametrize("form", [bytes, base64.b64encode])
+@pytest.mark.parametrize(
+    ("size", "expected"), [(31, None), (32, 32), (1024, 1024), (1025, None)]
+)
+def test_wrong_size_is_the_size_of_short_binary_or_base64_data(form, size, expected):
+    assert wrong_size(form(b"\x99" * size)) == expected
+
+
+def test_wrong_size_is_none_for_text_and_known_files():
+    files = TOKEN.digest.hex().encode() + b"\n", b"Not a signature. " * 4, a_key().public.spki
+    assert [wrong_size(data) for data in files] == [None] * 3
+
+
+def test_shared_key_belongs_to_a_user_of_the_cluster_key_or_else_to_the_likely_name():
+    roster = Roster(tuple(RosterUser(name, key=a_key().public) for name in ("ann", "ben")))
+    signature = a_key().sign(TOKEN.digest)
+    shared = roster.with_shares([(TOKEN.key_reference, ["ben"], [])])
+    assert signer_of(signature, TOKEN, roster).username == "ann"
+    assert signer_of(signature, TOKEN, roster, "BEN").username == "ben"
+    assert signer_of(signature, TOKEN, shared, "ann").username == "ben"
+
+
+def test_approval_takes_its_role_from_the_entry_the_service_or_the_roster():
+    roster = Roster((RosterUser("ann", "admin", key=a_key().public),))
+    signature = a_key().sign(TOKEN.digest)
+    own, foreign = LooseSignature(signature), LooseSignature(SIGNATURE)
+    assert approval_of(own, TOKEN, roster).role == "crypto-user"
+    assert approval_of(replace(own, role="other"), TOKEN, roster).role == "other"
+    assert approval_of(foreign, TOKEN, roster) is None
+    any_role = a_service_token(service="new", data=approval_data(service_code=UNKNOWN_CODE))
+    assert (
+        approval_of(LooseSignature(a_key().sign(any_role.digest)), any_role, roster).role
+        == "admin"
+    )
+    assert approval_of(foreign, any_role, roster, "ben") == an_approval("ben", None, SIGNATURE)

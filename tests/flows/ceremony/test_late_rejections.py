@@ -3,26 +3,52 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.ceremony._late_rejections import (
     RECENT_PERIOD,
     RecentFolders,
     close_late_rejections,
     late_rejections,
     late_status,
+    late_verdict,
 )
-from approver_gui.flows.ceremony._unverified_rejections import check_again
+from approver_gui.flows.ceremony._rejection_keys import (
+    answered_facts,
+    ceremony_answers,
+    is_in_roster,
+    is_made_by,
+)
+from approver_gui.flows.ceremony._unverified_rejections import (
+    check_again,
+    stored_unverified,
+    unverified_id,
+    unverified_in,
+)
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.hsm.requests import Sign
 from approver_gui.journal import Act, Journal
-from approver_gui.keys.roster import Roster
+from approver_gui.keys._rejection_signers import (
+    as_typed,
+    attributed,
+    unverified_cause,
+    unverified_words,
+)
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.signing.checks import Verdict
+from approver_gui.signing.token_file import Approval
+from approver_gui.text import say, utc
+from approver_gui.tokens.approval_count import SheetCount
+from approver_gui.tokens.content import RejectionScope, rejection_scope
+from approver_gui.tokens.rejection import parse_rejection
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
 from tests.flows.cluster_harness import a_roster, after, unknown
 from tests.flows.evidence.test_rejections import execute, rejected_request
-from tests.hsm.approvers import approved_sheet
+from tests.flows.test_combining import refusal
+from tests.hsm.approvers import approved_sheet, key_of
 
 
 @pytest.fixture
@@ -196,8 +222,165 @@ def test_damaged_rejection_is_reported_from_its_second_scan_until_removed(coordi
     assert reported == [[], [str(path)], []]
 
 
-@pytest.mark.parametrize(("hours", "is_read"), [(-1, True), (1, False)])
+@pytest.mark.parametrize(("hours", "is_read"), [(0, True), (1, False)])
 def test_folders_are_read_only_for_recent_executions(coordinator, drive, hours, is_read):
     folders = RecentFolders(coordinator.journal)
     now = coordinator.clock() + RECENT_PERIOD + timedelta(hours=hours)
     assert folders.scan([drive], [], now) is is_read
+
+
+def test_late_rejection_names_its_user_operation_and_reasons(coordinator, executed):
+    journal = coordinator.journal
+    coordinator.add_replies(executed, rejection_of(executed.request, "user3"))
+    (late,) = late_rejections(journal)
+    op_id, unsure = late.operation_id, replace(late, is_executed=False)
+    assert op_id == coordinator.reviews.rejections.index.operation_id_of(late.ceremony)
+    assert [str(it) for it in (late.words(), unsure.words(), late.advice())] == [
+        f"user3 rejected operation {op_id}, which has been executed: wrong account",
+        f"user3 rejected operation {op_id}, which may have been executed: wrong account",
+        "Do not use the result until you have talked to this approver.",
+    ]
+    assert str(late_status([unsure, late])) == "Executed, then rejected"
+    assert refusal(close_late_rejections, journal, [late], "") == (
+        "A reason is required",
+        "The journal must show how the rejection was resolved.",
+        "Describe what you agreed with the approver.",
+    )
+    for _ in range(2):
+        close_late_rejections(journal, late_rejections(journal), "r" * 501)
+    (entry,), (closed,) = journal.find(Act.LATE_REJECTION_CLOSED), late_rejections(journal)
+    assert dict(entry.facts) == {
+        "ceremony": late.ceremony,
+        "operation_id": op_id,
+        "rejection": late.recorded.id,
+        "username": "user3",
+        "reason": "r" * 500,
+    }
+    advice = f"The warning was closed at {utc(entry.at)} with this reason: rrr"
+    assert str(closed.advice()).startswith(advice)
+    assert (late_verdict([closed]), late_verdict([closed, late])) == (
+        Verdict.DOUBT,
+        Verdict.STOP,
+    )
+
+
+@pytest.mark.parametrize("error", [RefusedError, FileAccessError])
+def test_rejection_is_unverified_if_the_roster_cannot_be_loaded(coordinator, drive, error):
+    def load_roster():
+        raise error(say("Cannot read the roster"), say("It is damaged."), say("Restore it."))
+
+    folders = RecentFolders(coordinator.journal)
+    assert (folders.damaged, folders.errors()) == ([], {})
+    assert folders.scan([], [], coordinator.clock()) is False
+    assert folders.scan([drive], [], coordinator.clock())
+    (drive / "renamed.json").unlink()
+    assert folders.scan([drive], [], coordinator.clock())
+    folders.record(load_roster)
+    (late,) = late_rejections(coordinator.journal)
+    assert (str(late_status([late])), str(late.words())) == (
+        "Late rejection that cannot be verified",
+        f"A rejection in the name of user3 arrived too late for operation {late.operation_id},"
+        " and cannot be verified: wrong account",
+    )
+
+
+def test_rejection_of_a_request_after_the_execution_is_not_looked_at(
+    coordinator, executed, tmp_path
+):
+    coordinator.clock.move(seconds=1)
+    later = coordinator.create()
+    (tmp_path / "a.rejected.json").write_bytes(rejection_of(later.request, "user3")[1])
+    assert not RecentFolders(coordinator.journal).scan([tmp_path], [], coordinator.clock())
+
+
+def test_unverified_rejection_is_stored_and_journalled_until_it_is_verified(coordinator):
+    stored, store = coordinator.create(), coordinator.reviews.rejections
+    file = parse_rejection(rejection_of(stored.request, "user3")[1])
+    scope = rejection_scope(stored.sheet)
+    store.add_returned(file, Roster())
+    (entry,) = coordinator.journal.find(Act.REJECTION_UNVERIFIED)
+    assert dict(entry.facts) == {
+        "content": scope.content,
+        "rejection": unverified_id(file),
+        "username": "user3",
+        "reason": "wrong account",
+        "review_request": stored.request.digest.hex(),
+        **scope.facts(),
+    }
+    (store.folder / "0.unverified.json").mkdir()
+    (store.folder / "00.unverified.json").write_bytes(b"{")
+    assert [it for it, _rejected in stored_unverified(store)] == [file]
+    assert [*unverified_in(store, [scope])] == [file]
+    assert not [*unverified_in(store, [RejectionScope("0" * 64)])]
+    check_again(store, a_roster())
+    assert not [*stored_unverified(store)]
+
+
+def test_at_most_200_unverified_rejections_are_stored(coordinator):
+    ceremony, store = (
+        coordinator.issue(stored := coordinator.create()),
+        coordinator.reviews.rejections,
+    )
+    for number in range(199):
+        (store.folder / f"{number}.unverified.json").touch()
+    token = SimpleNamespace(sheet=stored.sheet, digest=ceremony.token.digest)
+    for name in ("user2", "user3"):
+        store.add_returned(parse_rejection(rejection_of(token, name)[1]), Roster())
+    (entry,) = coordinator.journal.find(Act.REJECTION_UNVERIFIED)
+    assert (entry.text("username"), entry.text("token")) == ("user2", token.digest.hex())
+
+
+def test_rejection_belongs_to_its_key_and_to_its_name_only_if_the_file_is_lost(coordinator):
+    stored, store = coordinator.create(), coordinator.reviews.rejections
+    file = parse_rejection(rejection_of(stored.request, "Carol", "user3")[1])
+    signer, keyless = RosterUser("user3", key=key_of("user3").public), RosterUser("carol")
+    namesake, other = (RosterUser(it, key=key_of("user2").public) for it in ("carol", "user2"))
+    renamed = attributed(file, [keyless, signer, replace(signer, username="user4")])
+    assert (renamed.rejection.username, as_typed(renamed)) == ("user3", file)
+    assert attributed(renamed, [signer, replace(signer, username="carol")]) == file
+    users = signer, namesake, keyless, other
+    assert [is_made_by(file, [user]) for user in users] == [True, False, False, False]
+    assert [is_in_roster(file, [user]) for user in users] == [True, True, False, False]
+    assert [
+        str(unverified_words(renamed, unverified_cause([it]))) for it in (other, keyless)
+    ] == [
+        f"A rejection in the name of Carol cannot be verified. {cause} Its reason: wrong"
+        " account"
+        for cause in (
+            "Its signature matches no approver's key in the roster, which may be out of date.",
+            "This computer has no roster with the approvers' keys.",
+        )
+    ]
+    store.add_returned(file, a_roster())
+    (recorded,) = store.record_for(stored.sheet).rejections
+    answered = {"answered": (recorded.id,)}
+    assert answered_facts(store, [recorded], [signer]) == answered
+    assert answered_facts(store, [recorded], [RosterUser("user3")]) == {"answered": ()}
+    assert answered_facts(store, [replace(recorded, approved=recorded.added)], [signer]) == {}
+    (store.folder / f"{recorded.id}.rejected.json").unlink()
+    assert answered_facts(store, [recorded], [RosterUser("user3")]) == answered
+    assert answered_facts(store, [recorded], [other]) == {"answered": ()}
+
+
+@pytest.mark.parametrize(
+    ("name", "signs_token", "signs_sheet", "is_answered"),
+    [
+        ("user3", True, True, True),
+        ("user3", False, True, True),
+        ("user3", True, False, False),
+        ("user2", True, True, False),
+    ],
+)
+def test_rejection_is_answered_only_by_its_signers_sheet(
+    coordinator, name, signs_token, signs_sheet, is_answered
+):
+    rejected_request(coordinator)
+    store, ceremony = coordinator.reviews.rejections, coordinator.request()
+    (recorded,) = store.index.record_of(ceremony.id).rejections
+    signed = Approval(name.upper(), "crypto-user", key_of(name).sign(ceremony.token.digest))
+    if signs_token:
+        ceremony = ceremony.with_files([("token.json", ceremony.token.with_approval(signed))])
+    sheet_count = SheetCount(frozenset([name] if signs_sheet else []))
+    ceremony = replace(ceremony, tally=replace(ceremony.tally, sheet=sheet_count))
+    answered = (recorded.id,) if is_answered else ()
+    assert ceremony_answers(store, ceremony, a_roster()) == {"answered": answered}

@@ -1,0 +1,411 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the complete results and messages of combining signatures."""
+
+import json
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from approver_gui.errors import ApproverError, FileAccessError
+from approver_gui.flows._combining import (
+    Combiner,
+    InputFile,
+    InputKind,
+    arrange,
+    has_recorded_policy,
+    problem_of,
+    read_input,
+    require_one_roster,
+    starts_over,
+    too_many_files,
+)
+from approver_gui.journal import Journal
+from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.signing.checks import Verdict
+from approver_gui.tokens import operation_file, request_file
+from approver_gui.tokens.codec import parse
+from approver_gui.tokens.rejection import REJECTION_TYPE
+from approver_gui.tokens.voters import Policy
+from tests.builders import NOW, a_file, a_login_token, a_service_token, a_signature, an_approval
+from tests.flows.approving.operation import a_sheet
+from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.headless.console import Console
+from tests.headless.test_merge_without_roster import TOKEN, entry, signature
+from tests.hsm.approvers import approved_sheet, key_of
+
+SHEET = operation_file.new(a_sheet(TOKEN))
+OTHER = a_service_token()
+DUPLICATE = (
+    "Two users have the same signature or public key, and one person cannot sign for two."
+    " Check the user names."
+)
+
+
+def given(name, data):
+    return InputFile(name, data, Path(name))
+
+
+def key(name, owner=""):
+    return given(f"keys/{name}.pub", key_of(owner or name).public.pem())
+
+
+def bare(name):
+    return given(f"{name}.sig", signature(name))
+
+
+def roster(*names):
+    users = (RosterUser(name, "crypto-user", key=key_of(name).public) for name in names)
+    return given("team.json", dump(Roster(tuple(users))))
+
+
+def stored(name, data):
+    Path(name).write_bytes(data)
+    return read_input(Path(name))
+
+
+ORIGINAL = given("a.token.json", a_file(TOKEN))
+SIGNED = given("signed.json", a_file(TOKEN.with_approval(an_approval())))
+NEXT = given("next.json", a_file(OTHER))
+NEXT_SIGNED = given("next.signed.json", a_file(OTHER.with_approval(an_approval())))
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def combine(*files, original=ORIGINAL, team=None, has_policy=False, now=NOW, **quorum):
+    path = stored(team.name, team.data).path if team else None
+    combiner = Combiner(None, lambda: has_policy)
+    return combiner.combine(original, files, path, now, **{"need": 2, **quorum})
+
+
+def texts(error):
+    return str(error.title), str(error.detail), str(error.hint)
+
+
+def refusal(action, *arguments, **options):
+    with pytest.raises(ApproverError) as raised:
+        action(*arguments, **options)
+    return texts(raised.value)
+
+
+def findings(combination):
+    return [(it.check_id, it.verdict, it.file, str(it.words)) for it in combination.findings]
+
+
+@pytest.mark.parametrize(
+    ("data", "kind"),
+    [
+        (lambda: ORIGINAL.data, InputKind.TOKEN),
+        (a_signature, InputKind.SIGNATURES),
+        (lambda: key("ann").data, InputKind.PUBLIC_KEY),
+        (lambda: roster("ann").data, InputKind.ROSTER),
+        (lambda: operation_file.dump(SHEET), InputKind.SHEET),
+        (REJECTION_TYPE.encode, InputKind.REJECTION),
+        (lambda: b'{"ann": "ann.pub", "ben": "missing.pub"}', InputKind.ROSTER),
+        (lambda: b'{"ben": "missing.pub"}', InputKind.OTHER),
+        (lambda: b'{"signature": "ann.pub"}', InputKind.OTHER),
+        (lambda: a_file(a_login_token()), InputKind.OTHER),
+        (lambda: b"%PDF-1.7\n", InputKind.OTHER),
+    ],
+)
+def test_kind_depends_on_the_content(data, kind):
+    stored("ann.pub", b"")
+    assert stored("file", data()).kind is kind
+
+
+@pytest.mark.parametrize(
+    ("path", "typed", "name"),
+    [
+        ("ann.pub", None, "ann"),
+        ("", None, ""),
+        ("ann.pub", "Ben", "ben"),
+        ("ann.pub", "b n", ""),
+    ],
+)
+def test_given_username_replaces_the_one_in_the_file_name(path, typed, name):
+    file = read_input(Path(path), typed) if path else InputFile("ann", b"")
+    assert (file.username, file.data, file.path) == (name, b"", Path(path) if path else None)
+
+
+def test_problem_is_reported_only_for_unusable_files():
+    missing, damaged = read_input(Path("missing")), given("damaged", b"{")
+    assert (missing.name, problem_of(missing)) == ("missing", missing.untrusted.detail)
+    assert str(problem_of(damaged)) == refusal(parse, b"{")[1]
+    assert problem_of(bare("ann")) is problem_of(given("x", a_file(a_login_token()))) is None
+    with pytest.raises(FileAccessError):
+        combine(original=missing)
+    assert [it.file for it in combine(missing, damaged).findings] == ["damaged", "missing"]
+
+
+def test_arrange_prefers_the_unsigned_token_and_a_roster_with_a_path():
+    team, ann = roster("ann"), bare("ann")
+    pasted = InputFile("pasted", team.data)
+    files = [ann, SIGNED, pasted, ORIGINAL, team, NEXT]
+    assert arrange(files) == (ORIGINAL, team.path, [ann, SIGNED, pasted, NEXT])
+    assert arrange([SIGNED, NEXT_SIGNED]) == (SIGNED, None, [NEXT_SIGNED])
+    assert arrange([ann]) == (None, None, [ann])
+
+
+@pytest.mark.parametrize(
+    ("listed", "new", "unsaved", "saved"),
+    [
+        ([ORIGINAL], [NEXT], True, True),
+        ([ORIGINAL], [NEXT_SIGNED], False, True),
+        ([SIGNED], [ORIGINAL], False, False),
+        ([], [NEXT], False, False),
+        ([ORIGINAL], [], False, False),
+    ],
+)
+def test_list_starts_over_only_for_another_token(listed, new, unsaved, saved):
+    assert [starts_over(listed, new, is_saved=it) for it in (False, True)] == [unsaved, saved]
+
+
+def test_different_rosters_and_too_many_files_are_refused():
+    first = roster("ann")
+    require_one_roster([first, given("copy.json", first.data), ORIGINAL])
+    assert refusal(require_one_roster, [first, given("a/old.json", roster("ben").data)]) == (
+        "Only one roster can be used",
+        "These rosters differ: team.json, old.json.",
+        "Remove all but your team's current roster.",
+    )
+    assert texts(too_many_files()) == (
+        "Too many files",
+        "The list can contain at most 100 files.",
+        "Add only the token, its signatures and the public keys.",
+    )
+
+
+def test_login_token_is_refused():
+    assert refusal(combine, original=given("login.json", a_file(a_login_token()))) == (
+        "Only service tokens can be merged",
+        "login.json is a registration or login token, which has only one signer.",
+        "Specify the token that the cluster issued for an operation.",
+    )
+
+
+@pytest.mark.parametrize(
+    ("file", "why"),
+    [
+        (lambda: given("a/s", operation_file.dump(SHEET)), "s is an operation sheet."),
+        (lambda: given("a/r", REJECTION_TYPE.encode()), "r is a rejection."),
+        (lambda: roster("ann"), "team.json is a roster."),
+        (lambda: bare("ann"), "This computer has recorded an approval policy."),
+        (
+            lambda: stored("a.token.sheet.json", b"{"),
+            "a.token.sheet.json is an operation sheet.",
+        ),
+        (
+            lambda: stored("b.sheet.json", operation_file.dump(SHEET)) and bare("ann"),
+            "b.sheet.json is an operation sheet.",
+        ),
+    ],
+)
+def test_roster_is_required_if_there_may_be_a_policy(file, why):
+    assert refusal(combine, file(), has_policy=True) == (
+        "A roster is required",
+        f"{why} Only the roster shows which approvals your team requires.",
+        "Specify --roster: your team's roster or, if it has none, a JSON list of key files.",
+    )
+
+
+def test_unclear_key_files_are_refused():
+    title = "Cannot match the public keys to users"
+    hint = "Name the key's HSM user by writing USER=FILE."
+    assert refusal(combine, key("id_rsa", "ann")) == (
+        title,
+        "It is unclear whose key id_rsa.pub is. An HSM user name has only letters, digits and"
+        " underscores.",
+        hint,
+    )
+    files = key("ann"), key("ann_key", "ann"), key("ann (1)", "ben")
+    detail = "ann.pub and ann (1).pub are different keys for ann."
+    assert refusal(combine, *files) == (title, detail, hint)
+
+
+@pytest.mark.parametrize(("has_roster", "source"), [(True, "The roster"), (False, "A token")])
+def test_quorum_value_is_required(has_roster, source):
+    team = roster("ann") if has_roster else None
+    assert refusal(combine, team=team, need=None) == (
+        "The number of required approvals is unknown",
+        f"{source} does not specify how many approvals are required.",
+        "Specify --need M, using the cluster's quorum value.",
+    )
+    needed = [combine(team=team, need=it, default_need=3).tally.needed for it in (None, 4)]
+    assert needed == [3, 4]
+
+
+def test_roster_replaces_key_files():
+    result = combine(key("ben"), given("sig", signature("ben")), team=roster("ann"))
+    assert findings(result) == [
+        (
+            "M4",
+            Verdict.DOUBT,
+            "keys/ben.pub",
+            "This public key is ignored, because only the roster's keys are used.",
+        ),
+        (
+            "M8",
+            Verdict.DOUBT,
+            "sig",
+            "This is a signature, but it was not made with any known key. Add the signer's"
+            " public key, or ask which user they are.",
+        ),
+    ]
+    assert (result.has_roster, result.key_files, result.unverified) == (True, {}, ())
+
+
+@pytest.mark.parametrize("is_stored", [False, True])
+def test_sheet_of_the_token_is_found_and_its_signatures_are_counted(is_stored):
+    other = operation_file.new(a_sheet(TOKEN, reason="Another reason"))
+    unrelated = given("x", operation_file.dump(operation_file.new(a_sheet(OTHER))))
+    files = [
+        given(it, approved_sheet(sheet, it)) for it, sheet in (("ann", SHEET), ("ben", other))
+    ]
+    stored("a.token.sheet.json", operation_file.dump(SHEET) if is_stored else unrelated.data)
+    result = combine(unrelated, *files, team=roster("ann", "ben"))
+    sheet, name = (SHEET, "ann") if is_stored else (other, "ben")
+    assert (result.sheet.body, result.tally.sheet.names) == (sheet.body, {name})
+
+
+@pytest.mark.parametrize(
+    ("entries", "check_id", "message"),
+    [
+        ([("ann",)], "M1", "The signature from ann matches ann.pub."),
+        (
+            [("ann", "ben")],
+            "M14",
+            "The signature from ann does not match ann.pub. Check that this is their public"
+            " key, or ask them to sign again.",
+        ),
+        (
+            [("ben",)],
+            "M8",
+            "The signature from ben is not verified, because it has no public key.",
+        ),
+        ([("b n", "ben")], "M8", "b n is not a valid HSM user name."),
+        (
+            [("ben",), ("ben", "cat")],
+            "M14",
+            "There are different signatures from ben, and at most one can be correct. Add"
+            " their public key.",
+        ),
+        ([("ben",), ("cat", "ben")], "M15", DUPLICATE),
+        *(
+            (
+                [(name, "ann")],
+                "M11",
+                f"This signature is listed under {name} but was made with the key in ann.pub."
+                f" If that is the key of {name}, correct its user name. Otherwise, ask the"
+                " signer to use their own name.",
+            )
+            for name in ("ben", "dan")
+        ),
+        (
+            [("ben", None, "admin")],
+            "M10",
+            "The file gives ben the role admin, but this token needs the role crypto-user."
+            " Correct the role in the file.",
+        ),
+    ],
+)
+def test_findings_name_key_files_without_a_roster(entries, check_id, message):
+    files = [given(f"{number}.json", entry(*it)) for number, it in enumerate(entries)]
+    result = combine(key("ann"), key("dan"), *files)
+    assert {(it.check_id, str(it.words)) for it in result.findings} == {(check_id, message)}
+    assert (result.has_roster, result.key_files) == (
+        False,
+        {"ann": "ann.pub", "dan": "dan.pub"},
+    )
+    assert len(result.unverified) == ("not verified" in message)
+    assert {str(seat.why) for seat in result.tally.seats if seat.why} <= {message}
+
+
+def test_unusable_key_is_reported_and_the_next_one_is_read():
+    damaged = given("ben.pub", b"-----BEGIN PUBLIC KEY-----\nAAAA\n-----END PUBLIC KEY-----\n")
+    result = combine(damaged, key("ann"))
+    ((*facts, message),) = findings(result)
+    assert (facts, result.key_files) == (["M4", Verdict.DOUBT, "ben.pub"], {"ann": "ann.pub"})
+    assert message.startswith("This public key cannot be used. ")
+    assert {"None", "{why}", "{fix}"}.isdisjoint(message.split())
+
+
+def test_old_token_is_a_warning_and_a_contradictory_one_is_a_stop():
+    old = combine(key("ann"), bare("ann"), need=1, now=NOW + timedelta(days=400))
+    assert [it[:2] for it in findings(old)] == [("T6", Verdict.DOUBT), ("M1", Verdict.GOOD)]
+    assert (old.verdict, old.can_save(with_unverified=False)) == (Verdict.DOUBT, True)
+    original = given("x.json", a_file(replace(TOKEN, service="user")))
+    stopped = combine(key("ann"), bare("ann"), need=1, original=original)
+    assert (stopped.verdict, stopped.can_save(with_unverified=True)) == (Verdict.STOP, False)
+
+
+@pytest.mark.parametrize(
+    ("keys", "options", "names"),
+    [
+        (["cat"], {"with_unverified": True}, ["cat", "ann"]),
+        (["ann", "ben", "cat"], {"with_unverified": False}, ["ann", "ben", "cat"]),
+        (
+            ["ann", "ben", "cat"],
+            {"with_unverified": True, "at_most_needed": True},
+            ["ann", "ben"],
+        ),
+    ],
+)
+def test_save_adds_only_as_many_unverified_signatures_as_are_missing(keys, options, names):
+    path = Path("out.json")
+    combine(*map(key, keys), *map(bare, ("ann", "ben", "cat"))).save(path, **options)
+    written = [
+        (it["username"], it["role"]) for it in json.loads(path.read_bytes())["signatures"]
+    ]
+    assert written == [(name, "crypto-user") for name in names]
+
+
+def test_save_refuses_an_incomplete_file():
+    result = combine(key("ann"), bare("ann"), bare("ben"))
+    assert refusal(result.save, Path("out.json"), with_unverified=False) == (
+        "The signatures cannot be combined",
+        "Approvals are missing, or a file does not belong to this token.",
+        "Nothing was written. Check the list of files.",
+    )
+    assert not Path("out.json").exists()
+
+
+@pytest.mark.parametrize("place", ["given", ".", "replies", "elsewhere"])
+def test_rejection_of_a_request_counts_if_the_request_is_given_or_nearby(place):
+    request = request_file.new(SHEET.sheet)
+    for folder in ("given", "replies", "elsewhere"):
+        Path(folder).mkdir()
+    stored("damaged.request.json", b"{")
+    stored("a.token.sheet.json", operation_file.dump(SHEET))
+    request_input = stored(f"{place}/a.request.json", request_file.dump(request))
+    files = [stored("replies/no.json", rejection_of(request, "ann")[1])]
+    result = combine(*files, *[request_input] * (place == "given"), team=roster("ann"))
+    (message,) = (it[3] for it in findings(result) if it[2] == files[0].name)
+    assert message == (
+        "This rejection is for a different token."
+        if place == "elsewhere"
+        else "ann rejected the request for this operation: wrong account"
+    )
+
+
+@pytest.mark.parametrize(
+    ("name", "data", "expected"),
+    [
+        ("a.json", dump(Roster()), False),
+        ("a.json", dump(Roster(policy=Policy(excludes_requester=True))), True),
+        ("a.json", b"{", True),
+        ("a.txt", b"{", False),
+    ],
+    ids=["no policy", "policy", "damaged", "other file"],
+)
+def test_stored_roster_is_a_recorded_policy_if_it_has_one_or_is_damaged(
+    tmp_path, name, data, expected
+):
+    console = Console(tmp_path / "home")
+    places = console.places
+    places.rosters_folder.mkdir(parents=True, exist_ok=True)
+    (places.rosters_folder / name).write_bytes(data)
+    assert has_recorded_policy(Journal(places.journal_file, console.clock), places) is expected
