@@ -12,7 +12,7 @@ _PAYMENT_RULES = ("payloads/history/test_*", f"{_APPROVING}dated_runs")
 _BASELINES = ("payloads/history/test_baseline*", f"{_APPROVING}baseline*")
 _INBOX = (f"{_APPROVING}inbox*",)
 _BACKUP = ("flows/backup/test_*",)
-_MERGING = ("headless/test_merge*", "keys/test_loose_files")
+_MERGING = ("headless/test_merge*", "flows/test_combining", "keys/test_loose_files")
 _PEOPLE = ("flows/people/test_*", "headless/test_roster*", "headless/test_policy_rejections")
 _CHANGES = ("flows/setup/test_people*", "flows/setup/test_outdated_roster")
 _FIRST_RUNS = ("flows/setup/test_further_hsms", "headless/test_setup_[cr]*")
@@ -92,13 +92,13 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "flows/setup/runner": (*_PLANS, *_FIRST_RUNS),
     "flows/setup/people_runner": _PLANS,
     "flows/setup/_signing_key": ("flows/setup/test_signing_key", *_PLANS),
-    "flows/practice/isolation": ("ui/practice/test_practice",),
+    "flows/practice/isolation": ("ui/practice/test_practice", f"{_APPROVING}flow_results"),
     "tokens/_persons": _PEOPLE,
     "flows/_combining": _MERGING,
-    "flows/ceremony/_loose_signatures": ("ui/coordinator/ceremony/test_loose_signatures",),
+    "flows/ceremony/_loose_signatures": ("**/ceremony/test_loose_signatures",),
     "keys/_loose_files": _MERGING,
     "keys/_rejection_signers": _REJECTIONS,
-    "flows/ceremony/_*rejection*": _REJECTIONS,
+    "flows/ceremony/_*rejection*": (*_REJECTIONS, "flows/evidence/test_rejections"),
     "flows/evidence/period": _EXPORTS,
     "flows/evidence/audit_export": _EXPORTS,
     "flows/evidence/_[a-z]*": _EXPORTS,
