@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test harness with a roster file, its journal and files to import."""
 
+import pytest
+
+from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.keys.roster import Roster, dump
 from tests.flows.harness import FailingJournal
@@ -25,3 +28,14 @@ class CoordinatorEnv:
         path = self.folder / name
         path.write_bytes(dump(content) if isinstance(content, Roster) else content)
         return path
+
+
+def texts_of(error) -> tuple[str, str, str]:
+    return str(error.title), str(error.detail), str(error.hint)
+
+
+def refusal(function, *arguments) -> tuple[str, str, str]:
+    """Return the title, detail and hint of the RefusedError that a call must raise."""
+    with pytest.raises(RefusedError) as caught:
+        function(*arguments)
+    return texts_of(caught.value)

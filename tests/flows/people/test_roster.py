@@ -8,13 +8,22 @@ import pytest
 
 from approver_gui.errors import KeyStoreError, RefusedError
 from approver_gui.flows.ceremony.ceremony import SignedOut
-from approver_gui.flows.people.roster import RosterChanges, shown, user_status, warnings
-from approver_gui.keys.roster import ChangeKind, Roster, RosterUser
+from approver_gui.flows.people.policy import WantedPolicy, policy_request
+from approver_gui.flows.people.roster import (
+    MAX_PERSON_CHARACTERS,
+    RosterChanges,
+    shown,
+    user_status,
+    warnings,
+)
+from approver_gui.journal import Act
+from approver_gui.keys.roster import ChangeKind, Roster, RosterUser, dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster
-from tests.flows.people.harness import CoordinatorEnv
+from tests.flows.people.harness import CoordinatorEnv, refusal
 from tests.hsm.approvers import key_of
+from tests.tokens.policies import PAYMENTS
 
 USER3 = "crypto-user/user3"
 
@@ -171,3 +180,68 @@ def test_admin_quorum_close_to_lockout_produces_warning(coordinator):
         "Approvals for user: ",
         "Approvals for quorum: ",
     ]
+
+
+def test_duplicate_key_error_names_the_file_and_the_user(coordinator):
+    coordinator.keep(a_roster())
+    path = coordinator.pem_of("user3")
+    assert refusal(coordinator.people.review_key, coordinator.member(USER3), path) == (
+        "This key is already in the roster",
+        f"{path} contains the key that the roster already has for user3.",
+        "No action is needed.",
+    )
+
+
+def test_import_is_recorded_and_refused_if_the_roster_changed_after_the_review(coordinator):
+    people, path = coordinator.people, coordinator.lay(a_roster())
+    review = people.review_file(SignedOut(), path)
+    assert (review.old, review.source) == (Roster(), path)
+    named = review.proposed.to_be_named
+    assert people.accept(review, named, coordinator.flow) == people.load() == a_roster()
+    assert len(coordinator.journal.find(Act.ROSTER_IMPORTED)) == 1
+    assert refusal(people.accept, review, named, coordinator.flow)[0] == str(
+        coordinator.keeper.changed_meanwhile().title
+    )
+
+
+def test_review_warns_if_a_required_approver_would_lose_their_key(coordinator):
+    roster = replace(a_roster(), policy=Policy(required_persons=frozenset({"Person user3"})))
+    coordinator.path.parent.mkdir(exist_ok=True)
+    coordinator.path.write_bytes(dump(roster))
+    coordinator.desk.log_in()
+    path = coordinator.lay(roster.with_key(USER3, None))
+    for state in (coordinator.flow.state, SignedOut()):
+        assert "Person user3" in str(coordinator.people.review_file(state, path).warnings[0])
+
+
+def test_required_name_is_assignable_and_shortened_only_without_a_cluster(coordinator):
+    policy = Policy(required_persons=frozenset({"Person user3"}))
+    coordinator.path.parent.mkdir(exist_ok=True)
+    coordinator.path.write_bytes(dump(replace(a_roster(), policy=policy)))
+    arguments = coordinator.member(USER3), "x" * 200, coordinator.flow
+    coordinator.keeper.cluster = PAYMENTS
+    assert "required approver's name" in refusal(coordinator.people.name_person, *arguments)[0]
+    coordinator.keeper.cluster = None
+    coordinator.people.name_person(*arguments)
+    assert coordinator.member(USER3).person == "x" * MAX_PERSON_CHARACTERS
+
+
+def test_policy_request_has_the_user_and_quorum_of_the_session(coordinator):
+    coordinator.keep(a_roster())
+    policy = Policy(requires_sheet=True)
+    assert policy_request(policy, SignedOut(), "Why") == WantedPolicy(policy, "", "Why", 0)
+    coordinator.desk.log_in()
+    state = coordinator.flow.state
+    assert policy_request(policy, state, "Why") == WantedPolicy(policy, "user1", "Why", 2)
+    state = replace(state, survey=replace(state.survey, quorum_values=(("user", 3),)))
+    assert policy_request(policy, state) == WantedPolicy(policy, "user1", "", 3)
+
+
+def test_policy_change_lists_the_clusters_users_first(coordinator):
+    absent = RosterUser("user77", "crypto-user", "", key_of("user77").public)
+    coordinator.keep(replace(a_roster(), members=(*a_roster().members, absent)))
+    coordinator.desk.log_in()
+    coordinator.keeper.cluster = PAYMENTS
+    roster = coordinator.people.set_policy(Policy(requires_sheet=True), coordinator.flow)
+    names = {it.username for it in roster.steps[-1].change.after.people}
+    assert names == {it.username for it in a_roster().members}

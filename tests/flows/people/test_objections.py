@@ -1,0 +1,356 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the findings, objections and journal facts of a policy change."""
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from approver_gui.flows.ceremony._unverified_rejections import _MAX_STORED, unverified_id
+from approver_gui.flows.ceremony.final_check import FinalFindings
+from approver_gui.flows.ceremony.objections import Acknowledgement
+from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
+from approver_gui.flows.people._policy_rejections import (
+    PolicyObjections,
+    PolicyRejections,
+    policy_content,
+)
+from approver_gui.flows.people.policy import WantedPolicy
+from approver_gui.journal import Act
+from approver_gui.keys.operation_approvals import signature_of, signature_over
+from approver_gui.keys.policy import PolicyStep
+from approver_gui.signing.checks import Verdict
+from approver_gui.tokens import rejection
+from approver_gui.tokens.content import RejectionScope, json_digest
+from approver_gui.tokens.policy import change_of, dump, new, question, terms_fields
+from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+from approver_gui.tokens.voters import Policy
+from tests.builders import ISSUED_AT
+from tests.flows.people.harness import refusal
+from tests.flows.people.test_policy import STRICT, PolicyEnv
+from tests.hsm.approvers import key_of
+from tests.tokens.policies import PAYMENTS, a_policy_token
+
+REJECTED = "user1 rejected this operation: No"
+UNVERIFIED = (
+    "A rejection in the name of new cannot be verified. Its signature matches no approver's key"
+    " in the roster, which may be out of date. Its reason: No"
+)
+UNCHANGED = "The policy is unchanged. To apply it anyway, try again and give a reason."
+
+
+def rejected(token, name="user1"):
+    body = rejection.body_of(
+        rejection.Rejection(PolicyStep(token).digest, name, "No", ISSUED_AT)
+    )
+    signature = signature_over(key_of(name), rejection.signed_bytes(body))
+    return rejection.parse_rejection(rejection.dump(body, signature))
+
+
+def signed(token, *names):
+    return token.signed(*(signature_of(key_of(name), token) for name in names))
+
+
+class ChangeEnv(PolicyEnv):
+    def __init__(self, folder) -> None:
+        super().__init__(folder)
+        self.roster = self.change(replace(STRICT, rejection_blocks=True))
+        self.token, self.rejections = self.propose("Why"), PolicyRejections(self.journal)
+
+    def propose(self, reason):
+        return self.changing.draft(WantedPolicy(STRICT, " User1 ", f" {reason} "))
+
+    def check(self, *given, nearby=()):
+        return self.rejections.check(self.token, self.roster, (), given, nearby)
+
+    def findings(self, *files):
+        return [
+            (it.check_id, it.verdict, str(it.words), it.file, it.username)
+            for it in self.changing.collect(files).findings
+        ]
+
+
+@pytest.fixture
+def env(tmp_path):
+    return ChangeEnv(tmp_path)
+
+
+def objections_of(kind, *, blocks=False):
+    file = rejected(a_policy_token())
+    findings = FinalFindings(unverified=(file,) * (kind == "unverified"))
+    return PolicyObjections((file,) * (kind == "verified"), findings, blocks)
+
+
+@pytest.mark.parametrize(
+    ("kind", "blocks", "attended", "unattended"),
+    [
+        ("none", False, False, False),
+        ("none", True, False, False),
+        ("verified", False, True, False),
+        ("verified", True, True, True),
+        ("unverified", False, False, False),
+        ("unverified", True, True, True),
+    ],
+)
+def test_reason_is_needed_according_to_the_policy(kind, blocks, attended, unattended):
+    objections = objections_of(kind, blocks=blocks)
+    assert objections.needs_reason() is attended
+    assert objections.accepts(Acknowledgement(reason=" ")) is not attended
+    assert objections.accepts(Acknowledgement(is_unattended=True)) is not unattended
+    for shown in (frozenset(), frozenset(map(str, objections.messages))):
+        given = Acknowledgement(reason="Agreed", warnings=shown)
+        assert objections.accepts(given) is (kind == "none" or bool(shown))
+
+
+def test_refusal_names_the_objection_and_how_to_override_it(env):
+    objections = env.check(("a.json", rejected(env.token, "new").data))
+    assert refusal(objections.require, Acknowledgement(is_unattended=True)) == (
+        "A rejection cannot be checked",
+        UNVERIFIED,
+        "Resolve the objection, or give a reason with --override-reason.",
+    )
+    expected = "The policy change was rejected", REJECTED, UNCHANGED
+    assert refusal(objections_of("verified").require, Acknowledgement()) == expected
+
+
+def test_override_facts_are_recorded_only_for_objections():
+    given, objections = (
+        Acknowledgement(reason=" a \n b" + "c" * 5000),
+        objections_of("verified"),
+    )
+    assert PolicyObjections().require(given) == {}
+    assert objections.require(Acknowledgement(is_unattended=True)) == {
+        "rejections": ("user1: No",)
+    }
+    assert objections.require(given) == {
+        "rejections": ("user1: No",),
+        "override_reason": "a b".ljust(MAX_REASON_CHARACTERS, "c"),
+        "overridden": (rejection_id(*objections.rejections),),
+    }
+
+
+def test_unverified_rejection_is_stored_until_a_roster_verifies_it(env):
+    file, folder = rejected(env.token, "new"), RejectionStore(env.journal).folder
+    assert env.rejections.add(file, env.roster) is False
+    (folder / "0.unverified.json").write_bytes(b"damaged")
+    (folder / "1.unverified.json").mkdir()
+    assert env.check().findings.unverified == (file,)
+    newer = env.roster.with_key("crypto-user/user3", key_of("new").public)
+    assert env.rejections.add(file, newer) is True
+    assert env.rejections.add(file, env.roster) is True
+    assert len(env.journal.find(Act.REJECTION_ADDED)) == 1
+    assert len([*folder.glob("*.unverified.json")]) == 2
+    assert [*map(str, env.check().messages)] == ["user3 rejected this operation: No"]
+
+
+def test_number_of_stored_unverified_rejections_is_limited(env):
+    (folder := RejectionStore(env.journal).folder).mkdir(exist_ok=True)
+    for number in range(_MAX_STORED - 1):
+        (folder / f"{number}.unverified.json").touch()
+    for token in (env.token, a_policy_token()):
+        env.rejections.add(rejected(token, "new"), env.roster)
+        assert len([*folder.iterdir()]) == _MAX_STORED
+
+
+def test_damaged_file_is_an_objection_only_if_it_is_named_like_a_rejection(env):
+    other = "c.rejected.json", rejected(a_policy_token()).data
+    objections = env.check(("a.rejected.json", b"{"), ("b.json", b"{"), other)
+    assert objections == PolicyObjections(
+        (), FinalFindings(unreadable=(Path("a.rejected.json"),)), blocks=True
+    )
+
+
+def test_rejection_noted_by_an_earlier_version_is_recorded_once(env):
+    for _ in range(2):
+        env.rejections.add_released(env.token, [("user1", "Rejected: Too weak: no")])
+    (entry,) = env.journal.find(Act.REJECTION_ADDED)
+    digest = json_digest(("user1", "Rejected: Too weak: no"))
+    facts = {"content": policy_content(env.token), "rejection": digest, "token": digest}
+    assert entry.holds({**facts, "username": "user1", "reason": "Too weak: no"})
+
+
+def test_rejection_recorded_with_the_persons_names_still_applies(env):
+    after, file = replace(change_of(env.token).after, to_change=0), rejected(env.token)
+    scope = RejectionScope(json_digest((PAYMENTS.ident, terms_fields(after))))
+    RejectionStore(env.journal).record(file, scope)
+    assert env.check().rejections == env.check().rejections == (file,)
+    assert len(env.journal.find(Act.REJECTION_ADDED)) == 2
+
+
+def test_approval_that_ends_a_rejection_is_recorded_once(env):
+    env.changing.hand_out(env.token, env.folder / "first.json")
+    env.rejections.add(rejected(env.token), env.roster)
+    env.changing.hand_out(token := env.propose("Again"), env.folder / "second.json")
+    for _ in range(2):
+        approvals = env.changing.collect([("a", dump(signed(token, "user1")))])
+        assert [it.check_id for it in approvals.findings] == ["P4"]
+    (entry,) = env.journal.find(Act.FILES_ADDED)
+    assert entry.text("rules_sha256") == PolicyStep(token).digest.hex()
+    assert entry.texts("approvers") == ("user1",)
+
+
+def test_absent_folder_is_reported_unless_the_change_is_found_nearby(env):
+    env.changing.record_request(env.token, env.folder / "drive" / "change.json")
+    message = f"{env.folder / 'drive'} is not connected, so a rejection there cannot be seen."
+    findings = env.findings(("a", dump(signed(env.token, "user2"))))
+    assert findings[1:] == [("M29", Verdict.DOUBT, message, None, None)]
+    env.lay(b"", "change.json")
+    assert env.check(nearby=[env.folder]).absent == ()
+
+
+def test_each_returned_file_has_its_finding(env):
+    env.keep(env.roster.with_key("crypto-user/user3", key_of("new").public))
+    env.rejections.add(rejected(env.token), env.roster)
+    findings = env.findings(
+        ("junk", b"{"),
+        ("unsigned", dump(env.token)),
+        ("other", dump(env.propose("Other"))),
+        ("signed", dump(signed(env.token, "user2", "new"))),
+    )
+    assert [(*it[:2], *it[3:]) for it in findings] == [
+        ("P6", Verdict.DOUBT, "junk", None),
+        ("P5", Verdict.DOUBT, "unsigned", None),
+        ("P6", Verdict.STOP, "other", None),
+        ("P4", Verdict.GOOD, None, "user2"),
+        ("P5", Verdict.DOUBT, None, "user3"),
+        ("M28", Verdict.DOUBT, None, "user1"),
+    ]
+    assert [it[2] for it in findings[1:]] == [
+        "This file is not signed. Ask for the signed copy.",
+        "This file contains a different change from the first file, so it does not count.",
+        "user2 approves this change.",
+        "user3 signed with a key that was added after the current policy was set. It does not"
+        " count for this change, but will count for the next one.",
+        REJECTED,
+    ]
+
+
+def test_unknown_signer_and_given_rejections_are_reported_once(env):
+    files = [(f"{name}.json", rejected(env.token, name).data) for name in ("user1", "new")]
+    findings = env.findings(("a", dump(signed(env.token, "new"))), *files)
+    assert [(it[0], it[1], it[3]) for it in findings] == [
+        ("M28", Verdict.DOUBT, "user1.json"),
+        ("P5", Verdict.DOUBT, None),
+        ("M29", Verdict.DOUBT, None),
+    ]
+    assert findings[1][2].startswith("Some signatures were made with keys that may not approve")
+    assert findings[2][2] == UNVERIFIED
+
+
+def test_files_without_a_change_are_refused(env):
+    assert refusal(env.changing.collect, []) == (
+        "Not a change to the current policy",
+        "No file was provided. (P6)",
+        "Nothing was changed. Add the files that the approvers signed for this change.",
+    )
+    titles = {"user1": "The policy change was rejected", "new": "A rejection cannot be checked"}
+    for name, expected in titles.items():
+        title, detail, hint = refusal(
+            env.changing.collect, [("a", rejected(env.token, name).data)]
+        )
+        assert (title, name in detail) == (expected, True)
+        assert hint == "Resolve the objection or ask another approver. The policy is unchanged."
+
+
+@pytest.mark.parametrize(
+    "fields", [{"number": 3}, {"present": bytes(range(32))}, {"before": "weaker"}]
+)
+def test_change_must_match_the_current_policy_in_every_field(env, fields):
+    change = change_of(env.token)
+    if "before" in fields:
+        fields = {"before": replace(change.before, policy=Policy())}
+    detail = refusal(env.changing.collect, [("a", dump(new(replace(change, **fields))))])[1]
+    assert detail.startswith("This file is not based on the current policy")
+
+
+def test_request_and_adoption_are_recorded_with_all_facts(env):
+    path, file = env.folder / "change.json", rejected(env.token, "new")
+    env.changing.hand_out(env.token, path)
+    env.rejections.add(file, env.roster)
+    env.changing.put_into_force(
+        signed(env.token, "user2", "user3"), Acknowledgement(reason="Ok")
+    )
+    facts = {
+        "rules_number": 2,
+        "operation": str(question(change_of(env.token))),
+        "requester": "user1",
+        "reason": "Why",
+        "content": policy_content(env.token),
+    }
+    asked, changed = env.journal.find(Act.RULES_CHANGE_ASKED, Act.RULES_CHANGED)[-2:]
+    assert asked.holds({**facts, "needed": 2, "file": str(path)})
+    assert changed.holds({**facts, "override_reason": "Ok"})
+    assert [changed.texts(name) for name in ("approvers", "findings", "overridden")] == [
+        ("user2", "user3"),
+        (UNVERIFIED,),
+        (unverified_id(file),),
+    ]
+    assert env.check().messages == ()
+
+
+def test_change_is_refused_without_approvals_or_at_its_deadline(env):
+    assert refusal(env.changing.put_into_force, signed(env.token, "user2")) == (
+        "Approvals are still missing",
+        "1 of the 2 required approvals for this change have been counted.",
+        "Wait for the remaining signed files, then add them.",
+    )
+    deadline = change_of(env.token).valid_until
+    env.clock.move(seconds=(deadline - env.clock()).total_seconds())
+    title, detail, hint = refusal(env.changing.put_into_force, env.token)
+    assert (title, hint) == ("This policy change has expired", "Request the approvals again.")
+    assert str(deadline.year) in detail
+
+
+def test_signature_that_does_not_count_is_reported_and_dropped(tmp_path):
+    env = PolicyEnv(tmp_path)
+    env.change(Policy(excludes_requester=True))
+    token = env.changing.draft(WantedPolicy(STRICT, "user1"))
+    approvals = env.changing.collect([("a", dump(signed(token, "user1", "user2")))])
+    assert [(it.check_id, it.verdict, it.username) for it in approvals.findings] == [
+        ("P4", Verdict.GOOD, "user2"),
+        ("P5", Verdict.DOUBT, "user1"),
+    ]
+    assert str(approvals.findings[1].words) == str(approvals.votes.refused[0][1])
+    assert approvals.keys == (key_of("user2").public,)
+    assert approvals.token == signed(token, "user2")
+
+
+def test_rejection_is_found_in_the_folder_of_earlier_approvals(env):
+    file, files = rejected(env.token), [("a", dump(env.token))]
+    env.changing.collect(files, [env.folder])
+    env.lay(file.data, "a.rejected.json")
+    assert env.findings(*files)[-1] == ("M28", Verdict.DOUBT, REJECTED, None, "user1")
+
+
+def test_request_is_refused_without_a_requester_or_a_cluster(env):
+    title, detail, hint = refusal(env.changing.draft, WantedPolicy(STRICT))
+    assert (title, hint) == (
+        "Cannot request this operation",
+        "Enter your HSM user name, and shorten any text that is too long.",
+    )
+    assert "requester" in detail.partition("for the approvers. ")[2]
+    assert refusal(PolicyEnv(env.folder / "new", None).change, STRICT) == (
+        "No cluster is known yet",
+        "An approval policy must name the cluster that it applies to.",
+        "Connect to the cluster once, then change the policy.",
+    )
+
+
+def test_only_a_forked_roster_is_joined(env):
+    path = env.lay(env.roster)
+    assert refusal(env.changing._draft_join, path, "user1", "") == (
+        "The approval policy has not forked",
+        f"{path} can be imported without approvals.",
+        "Import the roster.",
+    )
+
+
+def test_join_needs_no_saved_request_and_keeps_only_this_computers_proofs(env):
+    other = PolicyEnv(env.folder / "other")
+    other.keep(other.keeper.load().proved(["crypto-user/user2"], ISSUED_AT))
+    digest = other.change(STRICT).steps[-1].digest.hex()
+    env.keep(own := env.roster.proved(["crypto-user/user1"], ISSUED_AT))
+    token = env.changing._draft_join(other.path, "user1", "Agreed")
+    assert change_of(token).reason == f"Joins policy {digest} Agreed"
+    joined = env.changing.put_into_force(signed(token, "user2", "user3"))
+    assert (joined.policy, joined.members) == (STRICT, own.members)
