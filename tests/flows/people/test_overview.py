@@ -102,3 +102,14 @@ def test_keys_of_the_session_have_no_date(tmp_path):
     assert overview.known_keys.keys
     assert {it.listed_at for it in overview.quorums} == {None}
     assert "crypto-user/user1" in overview.approvable.keys() - overview.unseen
+
+
+def test_user_without_a_key_approves_nothing_and_listed_keys_are_not_unknown():
+    users = frozenset({"user1", "user2", "user3"})
+    key = KeyRecord("0x1", "key", users, frozenset(), 2, 2, ISSUED_AT)
+    known = KnownKeys((key,), tuple(KeyListing(name, ISSUED_AT) for name in users))
+    roster = a_roster().with_key("crypto-user/user3", None)
+    roster = replace(roster, members=(*roster.members, replace(ADMIN, username="user1")))
+    overview = people_overview(SignedOut(), roster, known)
+    assert overview.approvable == {"crypto-user/user1": ["key"], "crypto-user/user2": ["key"]}
+    assert rows(overview)[1:] == [unknown("Admin services")]

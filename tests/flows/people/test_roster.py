@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.errors import KeyStoreError, RefusedError
 from approver_gui.flows.ceremony.ceremony import SignedOut
-from approver_gui.flows.people.policy import WantedPolicy, policy_request
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, policy_request
 from approver_gui.flows.people.roster import (
     MAX_PERSON_CHARACTERS,
     RosterChanges,
@@ -245,3 +245,20 @@ def test_policy_change_lists_the_clusters_users_first(coordinator):
     roster = coordinator.people.set_policy(Policy(requires_sheet=True), coordinator.flow)
     names = {it.username for it in roster.steps[-1].change.after.people}
     assert names == {it.username for it in a_roster().members}
+
+
+def test_adoption_lists_the_clusters_users_and_its_roster_can_be_exported(coordinator):
+    absent = RosterUser("user77", "crypto-user", "", key_of("user77").public)
+    coordinator.keep(replace(a_roster(), members=(*a_roster().members, absent)))
+    coordinator.desk.log_in()
+    coordinator.keeper.cluster = PAYMENTS
+    people, wanted = coordinator.people, WantedPolicy(Policy(requires_sheet=True), "user1")
+    changing = PolicyChanging(coordinator.keeper, coordinator.journal, coordinator.clock)
+    with pytest.raises(RefusedError, match="names user77"):
+        people.put_into_force(changing, changing.draft(wanted), coordinator.flow)
+    roster = people.put_into_force(
+        changing, changing.draft(wanted, [absent.ident]), coordinator.flow
+    )
+    assert roster.policy == coordinator.flow.state.roster.policy == wanted.policy
+    people.export(path := coordinator.folder / "exported.json")
+    assert path.read_bytes() == dump(roster)
