@@ -3,13 +3,17 @@
 
 from collections import Counter
 from collections.abc import Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 
+import pytest
+
 from approver_gui.cluster.certificates import Root
 from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
+from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
@@ -30,6 +34,7 @@ from tests.keys.stand_ins import PASSPHRASE
 CLUSTER = "cluster-abc234"
 SUBNETS = 'subnets = ["subnet-0123abcd", "subnet-4567abcd"]\n'
 DELAY = 12
+NOT_NOW = "Cannot do this now"
 CHANGES = (
     *("cluster_creation_begun", "hsm_creation_begun", "authority_chosen", "csr_signed"),
     *("initialisation_begun", "activation_begun", "user_creation_begun", "registration_begun"),
@@ -111,6 +116,18 @@ def move_to_aws(site: NearSite, settings: str = SUBNETS) -> SlowPlane:
 
 def password_of(username: str) -> Secret:
     return Secret(f"password of {username}")
+
+
+def texts(error: ApproverError) -> tuple[str, ...]:
+    return str(error.title), str(error.detail), str(error.hint)
+
+
+@contextmanager
+def refusing(*expected: str):
+    """Expect a RefusedError with exactly this title, detail and hint."""
+    with pytest.raises(RefusedError) as caught:
+        yield
+    assert texts(caught.value) == expected
 
 
 class Run:

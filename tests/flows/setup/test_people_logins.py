@@ -4,17 +4,22 @@
 from contextlib import closing, suppress
 from dataclasses import replace
 from datetime import timedelta
+from hashlib import sha256
 
 import pytest
 
 from approver_gui.errors import HsmRefusedError
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.people_change import LostKey, PeopleChange, preview
+from approver_gui.flows.setup.run_state import RunOptions
+from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.flows.setup.stops import ChangeStep, PartState
 from approver_gui.hsm import requests
-from approver_gui.keys.roster import present_terms
+from approver_gui.journal import Act
+from approver_gui.keys.roster import dump, present_terms
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.voters import Policy
+from tests.flows.setup.runs import password_of, refusing
 from tests.flows.setup.test_people_runner import Team, replacing, user
 from tests.hsm.approvers import key_of, public_pem, signed
 
@@ -63,10 +68,22 @@ def test_replacement_finishes_if_admin_and_owner_use_mfa(tmp_path):
     assert team.shares("user4") == {"release-key": {"user2", "user4"}}
 
 
-def test_challenge_signed_with_another_key_is_sent_once(tmp_path):
+def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_it(tmp_path):
     team = MfaTeam(tmp_path)
     enable_mfa(team.session("user1"), "user1")
-    team.open(LEAVING)
+    runner, announced = team.open(LEAVING), []
+    runner.options = RunOptions(announce=announced.append)
+    stop = team.until(lambda stop: isinstance(stop, stops.ApprovalsStop)).stop
+    assert replace(stop, operation=None) == stops.ApprovalsStop(
+        SetupStep.USERS, (user("user1"),), (), stops.SimpleTally(1, 1), stop.token
+    )
+    message = "user1, sign the login challenge with your MFA key"
+    assert [*map(str, announced), str(stop.operation)] == [message, message]
+    team.setup.skipped = timedelta(minutes=11)
+    assert runner.poll().stop.token.is_expired
+    assert not stop.token.saved.path.exists()
+    team.setup.skipped = timedelta()
+    runner.replace_token()
     stop = team.until(lambda stop: isinstance(stop, stops.ApprovalsStop)).stop
     team.approve(stop, user("user2"))
     assert isinstance(team.runner.poll().stop, stops.FailureStop)
@@ -93,8 +110,23 @@ def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
         "Replace the approval key of user1",
         PartState.SKIPPED,
     )
+    change = replace(change, lost=lost("user1"))
+    runner = team.open(change)
+    runner.options = RunOptions(is_scripted=True)
+    stop = team.until(lambda stop: isinstance(stop, stops.VisitStop)).stop
+    assert stop == stops.VisitStop(user("user1"), 1, 1, True, True, True, 0, _is_reset=True)
+    with refusing(
+        "Cannot make this change",
+        "The leaver knows this password of user1.",
+        "Give the successor's new password for this user.",
+    ):
+        runner.begin_visit(password_of("user1"))
+    for _ in range(2):
+        runner.begin_visit(password_of("successor"))
+    assert team.setup.site.acts().count("login_refused") == 1
+    runner.close()
     team.keys["user1"] = "user4"
-    rows = team.finish(replace(change, lost=lost("user1")), restarts=True).changes
+    rows = team.finish(change, restarts=True).changes
     done = [row.kind for row in rows if row.state is PartState.DONE]
     assert done == [ChangeStep.RESET, ChangeStep.POLICY, ChangeStep.REGISTER]
     (owner,) = (it for it in team.roster.members if it.username == "user1")
@@ -112,6 +144,19 @@ def test_leavers_ssh_key_is_a_step_on_the_executors_host(tmp_path):
     team, title = Team(tmp_path), "Delete any SSH key of user3 on the executor's host"
     change = replace(LEAVING, has_executor=True)
     assert str(review(team, change).rows[-1].title) == title
+    team.drive = tmp_path / "new folder"
+    runner = team.open(change)
+    stop = team.until(lambda stop: isinstance(stop, stops.ManualStop)).stop
+    digest = sha256(dump(team.roster)).hexdigest()[:8]
+    file = team.drive / f"roster-{digest}.json"
+    assert (stop.step, stop.is_advice, file.exists()) == (SetupStep.HOST, True, True)
+    assert str(stop.message) == (
+        f"Copy {file} to the executor's host and run these commands there. Give every"
+        " coordinator the same roster."
+    )
+    assert (runner.host_code, runner.run().stop) == (f"executor-{digest}", stop)
+    notes = team.flow.means.journal.find(Act.PEOPLE_CHANGE_NOTED)
+    assert [len(entry.texts("listings")) for entry in notes] == [1]
     row = team.finish(change).changes[-1]
     assert str(team.seen[-1].instructions[-1].title) == title
     assert "cannot check" in str(row.note)

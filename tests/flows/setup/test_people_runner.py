@@ -25,6 +25,7 @@ from approver_gui.flows.setup.people_change import (
 from approver_gui.flows.setup.people_runner import PeopleRunner
 from approver_gui.flows.setup.stops import ChangeStep, PartState
 from approver_gui.hsm.types import Role
+from approver_gui.journal import Act
 from approver_gui.keys.roster import Roster, present_terms
 from approver_gui.settings import AppFolders
 from approver_gui.tokens import policy as policies
@@ -32,7 +33,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import encoding
 from approver_gui.tokens.sheet import SheetSignature
 from approver_gui.tokens.voters import Policy
-from tests.flows.setup.runs import Run, password_of
+from tests.flows.setup.runs import NOT_NOW, Run, password_of, refusing
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 from tests.ui.coordinator.ceremony.test_objections import rejected
 
@@ -221,13 +222,6 @@ def test_a_loss_in_a_later_step_stops_before_the_first_change(tmp_path, names):
     assert (team.setup.changes(), pending_change(team.flow.means.journal)) == (before, None)
 
 
-def test_a_stop_on_stored_keys_says_how_to_list_them_through_an_executor(tmp_path):
-    team = Team(tmp_path)
-    team.open(PeopleChange(leaving=(user("user2"), user("user3")), has_executor=True))
-    stop = team.until(lambda stop: isinstance(stop, stops.FailureStop)).stop
-    assert "connect through the executor once" in str(stop.error.hint)
-
-
 def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
     team = Team(tmp_path)
     team.second_key()
@@ -235,6 +229,8 @@ def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
     assert "user2 owns second and cannot be deleted" in str(progress.stop.warnings[0])
     assert progress.changes[-1].state is PartState.SKIPPED
     assert set(team.shares("user2")) == {"second"}
+    (ended,) = team.flow.means.journal.find(Act.PEOPLE_CHANGE_ENDED)
+    assert ended.text("outcome") == "incomplete"
 
 
 @pytest.mark.long
@@ -245,7 +241,11 @@ def test_a_lost_key_is_replaced_and_the_policy_is_renewed_if_it_can_be(tmp_path,
     old, new = (key_of(name).public.fingerprint() for name in ("user2", "user4"))
     team.open(PeopleChange(lost=(LostKey(user("user2"), old.hex()),)))
     stop = team.until(lambda stop: isinstance(stop, stops.RegistrationStop)).stop
-    with pytest.raises(RefusedError, match="key that is being replaced"):
+    with refusing(
+        NOT_NOW,
+        "The token was signed with the key that is being replaced.",
+        "Create a new key, request a new token, and sign it with that key.",
+    ):
         team.answer(stop)
     team.runner.replace_token()
     team.keys["user2"] = "user4"
@@ -278,8 +278,17 @@ def test_a_rejection_holds_a_step_also_after_a_restart(tmp_path, kind):
         assert [file.rejection.username for file in stop.rejections] == ["user3"]
         team.runner.close()
         return
-    with pytest.raises(RefusedError):
+    assert (stop.needs_reason, "user3" in str(stop.warnings[0])) == (True, True)
+    with refusing(
+        NOT_NOW,
+        "An approver rejected this operation",
+        "Give a reason for overriding the rejection.",
+    ):
         team.runner.confirm()
+    with pytest.raises(RefusedError, match="Give a reason"):
+        team.runner.confirm(" ")
+    with pytest.raises(RefusedError, match="user3"):
+        team.runner.findings_for_script(())
     assert team.roster.policy_number == 1
     team.runner.confirm("user3 has left")
     team.runner.run()
@@ -354,7 +363,12 @@ def test_a_later_listing_without_the_hosts_result_refuses_the_confirmation(tmp_p
         team.flow.means.meeting.known_keys.update(edit)
 
     list_later("user2", "user3", "user4")
-    with pytest.raises(RefusedError, match="Stop sharing release-key with user3"):
+    with refusing(
+        NOT_NOW,
+        "The cluster does not show the result of this step: Stop sharing release-key with"
+        " user3.",
+        "Run its command on the executor's host, then list the keys on this computer again.",
+    ):
         team.runner.acknowledge_advice()
     list_later("user2", "user4")
     team.until(lambda stop: isinstance(stop, stops.FinishedStop))
