@@ -62,3 +62,13 @@ def test_payload_loads_readers_and_history(source, tmp_path):
     token = shutil.copytree(OPERATION, tmp_path / "drive") / "token.json"
     loaded = loaded_on_first_use(source, token, tmp_path)
     assert loaded >= {"payloads.readers", "payloads.history"}
+
+
+def test_decision_dialogs_load_no_roster_code(tmp_path):
+    """The window's thread imports them at the first click on Approve."""
+    source = (
+        "import sys, approver_gui.ui.approver.approve_dialogs\n"
+        "assert 'approver_gui.keys.roster' not in sys.modules"
+    )
+    done = python(source, home=tmp_path)
+    assert done.returncode == 0, done.stderr

@@ -12,11 +12,11 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import PurePath
 from string import hexdigits, whitespace
+from typing import TYPE_CHECKING
 
 from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.incoming.text import base64_bytes, decode_text, plain_bytes
-from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import is_hsm_name, service_of
 from approver_gui.signing.token_file import (
     DIGEST_BYTES,
@@ -26,6 +26,9 @@ from approver_gui.signing.token_file import (
     ServiceToken,
 )
 from approver_gui.tokens.voters import Approver, MistakeKind, role_for
+
+if TYPE_CHECKING:
+    from approver_gui.keys.roster import Roster
 
 MAX_BYTES = 64 * 1024
 _USUAL_WORDS = (
@@ -130,7 +133,7 @@ def _entry(fields: object) -> LooseSignature:
 
 
 def signer_of(
-    signature: bytes, token: ServiceToken, roster: Roster, likely_name: str = ""
+    signature: bytes, token: ServiceToken, roster: "Roster", likely_name: str = ""
 ) -> Approver | None:
     """Return the user whose key made a signature, even one over the wrong data.
 
@@ -157,7 +160,7 @@ def signer_of(
 
 
 def approval_of(
-    loose: LooseSignature, token: ServiceToken, roster: Roster, likely_name: str = ""
+    loose: LooseSignature, token: ServiceToken, roster: "Roster", likely_name: str = ""
 ) -> Approval | None:
     """Return a signature as an approval of a token. The approval is not yet verified.
 

@@ -316,6 +316,11 @@ def _sitting(stage: Stage) -> Iterator[Scene]:
     stage.page.queue.chosen.emit(listed.index(paths[1]))
     stage.settle()
     yield "sitting: review", stage.window
+    stage.click(stage.page.review.card.checks)
+    stage.window.activateWindow()  # Only an active window shows the focus.
+    stage.settle()
+    yield "sitting: checks", stage.window
+    stage.click(stage.page.review.card.checks)
     asked = stage.ask_to_approve()
     yield "approve: good", _open(stage, ApproveDialog, lambda: None)
     asked.keep.click()
