@@ -112,18 +112,19 @@ def test_every_guide_exists_in_english_and_german():
 
 
 def test_every_link_points_to_existing_file():
-    top_level = [
-        ROOT / name for name in ("README.md", "CONTRIBUTING.md", "packaging/README.md")
-    ]
-    for page in (*top_level, *PAGES.glob("*.md")):
+    readmes = (ROOT / "packaging/README.md", ROOT / "resources/README.md")
+    for page in (*ROOT.glob("*.md"), *readmes, *PAGES.glob("*.md")):
         for target in re.findall(r"\]\(([^)#]+)\)", page.read_text("utf-8")):
             assert (page.parent / target).is_file(), (page, target)
 
 
-def test_guides_are_linked_from_the_readme_and_do_not_mention_the_source_tree():
-    linked = re.findall(
-        r"\]\(resources/help/([^)]+\.md)\)", (ROOT / "README.md").read_text("utf-8")
-    )
+def test_readme_is_short():
+    assert len((ROOT / "README.md").read_text("utf-8").split()) <= 1_100
+
+
+def test_guides_are_in_the_index_and_do_not_mention_the_source_tree():
+    index = (ROOT / "resources/README.md").read_text("utf-8")
+    linked = re.findall(r"\]\(help/([^)]+\.md)\)", index)
     assert {*linked} == {f"{page}.md" for page in ENGLISH}
     for page in PAGES.glob("*.md"):
         text = page.read_text("utf-8")  # An export has a README.txt.

@@ -9,4 +9,7 @@ file; it accepts the same commands but is implemented independently of ``command
 The approver's code never imports this package, pexpect or sqlite3. The token parser therefore
 cannot use this package's messages, and has its own for the faults that an embedded cluster
 injects.
+
+To add a command, edit ``requests``, ``commands``, ``answer_parser``, ``embedded`` and
+``refusals``, then ``tests/hsm/test_contract.py``.
 """

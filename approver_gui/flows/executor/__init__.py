@@ -3,4 +3,8 @@
 
 ``installation`` installs it, ``serving`` runs a session, and ``readiness`` and ``signing``
 contain checks E2 to E6.
+
+To add a request or check, edit ``hsm/executor_protocol.py``, ``serving`` or ``signing``, the
+client in ``hsm/executor_session.py`` and ``flows/ceremony/via_executor.py``, then
+``executor.md``.
 """
