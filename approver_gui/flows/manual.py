@@ -58,8 +58,12 @@ _K1, _B, _HEADING_WEIGHT = 1.2, 0.5, 1.2
 """The two constants of the BM25 ranking, and the score that a match in a heading adds."""
 _EXACT, _PHRASE = 3, 1.4
 """The factors for an option or a whole heading, and for other text, that occurs as typed."""
-_GUIDE_FACTORS = {"tasks": 1.4, **dict.fromkeys(GUIDES_WITH_CHECKLIST, 1.2), "commands": 0.8}
-"""Everyday questions are more often about a task than about a command."""
+_GUIDE_FACTORS = {
+    **dict.fromkeys(("tasks", *GUIDES_WITH_CHECKLIST), 1.2),
+    **dict.fromkeys(("commands", "certificates", "python", "transactions", "live"), 0.8),
+}
+_CHECK_FACTOR = 0.7
+"""Everyday questions are more often about a task than about a command or a single check."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -269,13 +273,22 @@ def _forms(word: str, language: str) -> tuple[str, str]:
     return word, match[1] if match else stem
 
 
+def _word_file(language: str) -> str:
+    path = resources() / "search" / ("de.txt" if language == "de" else "en.txt")
+    return _fold(path.read_text("utf-8"))
+
+
+def _index_terms(language: str) -> dict[str, str]:
+    """Return the additional words under which each topic is found."""
+    return dict(re.findall(r"(?m)^\[(.+)\] (.+)", _word_file(language)))
+
+
 @cache
 def _word_lists(language: str) -> tuple[set[str], dict[str, set[str]]]:
     """Return the filler words, and the stems of the synonyms for each stem."""
     fillers: set[str] = set()
     synonyms: dict[str, set[str]] = {}
-    path = resources() / "search" / ("de.txt" if language == "de" else "en.txt")
-    for line in re.findall(r"(?m)^\w.*", _fold(path.read_text("utf-8"))):
+    for line in re.findall(r"(?m)^\w.*", _word_file(language)):
         own, colon, _others = line.partition(":")
         forms = [_forms(word, language) for word in re.findall(r"\w+", line)]
         if not colon:
@@ -330,7 +343,8 @@ class _Passage:
     location: HelpLocation
     heading: str  # folded
     text: str
-    folded: str  # the heading and the text
+    folded: str  # the heading, the index terms and the text
+    keywords: frozenset[str]  # the words of the heading, and the index terms
 
 
 class _Index:
@@ -340,15 +354,18 @@ class _Index:
         self._language = language
         self._passages: list[_Passage] = []
         self._counts: dict[str, dict[int, int]] = defaultdict(dict)
-        for section in Manual(language).sections:
+        manual = Manual(language)
+        terms = {manual.locate(topic): words for topic, words in _index_terms(language).items()}
+        for section in manual.sections:
             parts = ["", *re.split(r"(?m)^###+ +(.+)", section.markdown)]
             for subheading, markdown in zip(parts[::2], parts[1::2], strict=True):
                 location = replace(section.location, anchor=subheading.replace("`", ""))
                 heading, text = _fold(location.anchor or section.title), _plain(markdown)
-                folded = f"{heading} {_fold(text)}"
+                label = f"{heading} {terms.get(location, '')}"
+                folded, words = f"{label} {_fold(text)}", frozenset(re.findall(r"\w+", label))
                 for word, count in Counter(re.findall(r"\w+", folded)).items():
                     self._counts[word][len(self._passages)] = count
-                self._passages.append(_Passage(section, location, heading, text, folded))
+                self._passages.append(_Passage(section, location, heading, text, folded, words))
         self._mean_length = sum(len(p.folded) for p in self._passages) / len(self._passages)
         self._stems = {_forms(word, language)[1] for word in self._counts}
         self._stems.update(_word_lists(language)[1])
@@ -379,7 +396,7 @@ class _Index:
         for at, hits in counts.items():
             passage = self._passages[at]
             length = 1 - _B + _B * len(passage.folded) / self._mean_length
-            heading = max(map(term.weight, re.findall(r"\w+", passage.heading)), default=0)
+            heading = max(map(term.weight, passage.keywords), default=0)
             in_text = best[at] * hits * (_K1 + 1) / (hits + _K1 * length)
             scores[at] = rarity * (in_text + _HEADING_WEIGHT * heading)
         return scores
@@ -402,6 +419,7 @@ class _Index:
                 totals[at] *= _EXACT if "--" in phrase else _PHRASE
             totals[at] *= _EXACT if phrase == passage.heading else 1
             totals[at] *= _GUIDE_FACTORS.get(passage.location.guide, 1)
+            totals[at] *= _CHECK_FACTOR if re.match(r"[a-z]\d+:", passage.heading) else 1
         least = max(totals.values(), default=0) / 4
         for at in sorted(totals, key=lambda at: (-totals[at], at)):
             if totals[at] >= least or len(matches[at]) == len(terms):

@@ -105,7 +105,7 @@ def test_search_ranks_titles_first_and_accepts_partial_matches():
     results = manual.search("REVOKE certificate")
     assert results[0].section.title == "Revoke a certificate"
     assert len(results) > 1
-    for result in results:
+    for result in results[:3]:  # A later result may match only an index term.
         assert list(match_spans(result.section.title + result.excerpt, "revoke certificate"))
     assert manual.search("revoke zzzzqq certificate")[0].section == results[0].section
 
@@ -113,6 +113,15 @@ def test_search_ranks_titles_first_and_accepts_partial_matches():
 @pytest.mark.parametrize("query", ["", " (* ", "zzzzqq", "purple banana", "so xyzzy", "T99"])
 def test_search_for_nonsense_finds_nothing(manual, query):
     assert manual.search(query) == []
+
+
+@pytest.mark.parametrize("language", ["en", "de"])
+def test_index_terms_find_their_sections(language):
+    text = (resources() / "search" / f"{language}.txt").read_text("utf-8")
+    manual, topics = Manual(language), re.findall(r"(?m)^\[(.+)\] (.+)", text)
+    assert len(topics) == len(dict(topics)) > 10
+    for topic, terms in topics:
+        assert manual.locate(topic) in [it.location for it in manual.search(terms)[:3]], topic
 
 
 def test_search_for_a_command_or_option_puts_its_text_first(manual):
@@ -149,6 +158,12 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
         ("hard drive died", "Festplatte kaputt", "lost-or-stolen-laptop"),
         ("approver is on holiday", "Genehmiger ist im Urlaub", "someone-joins-or-leaves"),
         ("change my passphrase", "meine Passphrase aendern", "change-your-passphrase"),
+        ("openssl key", "mit OpenSSL weitermachen", "keep-using-openssl"),
+        ("switch to German", "auf Englisch umstellen", "language-text-size-and-dark-mode"),
+        ("button greyed out", "Knopf ist grau", "a-button-is-greyed-out"),
+        ("2 of 3 to 3 of 5", "von 2 von 3 auf 3 von 5", "change-the-number-of-approvals"),
+        ("how long is a token valid", "wie lange gilt ein Token", "a-token-has-expired"),
+        ("does it work on a Mac", "geht das auf dem Mac", "supported-computers"),
     ],
 )
 def test_everyday_question_finds_its_task_first(english, german, topic):
