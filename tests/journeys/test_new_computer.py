@@ -110,7 +110,7 @@ def test_key_backup_with_its_own_code_is_restored_too(stage, bare_elsewhere, is_
         user = user_of(new)
         user.read("The backup was made on 2026-03-14")
         assert "are missing" in user.text
-        assert "Stop using the old computer" in user.text
+        assert "Use these records on only one computer" in user.text
         if is_key_first:
             user.click("Done")
         else:

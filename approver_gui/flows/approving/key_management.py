@@ -287,7 +287,18 @@ class KeyManager:
         return self._store.keyring_name()
 
     def last_backups(self) -> Mapping[str, LastBackup]:
-        return last_backups(self._journal)
+        """Return the last backups by name, except those of another key with the same name.
+
+        After a restore, the journal may describe other keys than this computer has.
+        """
+        backups = dict(last_backups(self._journal))
+        added = self._journal.find(*_NEW_KEY, Act.KEY_RESTORED)
+        recorded = {entry.text("key"): entry.text("fingerprint") for entry in added}
+        for key in self._store.cards():
+            last, known = backups.get(key.name), recorded.get(key.name)
+            if last and (known != key.fingerprint.hex() if known else last.at < key.made_at):
+                del backups[key.name]
+        return backups
 
     def missing_records(self) -> Sentence | None:
         """Return a warning if a key was restored without its owner's records, or None."""

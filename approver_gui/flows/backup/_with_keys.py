@@ -25,7 +25,6 @@ from approver_gui.flows.approving.key_management import (
     KeyManager,
     inspect_backup,
     journalled_task,
-    last_backups,
     proposed_name,
 )
 from approver_gui.flows.backup.archive import (
@@ -75,7 +74,8 @@ def keys_to_offer(store: KeyStore, journal: Journal, wanted: str = "") -> dict[s
     """
     done: set[str] = set()
     with suppress(JournalError):  # A broken journal is backed up too.
-        done = {name for name, last in last_backups(journal).items() if last.opens_as_now}
+        backups = KeyManager(store, journal).last_backups()
+        done = {name for name, last in backups.items() if last.opens_as_now}
     names = (key.name for key in store.cards() if key.protection is not Protection.CARD)
     return {name: name == wanted if wanted else name not in done for name in names}
 

@@ -88,7 +88,9 @@ def create_backup(
             config = _noting(replace(config, key=key.hex()), places, backup, _is_automatic)
             if remember:
                 config = _choosing(config, places, backup.file)
-            if backup.holds:
+            # A copy next to the records must not replace the backup on the chosen drive.
+            is_spare = config.is_on_other_drive and is_on_home_drive(places, folder)
+            if backup.holds and not is_spare:
                 config = config.covering(backup.made_at, length, backup.last_seal)
             _save(config, places, is_new_code=bool(new_code))
         except BaseException:

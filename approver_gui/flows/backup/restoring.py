@@ -331,7 +331,7 @@ def _notes(
     result: RestoredRecords, opened: OpenedBackup, places: AppFolders, now: datetime
 ) -> Iterator[Sentence]:
     yield say("Decisions after {time} are missing.").put(time=result.backup.made_at)
-    yield say("Stop using the old computer, because two journals cannot be merged.")
+    yield say("Use these records on only one computer, because two journals cannot be merged.")
     yield from backup_notes(opened, places)
     if not result.backup.holds:
         yield BROKEN_JOURNAL

@@ -16,7 +16,7 @@ from approver_gui.flows.backup.creating import (
     last_seal_in,
     require_backup_folder,
 )
-from approver_gui.flows.backup.status import BackupConfig
+from approver_gui.flows.backup.status import BackupConfig, backup_status
 from approver_gui.journal import Act
 from approver_gui.keys.records_cipher import key_of
 from approver_gui.settings import load, save
@@ -70,6 +70,16 @@ def test_refusals_state_the_problem_and_the_fix(old, new):
             f"{folder} is one of Approver GUI's own folders.",
             "Choose a folder on another drive.",
         ]
+
+
+def test_copy_on_the_home_drive_leaves_the_automatic_backup_due(old):
+    old.back_up(remember=True)
+    configure(old, is_on_other_drive=True)
+    decision = old.decide()
+    old.back_up(None)
+    assert backup_status(old.places).last_unsaved == decision
+    old.back_up(None, remember=True)
+    assert backup_status(old.places).last_unsaved is None
 
 
 def test_missing_folder_and_another_drive_have_their_own_messages(old):

@@ -29,7 +29,7 @@ MADE_AT = datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC)
 KEPT = "before-restore-20260314T120000Z"
 ALWAYS = [
     "Decisions after 2026-01-02T03:04:05Z are missing.",
-    "Stop using the old computer, because two journals cannot be merged.",
+    "Use these records on only one computer, because two journals cannot be merged.",
 ]
 NO_PASSWORD = (
     "The executor's password is not in a backup. Have the admins reset the passwords of the"

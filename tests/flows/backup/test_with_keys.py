@@ -56,6 +56,21 @@ def restore(home, code=CODE, typed=PASSPHRASES, protection=Protection.PASSPHRASE
     return restore_with_keys(home.places, lambda: home.now, home.drive, code, keys)
 
 
+@pytest.mark.parametrize("is_creation_recorded", [True, False])
+def test_restored_backup_does_not_count_for_another_key_with_its_name(
+    old, new, is_creation_recorded
+):
+    creator = KeyManager(store_of(old), old.journal) if is_creation_recorded else store_of(old)
+    creator.create("ann", secret(PASSPHRASE), Protection.PASSPHRASE_ONLY)
+    backup = back_up(old, typed={"ann": PASSPHRASE})
+    new.now += timedelta(days=-1 if is_creation_recorded else 1)
+    store_of(new).create("ann", secret(PASSPHRASE), Protection.PASSPHRASE_ONLY)
+    new.restore(backup.records.file)
+    assert KeyManager(store_of(old), old.journal).keys_without_backup() == ()
+    assert KeyManager(store_of(new), new.journal).keys_without_backup() == ("ann",)
+    assert keys_to_offer(store_of(new), new.journal) == {"ann": True}
+
+
 def test_records_are_restored_before_the_keys_with_one_code(keyed, new):
     backup = back_up(keyed)
     assert {*keyed.drive.iterdir()} == {backup.records.file, *backup.key_files.values()}
