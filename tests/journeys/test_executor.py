@@ -94,13 +94,13 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
 
 
 @pytest.mark.long
-def test_executor_accepts_bare_signatures_and_a_missing_sheet_stays_a_warning(coordinator):
+def test_executor_accepts_bare_signatures_once_their_sheet_is_signed(coordinator):
     review(coordinator)
     (ceremony,) = coordinator.stage.state.live()
     names = [person.name for person in coordinator.people]
     coordinator.page.take_files([(n, key_of(n).sign(ceremony.token.digest)) for n in names])
     coordinator.settle()
-    assert "but not the sheet: user1, user2" in told(coordinator.view.objections)
+    assert "signed sheet is missing" in told(coordinator.view)
     coordinator.page.take_files([("a.sheet.json", approved_sheet(ceremony.sheet, *names))])
     coordinator.settle()
     coordinator.press(coordinator.view.act)

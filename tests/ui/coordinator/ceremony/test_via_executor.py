@@ -29,7 +29,7 @@ from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SE
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.ceremony.test_review_requests import rejection_of
 from tests.flows.executor.conftest import make_executor
-from tests.flows.executor.harness import LABEL
+from tests.flows.executor.harness import LABEL, SHEETS
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.executor_stage import ExecutorStage
@@ -77,8 +77,8 @@ class ExecutorWindow(ExecutorStage):
 
 
 @pytest.fixture
-def window(qtbot, tmp_path, make_executor) -> Iterator[ExecutorWindow]:
-    host = make_executor(is_initialised=False)
+def window(qtbot, tmp_path, make_executor, request) -> Iterator[ExecutorWindow]:
+    host = make_executor(policy=getattr(request, "param", SHEETS), is_initialised=False)
     host.make_key("free", quorum=0)
     host.make_key("treasury", KeyKind.K256)
     assert host.init().code == 0
@@ -152,17 +152,30 @@ def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
 
 
 @pytest.mark.long
+def test_approvals_without_sheets_do_not_count_although_the_roster_has_no_policy(window):
+    window.request_tokens("a.txt")
+    view = window.controller.ceremony.view
+    window.approve("user1", "user2", with_sheets=False)
+    for _ in range(2):  # also after a recount
+        (ceremony,) = window.state.live()
+        assert (ceremony.tally.missing, view.act.isEnabled()) == (2, False)
+        assert "signed sheet is missing" in told(view)
+        window.do(lambda flow: flow.reload_roster())
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("window", [replace(SHEETS, needed=3)], indirect=True)
 def test_token_stays_usable_after_e5(window):
     window.request_tokens("a.txt")
     page = window.controller.ceremony
-    window.approve("user1", "user2", with_sheets=False)
+    window.approve("user1", "user2")
     window.press(page.view.act)
     assert "(E5)" in told(page.trouble)
     links = page.trouble.findChildren(QPushButton)
     assert [link.toolTip() for link in links if link.isVisible()] == ["Explain check E5"]
     page.trouble.show_done("Saved")
     assert not any(link.isVisible() for link in page.trouble.findChildren(QPushButton))
-    window.approve("user1", "user2")
+    window.approve("user1", "user2", "user3")
     window.press(page.view.act)
     assert (page.outcome.headline.text(), window.signed) == ("Signed and verified", ["a.txt"])
 
