@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
 from approver_gui.flows.approving.draft_titles import without_unverified_mark
 from approver_gui.flows.approving.inbox import InboxNote, InboxRow, InboxState
+from approver_gui.signing.checks import TOKEN_LIFE
 from approver_gui.text import Figures, Sentence, safe_text, short_time
 from approver_gui.ui.approver.request_rows import shown_name
 from approver_gui.ui.controls.blocks import (
@@ -129,7 +130,7 @@ class ListedRequestRow(QWidget):
     def show_row(self, row: InboxRow, now: datetime, *, is_primary: bool) -> None:
         self.row, note = row, note_of(row, now)
         if row.deadline:
-            left = row.deadline - now
+            left = min(row.deadline - now, TOKEN_LIFE)  # This clock may be slow.
             self.countdown.show_text(tr("{time} left").format(time=format_countdown(left)))
             set_property(self.countdown, "role", "stop" if left < LAST_MINUTE else "strong")
         if (row, note, is_primary) == self._shown:

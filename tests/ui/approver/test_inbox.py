@@ -52,6 +52,13 @@ def approve_from_inbox(inbox):
     return a_receipt(signed.token, signed.sheet)
 
 
+def test_countdown_does_not_exceed_a_tokens_lifetime_if_the_clock_is_slow(inbox):
+    send_token(inbox, "march")
+    inbox.clock.move(hours=-3)
+    poll(inbox)
+    assert first(inbox).countdown.text() == "10:00 left"
+
+
 def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
     page = approver.page
     folder = send_operation(approver, "march")
