@@ -16,6 +16,8 @@ from functools import lru_cache
 
 from approver_gui.tokens.sheet import OperationRequest
 
+_NO_KEY = "-"  # in the scope of an operation that signs nothing
+
 
 def content_fields(sheet: OperationRequest) -> tuple[tuple[str, ...], ...]:
     """Return the values of the six fields that make up an operation's content."""
@@ -58,13 +60,20 @@ class RejectionScope:
     These are the operation with the same content digest, and every operation in which the same
     HSM key signs the same payload or digest. The cluster's name, the key's label, the
     requester, the hash function and the form in which a transaction was saved do not matter.
+
+    An operation without a payload has one digest, which ignores the cluster's name, the key's
+    label and the case of user names.
     """
 
     content: str
-    key: str = ""  # the key's reference; empty if the operation has no payload
+    key: str = ""  # the key's reference; empty if only the content is known
     fingerprint: str = ""  # of the public key, in hex; empty if unknown
     # the SHA-256 of the payload and the digests that the key signs, in hex
     digests: frozenset[str] = frozenset()
+
+    @property
+    def _has_payload(self) -> bool:
+        return bool(self.digests) and self.key != _NO_KEY
 
     def overlaps(self, other: "RejectionScope") -> bool:
         """Return whether a rejection of either operation applies to the other."""
@@ -109,7 +118,10 @@ def rejection_scope(sheet: OperationRequest, digests: Iterable[bytes] = ()) -> R
     """
     content, key, payload = content_digest(sheet), sheet.key, sheet.payload
     if key is None or payload is None:
-        return RejectionScope(content)
+        arguments = [(k, v.lower() if k == "username" else v) for k, v in sheet.arguments]
+        target = sheet.cluster.ident, key.reference if key else ""
+        digest = json_digest((target, sheet.operation, arguments, sheet.requester.lower()))
+        return RejectionScope(content, _NO_KEY, digests=frozenset({digest}))
     signed = {payload.sha256.hex(), sheet.argument("digest"), *(it.hex() for it in digests)}
     fingerprint = (key.fingerprint or b"").hex()
     return RejectionScope(content, key.reference, fingerprint, frozenset(signed - {""}))
