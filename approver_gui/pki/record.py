@@ -40,6 +40,7 @@ from approver_gui.text import Sentence, say
 
 MAX_FILE_BYTES = 32 * 2**20
 SUFFIXES = (".pem", ".crt", ".crl")
+_DER_SUFFIXES = (".cer", ".der")  # Drafts also end in .der, so other content is not an error.
 _Crl = x509.CertificateRevocationList
 _Signed = x509.Certificate | _Crl
 _SAME_NUMBER = say("{first} and {second} are different CRLs with the same number, {number}.")
@@ -63,7 +64,7 @@ class IssuedCertificate:
     expires_at: datetime
     revoked_at: datetime | None = None
     reason: str = ""  # as RFC 5280 spells it, such as keyCompromise; empty if not revoked
-    is_issuer: bool = False  # the CA's own root certificate, which it cannot revoke
+    is_issuer: bool = False  # the CA's own root certificate, also from before a renewal
     certificate: x509.Certificate | None = field(default=None, repr=False, compare=False)
 
 
@@ -270,7 +271,7 @@ def _row(
         certificate.not_valid_after_utc,
         None if entry is None else entry.revocation_date_utc,
         "" if entry is None else revocation_reason(entry),
-        certificate.tbs_certificate_bytes == issuer.tbs_certificate_bytes,
+        certificate.subject == issuer.subject and is_from(certificate, certificate),
         certificate,
     )
 
@@ -316,6 +317,9 @@ def _scan(
     folder: Path, issuer: x509.Certificate
 ) -> tuple[list[tuple[Path, x509.Certificate]], list[tuple[Path, _Crl]]]:
     everything = list(signed_files(folder))
+    # An order names a certificate by its file, so a file with only that certificate wins.
+    counts = Counter(path for path, _item in everything)
+    everything.sort(key=lambda it: (counts[it[0]] > 1, it[0].suffix.lower() in _DER_SUFFIXES))
     others = _KnownIssuers(item for _path, item in everything)
     certificates: dict[bytes, tuple[Path, x509.Certificate]] = {}
     crls: dict[bytes, tuple[Path, _Crl]] = {}
@@ -331,7 +335,7 @@ def _scan(
             raise _damaged(
                 path, say("it claims to be from this issuer, but its signature does not verify")
             )
-    return list(certificates.values()), list(crls.values())
+    return sorted(certificates.values(), key=lambda it: it[0]), list(crls.values())
 
 
 def signed_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
@@ -340,10 +344,13 @@ def signed_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
     except OSError as error:
         raise unreadable(folder, error) from error
     for path in paths:
-        if path.suffix.lower() in SUFFIXES and not is_hidden(path.name) and not path.is_dir():
-            with _parsing(path):
-                objects = read_objects(path)
-            yield from ((path, item) for item in objects if isinstance(item, _Signed))
+        suffix = path.suffix.lower()
+        if suffix not in (*SUFFIXES, *_DER_SUFFIXES) or is_hidden(path.name) or path.is_dir():
+            continue
+        objects: Sequence[object] = ()
+        with suppress(ParseError) if suffix in _DER_SUFFIXES else _parsing(path):
+            objects = read_objects(path)
+        yield from ((path, item) for item in objects if isinstance(item, _Signed))
 
 
 def readable_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
@@ -351,7 +358,7 @@ def readable_files(folder: Path) -> Iterator[tuple[Path, _Signed]]:
     with suppress(OSError):
         for path in sorted(folder.iterdir()):
             with suppress(OSError, ParseError, FileAccessError):
-                if path.suffix.lower() in (*SUFFIXES, ".cer", ".der") and path.is_file():
+                if path.suffix.lower() in (*SUFFIXES, *_DER_SUFFIXES) and path.is_file():
                     yield from (
                         (path, it) for it in read_objects(path) if isinstance(it, _Signed)
                     )

@@ -11,10 +11,12 @@ from cryptography.hazmat.primitives.asymmetric import ec, padding
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.certificates.root_ca import read_folder
 from approver_gui.incoming.file_types import SEQUENCE, element
 from approver_gui.pki.ca_folder import find_root
 from approver_gui.pki.drafts import check_draft, children, read_draft, with_signature
 from approver_gui.pki.record import duplicate_crl_error, read_record
+from approver_gui.signing.checks import Verdict
 from tests.pki.authority import CRL, LEAF, NOW, SoftwareCa, csr
 
 
@@ -213,3 +215,25 @@ def test_changed_revocation_keeps_its_invalidity_date_but_not_its_hold_instructi
 def test_revoking_a_revoked_certificate_without_a_reason_is_refused(ca):
     with pytest.raises(RefusedError, match="already revoked with the reason superseded"):
         ca.draft(CRL | {"revoke": [{"certificate": "leaf.pem"}]})
+
+
+@pytest.mark.parametrize("name", ["a.der", "a.CER"])
+def test_newest_crl_is_read_from_a_der_file_and_drafts_are_skipped(ca, name):
+    crl = x509.load_pem_x509_crl((ca.folder / "a.crl").read_bytes())
+    (ca.folder / "a.crl").unlink()
+    (ca.folder / name).write_bytes(crl.public_bytes(Encoding.DER))
+    (ca.folder / "draft.der").write_bytes(crl.tbs_certlist_bytes)
+    assert len(ca.draft(CRL).parsed) == 1
+
+
+def test_certificate_is_listed_with_its_own_file_and_a_renewed_root_is_not_revocable(ca):
+    chain = b"".join((ca.folder / name).read_bytes() for name in ("leaf.pem", "root.pem"))
+    (ca.folder / "leaf-chain.pem").write_bytes(chain)
+    ca.issue("root.pem", {"kind": "root", "renews": "root.pem", "days": 4000})
+    assert [row.path.name for row in read_folder(ca.folder, (), NOW).issued] == ["leaf.pem"]
+
+
+@pytest.mark.parametrize(("minutes", "verdict"), [(1, Verdict.GOOD), (120, Verdict.DOUBT)])
+def test_crl_from_a_fast_clock_is_not_current(ca, minutes, verdict):
+    now = NOW - timedelta(minutes=minutes)
+    assert read_folder(ca.folder, (), now).crl_status(now)[0] is verdict

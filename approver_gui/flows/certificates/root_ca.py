@@ -73,6 +73,7 @@ REASONS = {
 Status = tuple[Verdict, Sentence]
 _KEY_COMMENT = re.compile(rb"# Cluster key: (0x[0-9a-f]{1,16})\r?\n")
 _MAX_STEM = 48
+_CLOCK_TOLERANCE = timedelta(minutes=5)
 
 
 class CertificateProfile(Enum):
@@ -170,6 +171,9 @@ class CaFolder:
             return Verdict.DOUBT, say(
                 "Publish the first CRL. Revocation checks fail without one."
             )
+        if self.crl.this_update > now + _CLOCK_TOLERANCE:
+            message = say("Clients reject this CRL until {time}. Check the computer's clock.")
+            return Verdict.DOUBT, message.put(time=self.crl.this_update)
         due = self.crl.next_update
         if due is None:
             return Verdict.DOUBT, say(
