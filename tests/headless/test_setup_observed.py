@@ -198,3 +198,5 @@ def test_a_successor_cannot_keep_the_departed_owners_password(tmp_path):
     done = [row for row in json.loads(ended.out)["people"] if row["state"] == "done"]
     assert len(done) == 2, ended.err
     assert "Until then" not in str(done)
+    for run in ended, site.run(user1="another password"):
+        assert (run.code, "can approve as" in run.out + run.err) == (ExitCode.DONE, False)

@@ -177,11 +177,13 @@ def pending_change(journal: ClusterJournal) -> PeopleChange | None:
 
 
 def _incomplete_change(journal: ClusterJournal) -> PeopleChange | None:
-    """Return the latest change if it ended with a skipped step, otherwise None."""
+    """Return the latest change if it skipped a step or kept a leaver's account, else None."""
     entries = _latest(journal)
-    return (
-        _change_in(entries[0]) if entries and entries[-1].text("outcome") == _SKIPPED else None
-    )
+    if not entries or (change := _change_in(entries[0])) is None:
+        return None
+    outcome = entries[-1].text("outcome")
+    is_kept = any(it.user in change.leaving for it in change.lost)
+    return change if outcome == _SKIPPED or (is_kept and outcome == "finished") else None
 
 
 def _confirmed_shares(journal: ClusterJournal) -> set[str]:
@@ -687,13 +689,13 @@ class PeopleSteps:
         has_host_step = change.has_executor and (has_shares or bool(self._to_lock()))
         if has_host_step:
             yield self._as_noted(Step(ChangeStep.HOST, False))
-        for user in change.leaving:
+        for user in (user for user in change.leaving if not self._is_kept(user)):
             step = Step(ChangeStep.DELETE, not self._exists(user), user, self._admin)
             if (owned := self._owned(user)) and not step.is_done:
                 note = _OWNER.put(user=user.username, keys=join_names(owned))
                 yield replace(step, note=note, is_possible=False)
                 listed = self._state.user(user.username, user.role.value)
-                if listed and listed.quorum and not self._is_kept(user):
+                if listed and listed.quorum:
                     note = _OWNERS_KEY.put(user=user.username)
                     yield Step(ChangeStep.REGISTER, False, user, note=note, is_possible=False)
             else:

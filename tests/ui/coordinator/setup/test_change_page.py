@@ -112,6 +112,15 @@ def test_lost_key_is_replaced_by_a_new_one(stage):
     assert stage.member(USERS[1]).key == key_of(NEWCOMER).public
 
 
+@pytest.mark.long
+def test_takeover_of_an_owners_account_is_reported_as_complete(stage):
+    stage.confirm(stage.people_form(PeopleAction.REMOVE, CLUSTER_CONFIG.key.owner))
+    while not isinstance(stage.stop, stops.FinishedStop):
+        stage.answer_stop(key=NEWCOMER)
+
+    assert "The change is complete" in told(stage.view)
+
+
 def test_admin_registers_a_first_key(stage):
     stage.click(stage.page.panel.register)
     stage.confirm(stage.dialog(PeopleChangeDialog))
