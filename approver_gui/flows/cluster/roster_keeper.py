@@ -284,8 +284,8 @@ def _not_latest(
     date = f"{last.at:%Y-%m-%d}"
     hint = say(
         "Nothing was changed. Use the roster with the latest policy, or import a roster that"
-        " was exported after that policy took effect. If there is none, archive the journal."
-        " This records that the policy history starts again."
+        " was exported after that policy took effect. If there is none, see Approval"
+        " policy in the help for how to start the policy history again."
     )
     return RefusedError(title, message.put(number=number, known=last.number, date=date), hint)
 
