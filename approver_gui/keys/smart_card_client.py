@@ -160,9 +160,11 @@ class SmartCardClient:
         if not isinstance(response, dict):
             raise self._module_failed()
         if "trouble" in response:
-            raise _card_error(
-                str(response["trouble"]), str(response.get("what", "")), self.module
-            )
+            code, detail = str(response["trouble"]), str(response.get("what", ""))
+            error = _card_error(code, detail, self.module)
+            if warning := _pin_warning(response):
+                error = WrongPassphraseError(error.title, warning, error.hint)
+            raise error
         return response
 
     def _module_failed(self) -> KeyStoreError:
@@ -220,11 +222,11 @@ def _key(fields: Mapping[str, object]) -> CardKey:
 
 
 def _pin_warning(fields: Mapping[str, object]) -> Sentence | None:
-    if fields["pin_locked"]:
+    if fields.get("pin_locked"):
         return say("The PIN is blocked. Only the PUK can unblock the smart card.")
-    if fields["pin_final"]:
+    if fields.get("pin_final"):
         return say("One PIN attempt remains before the smart card is blocked.")
-    return say("Only a few PIN attempts remain.") if fields["pin_low"] else None
+    return say("Only a few PIN attempts remain.") if fields.get("pin_low") else None
 
 
 def _card_error(code: str, detail: str, module: str) -> KeyStoreError:

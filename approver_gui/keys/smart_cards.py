@@ -179,6 +179,8 @@ class SmartCardKeys:
 
         If ``module`` is empty, all installed modules are tried.
         """
+        if Path(module).is_file():  # The helper process has another working directory.
+            module = str(Path(module).absolute())
         wanted = (module,) if module else modules()
         if not wanted:
             raise KeyStoreError(

@@ -68,3 +68,10 @@ def test_use_card_selects_key_by_smart_card_label(console, store, odd_card):
     assert console.run(*line).code == DONE
     assert store.card("new").public == wanted.public
     assert odd_card.slots_of_tried_pins() == []
+
+
+def test_passwd_and_backup_refuse_smart_card_key_before_prompting(console, store, tmp_path):
+    del store
+    for line in (("passwd", "mine"), ("backup", "mine", "--out", tmp_path / "backup.json")):
+        assert "This key is on a smart card" in console.run("keys", *line).err
+        assert console.asked == []

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for ``keys``: managing local keys and prompting for secrets."""
 
+import os
 import re
 import shutil
 
@@ -208,3 +209,12 @@ def test_delete_requires_typing_key_name(keyed):
     assert keyed.asked[-1] == "Type the name mine to delete the key: "
     assert "no record of a backup of mine" in ended.err
     assert listed(keyed) == []
+
+
+def test_backup_is_deleted_if_its_recovery_code_is_discarded(keyed, tmp_path):
+    (key,), path = listed(keyed), tmp_path / "backup.json"
+    with os.fdopen(os.open(os.devnull, os.O_WRONLY), "w") as null:
+        line = ("keys", "backup", key["name"], "--out", path)
+        assert keyed.run(*line, typed=[PASSPHRASE], out=null).code == FILE
+    assert not path.exists()
+    assert listed(keyed) == [key]

@@ -305,3 +305,17 @@ def test_smart_card_signature_that_does_not_verify_is_discarded(tmp_path):
     with pytest.raises(BadSignatureError, match="does not verify"):
         key.sign(DIGEST)
     assert link.is_closed
+
+
+@needs_soft_card
+def test_wrong_pin_error_includes_the_warning_of_the_smart_card(store):
+    with pytest.raises(WrongPassphraseError, match="Only a few PIN attempts remain"):
+        store.unlock("mine", Secret("13579246"))
+
+
+@needs_soft_card
+def test_relative_module_path_is_stored_as_absolute(store, tmp_path, monkeypatch):
+    shutil.copy(MODULE, tmp_path / "vendor.so")
+    monkeypatch.chdir(tmp_path)
+    (card,) = store.on_cards.look_by("./vendor.so")
+    assert card.module == str(tmp_path / "vendor.so")

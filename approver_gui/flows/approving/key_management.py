@@ -484,7 +484,8 @@ class KeyManager:
         key_info = self._store.card(name)
         with journalled_task(self._journal, Task.KEY_DELETION, key=name):
             remark = self._store.delete(name)
-        EarlierPayloads.beside(self._journal.path).forget(key_info.fingerprint)
+        if all(key.fingerprint != key_info.fingerprint for key in self._store.cards()):
+            EarlierPayloads.beside(self._journal.path).forget(key_info.fingerprint)
         self._done(Act.KEY_DELETED, key_info)
         return remark
 
