@@ -14,7 +14,9 @@ from approver_gui.flows.ceremony.ceremony import (
     SignatureUnverified,
 )
 from approver_gui.flows.ceremony.operations import (
+    CreateUserOperation,
     CredentialChange,
+    DeleteUserOperation,
     MakeKey,
     Operation,
     Payload,
@@ -24,10 +26,15 @@ from approver_gui.flows.ceremony.operations import (
 )
 from approver_gui.flows.ceremony.signatures import KeptSignature, OutputForm
 from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState
-from approver_gui.hsm.answers import KeyPair, Signature, TrustAnchor, UserRef
+from approver_gui.hsm.answers import INCONSISTENT, KeyPair, Signature, TrustAnchor, UserRef
 from approver_gui.journal import Fact
 from approver_gui.keys.signatures import forms, verifies
 from approver_gui.text import Sentence, say
+
+_PARTIAL = say(
+    "{done} The cluster now lists {user} as inconsistent, so the change may have missed an HSM."
+    " Repeat it when all HSMs are reachable."
+)
 
 
 def outcome(
@@ -64,11 +71,22 @@ def with_lost_key(
     before: ClusterState | None,
     after: ClusterState | None,
 ) -> Executed | SignatureUnverified:
-    """Add a warning to the result if a credential change removed the user's quorum key.
+    """Add a warning to the result if a user is now inconsistent or has lost their quorum key.
 
     ``after`` is None if the cluster could not be queried.
     """
-    if not (isinstance(operation, CredentialChange) and isinstance(stage, Executed)):
+    if not isinstance(stage, Executed):
+        return stage
+    if after and isinstance(
+        operation, CreateUserOperation | DeleteUserOperation | CredentialChange
+    ):
+        listed = after.user(operation.username, operation.role)
+        if listed and listed.coverage == INCONSISTENT:
+            words = _PARTIAL.put(done=stage.receipt.words, user=operation.username)
+            stage = replace(
+                stage, receipt=replace(stage.receipt, words=words, has_warning=True)
+            )
+    if not isinstance(operation, CredentialChange):
         return stage
 
     def is_registered(cluster_state: ClusterState | None) -> bool:

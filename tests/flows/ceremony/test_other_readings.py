@@ -9,6 +9,7 @@ from approver_gui.errors import HsmRefusedError
 from approver_gui.flows.ceremony.ceremony import Executed, TokenUnusable, status_of
 from approver_gui.flows.ceremony.operations import (
     ChangePasswordOperation,
+    CreateUserOperation,
     RemoveMfaOperation,
     SetQuorum,
     UnshareKeyFrom,
@@ -32,6 +33,17 @@ def result_of(coordinator, operation) -> str:
 
 def new_password():
     return ChangePasswordOperation("user2", Role.CRYPTO_USER, word("another"))
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+def test_user_change_warns_if_it_missed_an_hsm(coordinator, is_new):
+    coordinator.log_in("admin")
+    assert "inconsistent" not in result_of(coordinator, new_password())
+    coordinator.cluster.set_fault(Fault(FaultKind.HSM_MISSING, 1))
+    creation = CreateUserOperation("joiner", Role.CRYPTO_USER, word("another"))
+    operation = creation if is_new else new_password()
+    assert f"lists {operation.username} as inconsistent" in result_of(coordinator, operation)
+    assert status_of(coordinator.state.runs[-1].stage).verdict is Verdict.DOUBT
 
 
 def test_password_change_reports_a_removed_quorum_key_once(coordinator):
