@@ -18,6 +18,7 @@ from approver_gui.cluster.port import (
 )
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_connection import Embedded, host
+from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.signals import StoppedError
@@ -25,15 +26,16 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.requests import Activate, CreateUser, RegisterQuorumKey
+from approver_gui.settings import AppFolders
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens.codec import digests, parse
 from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed_by
 from tests.flows.cluster_harness import after, before, unknown
-from tests.flows.setup.runs import move_to_aws
+from tests.flows.setup.runs import SlowPlane, move_to_aws
 from tests.headless.codes import CLUSTER, DONE, LOCKED, REFUSED, TOO_FEW, UNKNOWN, USAGE
 from tests.headless.console import Console, everything_below
-from tests.headless.setup_site import USERS, WORD, NearSite, Site, now
+from tests.headless.setup_site import DECLINED, USERS, WORD, NearSite, Site, now
 from tests.hsm.approvers import public_pem, signed
 from tests.hsm.embedded.owned import quick_foundry
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
@@ -172,6 +174,8 @@ def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path)
     verified = Console(tmp_path / "auditor").run("report", "--verify", out, "--json")
     assert (verified.code, verified.json["problems"]) == (DONE, [])
     assert verified.json["receipts"] > 0
+    site.edit_plan(("admins = 2\n", DECLINED))
+    assert "User management requires no approvals" not in site.run_bare("--dry-run").out
 
 
 def test_manual_setup_shows_the_aws_command_and_resumes_once_given_the_certificate(site):
@@ -571,3 +575,75 @@ def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
         ("New password for user1: ", 2),
     ]
     assert "done   Register quorum keys" in ended.out
+
+
+def move_to_new_aws_cluster(site, folder):
+    """Plan another cluster at AWS, while cloudhsm-cli still reaches the site's cluster."""
+    (folder / "etc").mkdir(parents=True)
+    Cluster.create(folder / "new.cluster", hsms=0, foundry=quick_foundry)
+    site.write_plan(has_roots=False, more="[host]\nskip = true\n")
+    move_to_aws(site, f'id = "{NAME}"\nhsms = 1\n')
+    site.edit_plan(("/nowhere", f"{folder}/bin"))
+    plane = SlowPlane(folder / "new.cluster")
+    plane.create_hsm(NAME, "zone-a")
+    plane.delay, site.aws = 0, lambda _choice: plane
+    for root, pem in plane.roots(NAME).items():
+        table = f'[[roots]]\nroot = "{root.value}"\nfingerprint = "{fingerprint(pem).hex()}"\n'
+        site.plan.write_text(site.plan.read_text() + table)
+    return plane
+
+
+def test_no_user_is_created_if_the_host_still_reaches_an_earlier_cluster(site, tmp_path):
+    site.troubles[CreateUser] = before(refusal("InvalidQuorumSignature"))
+    assert site.run().code == CLUSTER
+    site.troubles.clear()
+    site.asked.clear()
+    site.places = AppFolders.under(tmp_path / "second")
+    move_to_new_aws_cluster(site, tmp_path / "host")
+    site.run("--wait", 0)
+    shutil.copy(site.places.clusters_folder / NAME / "customerCA.crt", tmp_path / "host/etc")
+    assert "wait   Connect cloudhsm-cli" in site.run("--wait", 0).out
+    assert CreateUser not in map(type, site.asked)
+    assert "wait up to 15 minutes" in site.run_bare("--dry-run").out
+
+
+def test_accepted_initialisation_is_not_repeated_while_aws_lags(site, tmp_path):
+    plane, sent = move_to_new_aws_cluster(site, tmp_path / "host"), []
+
+    def initialise(*request):
+        assert not sent
+        sent.append(request)
+
+    plane.initialise = initialise
+    assert "still reports UNINITIALIZED" in site.run().err
+
+
+def test_finished_plan_warns_if_the_cluster_has_too_few_hsms(tmp_path):
+    site = NearSite(tmp_path)
+    site.give_keys(*USERS)
+    site.write_plan(has_roots=False, without="rehearse = true\n")
+    site.state.unlink()
+    site.edit_plan(("connect =", "hsms = 2\nconnect ="))
+    assert site.run().code == DONE
+    assert "WARNING" not in site.run().out
+    plane = EmbeddedPlane(site.state, now)
+    (described,) = plane.clusters()
+    plane.delete_hsm(described.cluster_id, described.hsms[0].hsm_id)
+    assert "WARNING: The cluster has only 1 of the plan's 2 HSMs" in site.run().out
+
+
+def test_plan_confirms_its_roots_again_if_the_journal_is_lost(site):
+    assert site.run("--wait", 0).code == TOO_FEW
+    site.places.journal_file.unlink()
+    assert "wait   Register quorum keys" in site.run("--wait", 0).out
+
+
+def test_no_test_token_is_requested_if_the_approvers_keys_are_unknown(tmp_path):
+    site = NearSite(tmp_path)
+    site.give_keys(*USERS)
+    site.write_plan(without="rehearse = true\n")
+    assert site.run().code == DONE
+    keys, site.places = site.places.keys_folder, AppFolders.under(tmp_path / "second")
+    shutil.copytree(keys, site.places.keys_folder)
+    site.write_plan()
+    assert "too few of the approvers' keys" in site.run("--wait", 0).err

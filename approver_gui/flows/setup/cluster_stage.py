@@ -119,7 +119,7 @@ class ClusterStage(RunState):
             return
         if self.facts.wishes != self.plan.wishes:
             self.flow.save_wishes(self.plan.wishes)
-        if self.facts.is_initialised:
+        if self.facts.is_initialised and not self.facts.stops:
             return
         stated = {own.root: own.fingerprint for own in self.plan.roots}
         is_created_here = any(act == Act.CLUSTER_CREATED for *_, act in self.facts.noted.acts)
@@ -597,6 +597,11 @@ class ClusterStage(RunState):
             raise facts.plane_trouble or unfinished_step(view)
         if facts.described and facts.described.state != AwsClusterState.UNINITIALIZED:
             return self._waiting(AwsWork.INITIALISATION, facts.described)
+        if (at := facts.noted.initialised_at) and at <= self._clock() < at + LISTED_BY:
+            raise wrong_state_error(
+                say("AWS accepted the initialisation, but still reports UNINITIALIZED."),
+                say("Continue in a few minutes. After 15 minutes, it can be requested again."),
+            )
         is_manual = facts.way is ControlPlaneKind.BY_HAND
         is_first = facts.noted.attempt is InitialisationAttempt.NONE
         if is_manual and not is_first:

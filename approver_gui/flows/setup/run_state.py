@@ -69,6 +69,13 @@ def planned_views(plan: SetupPlan, facts: Facts) -> tuple[StepView, ...]:
             missing = say("{key} {rule}").put(key=key.missing, rule=missing)
         standing = StepStatus.NEXT if key.is_behind else key.standing
         planned[SetupStep.KEY] = replace(key, standing=standing, missing=missing)
+    count, wanted = hsm_count(facts), plan.hsms or (DEFAULT_HSMS if plan.subnets else 0)
+    if count and count < wanted and all(view.is_behind for view in planned.values()):
+        warning = say(
+            "The cluster has only {count} of the plan's {wanted} HSMs, and a finished plan adds"
+            " none. Key commands need two HSMs."
+        ).put(count=count, wanted=wanted)
+        planned[SetupStep.CLUSTER] = replace(planned[SetupStep.CLUSTER], warning=warning)
     return tuple(planned.values())
 
 

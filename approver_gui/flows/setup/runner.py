@@ -739,6 +739,12 @@ class SetupRunner(ClusterStage):
             raise unfinished_step(view)
         if self.flow.look_here().rehearsed:  # by another window
             return None
+        known = {member.ident for member in self.facts.roster.members if member.key}
+        if key.use > 1 and sum(it.ident in known for it in self.approvers(view.step)) < key.use:
+            raise wrong_state_error(
+                say("This computer knows too few of the approvers' keys to count approvals."),
+                say("Import the roster or their public keys on the People tab, then continue."),
+            )
         if owner not in self._secrets:
             return PasswordStop(owner, PasswordUse.TEST_SIGNATURE)
         with self._login(owner) as login:
