@@ -334,13 +334,18 @@ class AuthorityManager:
         """Return the last confirmed or restored backup of every CA that has one, by name."""
         backups: dict[str, LastBackup] = {}
         events = (*_NEW_CA, Act.AUTHORITY_BACKED_UP, Act.AUTHORITY_RESTORED)
+        recorded: dict[str, str] = {}
         for entry in self._journal.find(*events):
             name = entry.text("authority")
+            recorded[name] = entry.text("key_fingerprint") or recorded.get(name, "")
             if entry.act in _NEW_CA:
                 backups.pop(name, None)
             else:
                 was_used = entry.act == Act.AUTHORITY_RESTORED
                 backups[name] = LastBackup(entry.at, was_used=was_used)
+        for ca_info in self._authorities.cards():  # A restored journal may describe other CAs.
+            if recorded.get(ca_info.name, "") not in ("", ca_info.key_fingerprint.hex()):
+                backups.pop(ca_info.name, None)
         return backups
 
     def known_backups(self) -> Mapping[str, LastBackup]:

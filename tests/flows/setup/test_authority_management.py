@@ -143,3 +143,14 @@ def test_incomplete_ca_rejects_a_certificate_for_another_key(
         "authority_completion_begun",
         "authority_completed",
     ]
+
+
+@pytest.mark.usefixtures("ours")
+def test_backup_of_another_ca_with_the_same_name_does_not_count(ca_manager, journal, tmp_path):
+    ca_manager.back_up("ours", secret(), tmp_path / "ours.json", lambda _code: None)
+    assert not ca_manager.needs_backup("ours")
+    (folder := tmp_path / "other").mkdir()
+    other = AuthorityHarness(folder)
+    own = AuthorityManager(other.authorities, Journal(folder / "journal.jsonl", other.clock))
+    own.make("ours", secret(), KEYRING, OURS, bits=2048)
+    assert AuthorityManager(other.authorities, journal).needs_backup("ours")
