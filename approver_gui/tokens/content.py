@@ -61,8 +61,9 @@ class RejectionScope:
     HSM key signs the same payload or digest. The cluster's name, the key's label, the
     requester, the hash function and the form in which a transaction was saved do not matter.
 
-    An operation without a payload has one digest, which ignores the cluster's name, the key's
-    label and the case of user names.
+    An operation without a payload has a digest for the cluster's ID and one for each HSM,
+    because every computer invents its own ID if it does not know the real one. These digests
+    ignore the cluster's name, the key's label and the case of user names.
     """
 
     content: str
@@ -118,10 +119,12 @@ def rejection_scope(sheet: OperationRequest, digests: Iterable[bytes] = ()) -> R
     """
     content, key, payload = content_digest(sheet), sheet.key, sheet.payload
     if key is None or payload is None:
+        cluster = sheet.cluster
         arguments = [(k, v.lower() if k == "username" else v) for k, v in sheet.arguments]
-        target = sheet.cluster.ident, key.reference if key else ""
-        digest = json_digest((target, sheet.operation, arguments, sheet.requester.lower()))
-        return RejectionScope(content, _NO_KEY, digests=frozenset({digest}))
+        operation = sheet.operation, arguments, sheet.requester.lower()
+        targets = ((it, key.reference if key else "") for it in (cluster.ident, *cluster.hsms))
+        digests_by_target = (json_digest((target, *operation)) for target in targets)
+        return RejectionScope(content, _NO_KEY, digests=frozenset(digests_by_target))
     signed = {payload.sha256.hex(), sheet.argument("digest"), *(it.hex() for it in digests)}
     fingerprint = (key.fingerprint or b"").hex()
     return RejectionScope(content, key.reference, fingerprint, frozenset(signed - {""}))
