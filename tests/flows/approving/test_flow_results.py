@@ -43,6 +43,7 @@ def test_locked_key_and_missing_reason_are_refused(approver):
         "The reason is recorded in the journal for later reference.",
         "Enter your reason for rejecting this token.",
     )
+    assert refusal(flow.reject, opened, "No")[2].endswith("at least 3 characters long.")
 
 
 def test_warning_that_was_not_shown_is_refused(approver):
