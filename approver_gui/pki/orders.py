@@ -49,6 +49,7 @@ from approver_gui.pki.order_file import (
     read_order,
 )
 from approver_gui.pki.record import (
+    about,
     as_chain,
     crl_number,
     is_from,
@@ -538,9 +539,11 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
             raise order.error("first", message.put(file=path.name))
         if begin < last.last_update_utc:  # verifiers prefer the CRL with the later time
             message = say("the CRL would be older than {file}, which was issued at {time}")
-            raise order.error(
-                "not_before", message.put(file=path.name, time=last.last_update_utc)
-            )
+            message = message.put(file=path.name, time=last.last_update_utc)
+            if "not_before" in order:
+                raise order.error("not_before", message)
+            hint = say("Correct this computer's clock, or wait until that time.")
+            raise OrderError("", about(say("This Update"), message), hint)
         entries, number = list(last), crl_number(last) + 1
     elif not order.flag("first"):
         message = say(

@@ -237,3 +237,18 @@ def test_certificate_is_listed_with_its_own_file_and_a_renewed_root_is_not_revoc
 def test_crl_from_a_fast_clock_is_not_current(ca, minutes, verdict):
     now = NOW - timedelta(minutes=minutes)
     assert read_folder(ca.folder, (), now).crl_status(now)[0] is verdict
+
+
+@pytest.mark.parametrize(("minutes", "status"), [(1, "Valid until"), (120, "Not valid until")])
+def test_certificate_from_a_fast_clock_is_not_yet_valid(tmp_path, minutes, status):
+    ca = SoftwareCa(tmp_path / "ca")
+    ca.issue("leaf.pem", LEAF)
+    (row,) = read_folder(ca.folder, (), NOW - timedelta(minutes=minutes)).issued
+    assert str(row.full_status).startswith(status)
+
+
+def test_error_names_the_clock_if_the_newest_crl_is_dated_in_the_future(ca):
+    ca.now = NOW - timedelta(hours=3)
+    with pytest.raises(RefusedError, match=r"older than a\.crl") as raised:
+        ca.draft(CRL)
+    assert "clock" in str(raised.value.hint)

@@ -249,6 +249,9 @@ def _row(certificate: IssuedCertificate, now: datetime) -> IssuedRow:
         verdict = Verdict.STOP
     elif expiry <= now:
         verdict, status = Verdict.STOP, say("Expired")
+    elif details and details.valid_from > now + _CLOCK_TOLERANCE:
+        message = say("Not valid until {time}")
+        verdict, status = Verdict.STOP, message.put(time=details.valid_from)
     elif expiry - now < SOON:
         days = (expiry.date() - now.astimezone(UTC).date()).days
         near = {0: say("Expires today"), 1: say("Expires tomorrow")}
