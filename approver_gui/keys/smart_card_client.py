@@ -199,6 +199,12 @@ class SmartCardClient:
 
 def _with_pin(action: str, serial: str, key_id: str, pin: Secret) -> dict[str, object]:
     typed = pin.reveal().decode("utf-8", "replace")
+    if not typed:  # The smart card would count it as a failed attempt.
+        raise WrongPassphraseError(
+            say("Invalid PIN format"),
+            say("The PIN is empty and was not sent to the smart card."),
+            say("Type the smart card's PIN, not a passphrase."),
+        )
     return {"do": action, "serial": serial, "id": key_id, "pin": typed}
 
 

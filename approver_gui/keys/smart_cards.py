@@ -8,8 +8,8 @@ up, so its owner should register a second key.
 
 import hashlib
 from collections import Counter
-from collections.abc import Callable, Iterable
-from contextlib import closing, suppress
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import closing
 from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
@@ -19,6 +19,7 @@ from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.errors import BadSignatureError, KeyStoreError, _file_advice
 from approver_gui.files import locked, make_private_folder, read_limited, write_atomically
+from approver_gui.incoming.file_types import is_hidden
 from approver_gui.incoming.records import Form, Named, Omitted, Text, dump, load
 from approver_gui.keys._public_key_text import PublicKeyText
 from approver_gui.keys.inserted_cards import (
@@ -164,12 +165,17 @@ class SmartCardKeys:
 
     def kept(self) -> tuple[SmartCardKey, ...]:
         """Return the stored smart card keys, sorted by name. Invalid files are skipped."""
-        keys = []
+        return tuple(key for _path, key in self._files() if key)
+
+    def _files(self) -> Iterator[tuple[Path, SmartCardKey | None]]:
+        """Yield each file with its key, or with None if it is damaged or unreadable."""
         for path in sorted(self._folder.glob(f"*{SUFFIX}")) if self._folder.is_dir() else ():
-            with suppress(OSError, ValueError, KeyStoreError):
-                data = read_limited(path, MAX_FILE_BYTES)
-                keys.append(load(SmartCardKey, data, format=FORMAT))
-        return tuple(keys)
+            try:
+                key = load(SmartCardKey, read_limited(path, MAX_FILE_BYTES), format=FORMAT)
+            except (OSError, ValueError, KeyStoreError):
+                key = None
+            if key or not is_hidden(path.name):
+                yield path, key
 
     def find(self, name: str) -> SmartCardKey | None:
         return next((key for key in self.kept() if key.name == name), None)
@@ -279,7 +285,9 @@ class SmartCardKeys:
 
     def take_out(self, name: str) -> None:
         """Remove the reference to a smart card key. The key remains on the smart card."""
-        (self._folder / f"{check_name(name)}{SUFFIX}").unlink(missing_ok=True)
+        for path, key in self._files():
+            if key and key.name == name:  # also in a renamed or copied file
+                path.unlink(missing_ok=True)
 
     def unlock(self, one: SmartCardKey, pin: Secret) -> CardSigner:
         client = self._start_client(one.module)

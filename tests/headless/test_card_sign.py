@@ -75,3 +75,11 @@ def test_passwd_and_backup_refuse_smart_card_key_before_prompting(console, store
     for line in (("passwd", "mine"), ("backup", "mine", "--out", tmp_path / "backup.json")):
         assert "This key is on a smart card" in console.run("keys", *line).err
         assert console.asked == []
+
+
+def test_empty_pin_is_not_sent_to_smart_card(console, store, odd_card, laid, tmp_path):
+    del store
+    odd_card.slots_of_tried_pins()
+    ended = console.run("sign", laid, *WHO, "--out", tmp_path / "out.json", typed=("",))
+    assert (ended.code, odd_card.slots_of_tried_pins()) == (LOCKED, [])
+    assert "The PIN is empty" in ended.err

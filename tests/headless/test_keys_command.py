@@ -7,6 +7,7 @@ import shutil
 
 import pytest
 
+from approver_gui.system import IS_WINDOWS
 from tests.headless.codes import DONE, FILE, LOCKED, REFUSED, USAGE
 from tests.headless.console import everything_below, piped
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_key, openssl
@@ -218,3 +219,19 @@ def test_backup_is_deleted_if_its_recovery_code_is_discarded(keyed, tmp_path):
         assert keyed.run(*line, typed=[PASSPHRASE], out=null).code == FILE
     assert not path.exists()
     assert listed(keyed) == [key]
+
+
+def test_key_backups_are_refused_in_own_folders(keyed):
+    path = keyed.places.keys_folder / "backup.json"
+    keyed.asked.clear()
+    for command in (("keys",), ("cluster", "authority"))[: 1 if IS_WINDOWS else 2]:
+        ended = keyed.run(*command, "backup", "mine", "--out", path)
+        assert (ended.code, keyed.asked, path.exists()) == (REFUSED, [], False)
+        assert "own folders" in ended.err
+
+
+def test_delete_warns_if_backup_needs_earlier_passphrase(keyed, tmp_path):
+    keyed.run("keys", "backup", "mine", "--out", tmp_path / "b.json", typed=[PASSPHRASE])
+    assert "earlier passphrase" not in keyed.run("keys", "delete", "mine", "--confirm", "").err
+    keyed.run("keys", "passwd", "mine", typed=[PASSPHRASE, OTHER_PASSPHRASE, OTHER_PASSPHRASE])
+    assert "earlier passphrase" in keyed.run("keys", "delete", "mine", "--confirm", "").err

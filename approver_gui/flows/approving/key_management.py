@@ -32,7 +32,7 @@ from approver_gui.keys.sealed import (
     parse_code,
     read_backup,
 )
-from approver_gui.keys.smart_cards import SmartCardKey
+from approver_gui.keys.smart_cards import SUFFIX, SmartCardKey
 from approver_gui.keys.store import (
     KEY_SUFFIX,
     KeyInfo,
@@ -203,7 +203,8 @@ def proposed_name(like: str, inventory: KeyList) -> str:
 
 
 def _names(inventory: KeyList) -> set[str]:
-    broken = {problem.file_name.removesuffix(KEY_SUFFIX) for problem in inventory.troubles}
+    file_names = (problem.file_name for problem in inventory.troubles)
+    broken = {name.removesuffix(KEY_SUFFIX).removesuffix(SUFFIX) for name in file_names}
     return {name.lower() for name in broken | {key_info.name for key_info in inventory.cards}}
 
 
@@ -322,6 +323,11 @@ class KeyManager:
                         "The current recovery code does not open the backup of {key}. Back up"
                         " the key again, unless you still have the earlier code."
                     ).put(key=name)
+                if last and not last.opens_as_now:
+                    return say(
+                        "The current passphrase does not open the backup of {key}. Back up the"
+                        " key again, unless you still know the earlier passphrase."
+                    ).put(key=name)
             return None
         return say(
             "This computer has no record of a backup of {key}. If too few other approvers"
@@ -387,11 +393,13 @@ class KeyManager:
     def use_card(self, kept: SmartCardKey) -> KeyInfo:
         """Add a smart card key to the key store under an unused name."""
         self._require_new_keys_allowed()
-        if any(existing.name == kept.name for existing in self._store.cards()):
-            raise name_taken_error(kept.name)
+        require_new_name(kept.name, self.inventory())
         self._store.on_cards.put_in(kept)
-        key_info = self._store.card(kept.name)
-        return self._done(Act.CARD_TAKEN, key_info)
+        try:
+            return self._done(Act.CARD_TAKEN, self._store.card(kept.name))
+        except JournalError:
+            self._store.delete(kept.name)
+            raise
 
     def change_passphrase(self, name: str, old: Secret, new: Secret) -> Sentence | None:
         refuse_secret_in(new, (KEY_NAME, name))

@@ -2,6 +2,7 @@
 """Tests that key operations are journalled before and after, without secrets."""
 
 from base64 import b64encode
+from dataclasses import replace
 
 import pytest
 
@@ -19,6 +20,8 @@ from approver_gui.flows.approving.key_management import (
     proposed_name,
     require_new_name,
 )
+from approver_gui.journal import Act
+from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import KeyInfo, KeyList, Protection, UnusableKeyFile
 from approver_gui.text import say
 from tests.builders import NOW
@@ -263,3 +266,42 @@ def test_payload_history_is_deleted_only_with_the_last_copy_of_a_key(approver, k
     assert history.exists()
     key_manager.delete("copy", "copy")
     assert not history.exists()
+
+
+CARD_KEY = SmartCardKey("card", NOW, "/module.so", "7", "a card", "0a", PUBLIC)
+
+
+def test_damaged_card_file_is_listed_and_its_name_is_taken(approver, key_manager):
+    key_manager.use_card(CARD_KEY)
+    path = approver.keys_folder / "card.card.json"
+    path.write_text("{")
+    path.with_name("._card.card.json").write_text("created by macOS")
+    assert [file.file_name for file in key_manager.inventory().troubles] == [path.name]
+    for name in ("card", "USER1"):
+        with pytest.raises(KeyStoreError, match="already in use"):
+            key_manager.use_card(replace(CARD_KEY, name=name))
+
+
+def test_card_key_is_deleted_from_renamed_file_and_errors_are_reported(approver, key_manager):
+    key_manager.use_card(CARD_KEY)
+    path = approver.keys_folder / "card.card.json"
+    path.rename(path.with_name("copy.card.json"))
+    (lock := path.with_name(".lock")).unlink()
+    lock.mkdir()
+    with pytest.raises(KeyStoreError, match="Cannot use the key folder"):
+        key_manager.delete("card", "card")
+    lock.rmdir()
+    key_manager.delete("card", "card")
+    assert approver.store.on_cards.kept() == ()
+
+
+def test_card_key_is_not_added_if_journal_cannot_be_written(approver, key_manager):
+    approver.journal.fails_at = (Act.CARD_TAKEN,)
+    with pytest.raises(JournalError):
+        key_manager.use_card(CARD_KEY)
+    assert approver.store.on_cards.kept() == ()
+
+
+def test_name_in_wrong_case_is_not_reported_as_damaged_key(key_manager):
+    with pytest.raises(KeyStoreError, match="no key named 'USER1'"):
+        key_manager.delete("USER1", "USER1")
