@@ -198,6 +198,20 @@ def starts_over(
     return is_other and (is_saved or not following.token.approvals)
 
 
+def would_lose_approval(earlier: InputFile, later: InputFile) -> bool:
+    """Return whether a file has a signature that its later version neither has nor corrects."""
+
+    def signers(file: InputFile) -> dict[bytes, str]:
+        entries = file.token.approvals if file.token else file.signatures
+        return {it.signature: (it.username or file.username).lower() for it in entries}
+
+    current = signers(later)
+    return any(
+        signature not in current and not (name and name in current.values())
+        for signature, name in signers(earlier).items()
+    )
+
+
 def problem_of(file: InputFile) -> Sentence | None:
     """Return why a file is of no known kind, or None if it is of one or can be parsed."""
     if file.kind is not InputKind.OTHER:

@@ -28,6 +28,7 @@ from approver_gui.flows._combining import (
     require_one_roster,
     starts_over,
     too_many_files,
+    would_lose_approval,
 )
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.files import free_name
@@ -262,8 +263,15 @@ class CombinePage(FileDropPage):
             listed = tuple(file for file in listed if file.kind in lasting)
         files = {file.name: file for file in listed}
         for file in new:
-            if file.name not in files or files[file.name].untrusted != file.untrusted:
-                files[file.name] = file  # An unchanged file keeps its corrected user name.
+            earlier = files.setdefault(file.name, file)
+            if earlier.untrusted == file.untrusted:
+                continue  # An unchanged file keeps its corrected user name.
+            files[file.name] = file
+            if would_lose_approval(earlier, file):
+                template = tr("{file} (earlier version {number})")
+                labels = (template.format(file=file.name, number=number) for number in count(1))
+                label = next(label for label in labels if label not in files)
+                files[label] = replace(earlier, name=label, given_username=earlier.username)
         if len(files) > MAX_FILES:
             self.bar.fail(too_many_files())
             return

@@ -185,6 +185,28 @@ def test_next_token_removes_earlier_signatures_but_not_keys(custodian):
     assert custodian.page.restarted.isVisible()
 
 
+@pytest.mark.parametrize("file", ["token.json", "signature.bin"])
+def test_approvals_that_arrive_at_one_path_are_all_kept(custodian, file):
+    custodian.add("token.json", "ann.pub", "ben.pub", "cat.pub")
+    for name in ("ann", "ben", "cat", "cat"):
+        edited = TOKEN.with_approval(an_approval(name, signature=signature(name)))
+        custodian.stage.lay(edited if file == "token.json" else signature(name), file)
+        custodian.add(file)
+
+    assert custodian.status(f"{file} (earlier version 1)") == ("ann", "Matches ann.pub")
+    assert sorted(name for name, _signature in custodian.save()) == ["ann", "ben", "cat"]
+
+
+def test_corrected_signature_replaces_the_earlier_one(custodian):
+    custodian.stage.lay(signature("cat"), "ann.sig")
+    custodian.add("token.json", "ann.sig")
+    custodian.stage.lay(signature("ann"), "ann.sig")
+
+    custodian.add("ann.sig", "ben.sig")
+
+    assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
+
+
 def test_roster_sets_quorum_value_and_second_roster_is_refused(custodian):
     stage, page = custodian.stage, custodian.page
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
