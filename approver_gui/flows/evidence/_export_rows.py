@@ -2,6 +2,7 @@
 """The rows of an export: the columns of index.csv, the check of a receipt, and README.txt."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from functools import reduce
 from hashlib import sha256
 from textwrap import fill
@@ -32,6 +33,7 @@ _TOKEN_ONLY = say(
     "{names} approved the token. The policy did not require signed sheets, so the receipt"
     " does not prove that enough of them saw the whole operation."
 )
+_NEEDS_FILE = "Q4", Verdict.DOUBT
 _JOINED = Sentence("{first} {second}")
 NO_ROSTER = say(
     "The roster that was in effect at the execution is no longer stored, and the receipt does"
@@ -103,6 +105,11 @@ def check_row(
         return Verdict.STOP, say("The receipt belongs to another ceremony."), False
     need = needed_approvals(row, roster) or None
     checked = check_receipt(receipt, as_executed(roster, row.entries), need=need)
+    if receipt.sheet.sheet.is_transaction:
+        # The key signed the digest in the approved sheet, or Q4 is a stop. Its only warning
+        # asks for the file, which an export never has.
+        kept = (it for it in checked.findings if (it.check_id, it.verdict) != _NEEDS_FILE)
+        checked = replace(checked, findings=tuple(kept))
     # Too few approvals of the token, or of a sheet that the policy required, are a stop.
     is_token_only = not checked.is_approved and checked.verdict is not Verdict.STOP
     token_only = _TOKEN_ONLY.put(names=", ".join(checked.token_approvers))
@@ -168,6 +175,11 @@ def instructions(
             " from its row, and the number of required approvals from its report:"
         ),
         "approver-gui receipt verify RECEIPT --roster ROSTER --need NUMBER --payload FILE",
+        say(
+            "Use it if a warning asks for the file. For a transaction, step 1 checks that the"
+            " key signed the approved digest. Only this command checks that the digest belongs"
+            " to the unsigned file."
+        ),
         say(
             "A receipt proves who approved an operation, and that the key signed the approved"
             " file. Times, totals and operations without a receipt rest on the journal."

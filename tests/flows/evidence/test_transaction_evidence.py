@@ -1,17 +1,29 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the receipts and reports of a transaction that the embedded cluster signed."""
 
+import json
+from base64 import b64encode
 from pathlib import Path
 
 import pytest
 
+from approver_gui.coins import secp256k1
+from approver_gui.flows.ceremony.payload import read_source
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.ceremony.transactions import transaction_operations
 from approver_gui.flows.evidence.history import JournalledOutcome
 from approver_gui.flows.evidence.hsm_log_matching import traces
 from approver_gui.flows.evidence.report import ReportContext, report_of_journalled_ceremony
+from approver_gui.keys.algorithms import KeyKind
 from approver_gui.retired import ceremonies_in_journal
 from approver_gui.verify import verify_receipt
+from tests.coins import wallet
+from tests.flows.cluster_harness import USERS, public_key_of
+from tests.flows.evidence.test_audit_export import YEAR, StoringCoordinator, row_warnings
 from tests.flows.evidence.test_report import journal_limits, rows
+from tests.headless.console import Console
 from tests.headless.test_execute_transaction import TransactionTerminal
+from tests.hsm.approvers import approved_sheet
 
 
 @pytest.fixture
@@ -50,6 +62,30 @@ def test_report_lists_each_signature_and_marks_it_as_lost_only_if_it_has_no_rece
             fields = rows(report)
             assert (fields["Network"], str(fields["Signature"])) == ("bitcoin", f"{part} of 3")
             assert ("It may be lost" in journal_limits(report)) is (known is unsaved)
+
+
+@pytest.mark.parametrize("is_forged", [False, True])
+def test_export_has_no_warning_for_a_transaction_but_checks_its_signature(tmp_path, is_forged):
+    home, file = StoringCoordinator(tmp_path / "home"), tmp_path / "payment.psbt"
+    home.make_key("coin-key", KeyKind.K256)
+    home.flow.close()
+    home.log_in()
+    pem = public_key_of(home.cluster.state, "coin-key")
+    file.write_bytes(wallet.bitcoin_payment(secp256k1.public_key_of(pem), 1))
+    (part,) = transaction_operations(home.key("coin-key"), read_source(file), "bitcoin", pem)
+    ceremony = home.ready(part)
+    home.flow.add(ceremony.id, [("sheet.json", approved_sheet(ceremony.sheet, *USERS[:2]))])
+    home.execute(ceremony)
+    if is_forged:
+        path = SignatureStore(home.places.signatures_folder).receipt_path(ceremony.id)
+        fields = json.loads(path.read_bytes()) | {"signature": b64encode(b"\1" * 64).decode()}
+        path.write_text(json.dumps(fields))
+    Console(home.folder).run("report", *YEAR, "--out", tmp_path / "export")
+    ended = Console(tmp_path / "auditor").run(
+        "report", "--verify", tmp_path / "export", "--json"
+    )
+    assert (ended.json["receipts"], len(ended.json["problems"])) == (not is_forged, is_forged)
+    assert row_warnings(ended) == []
 
 
 def test_audit_log_is_expected_to_have_one_token_for_each_signature(terminal):
