@@ -34,9 +34,8 @@ from approver_gui.flows.backup.archive import (
     is_records_backup,
     open_backup,
 )
-from approver_gui.flows.backup.contents import JOURNAL
 from approver_gui.flows.backup.creating import create_backup, require_backup_folder
-from approver_gui.flows.backup.restoring import RestoredRecords, restore_backup
+from approver_gui.flows.backup.restoring import RestoredRecords, _seals, restore_backup
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.journal import Act, Journal, JournalCheck, Task
 from approver_gui.keys import records_cipher, sealed
@@ -46,6 +45,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 
 _ONE_BACKUP_SECONDS = 60  # the most that the key files of one backup differ in age
+_SEAL_DIGITS = 16
 
 
 class KeyPassphraseError(WrongPassphraseError):
@@ -263,26 +263,36 @@ def restore_with_keys(
 
 
 def _open_latest(folder: Path, code: Secret) -> tuple[OpenedBackup, list[Sentence]]:
-    """Open the latest records with this code, and warn if another code has later ones."""
+    """Open the latest records with this code, and warn of backups that may have more."""
     paths = find_backups(folder).records
     if not paths:
         raise no_backup_error(folder)
     signature = records_cipher.signature_of(records_cipher.key_of(code))
     own = [path for path in paths if header_of(path).startswith(signature)]
     latest = open_backup((own or paths)[0], code)
+    seals, others = _short_seals(latest), []
     for path in own[1:]:  # The clock may have been wrong, so the journals decide.
-        if not _has_seal(latest, path.stem.rpartition("-")[2]):
+        if path.stem.rpartition("-")[2] not in seals:
             with suppress(FileAccessError):
                 other = open_backup(path, code)
-                latest = other if _has_seal(other, latest.backup.last_seal) else latest
-    if paths[0] in own:
-        return latest, []
-    message = say("{path} may be newer, but has another recovery code. It was not restored.")
-    return latest, [message.put(path=str(paths[0]))]
+                others.append(other.backup)
+                if latest.backup.last_seal[:_SEAL_DIGITS] in (theirs := _short_seals(other)):
+                    latest, seals = other, theirs
+    message = say("{path} has other records, perhaps of another computer. It was not restored.")
+    diverging = [it.file for it in others if it.last_seal[:_SEAL_DIGITS] not in seals]
+    notes = [message.put(path=str(path)) for path in diverging[:1]]
+    if (newest := max([paths[0], *folder.glob("records-*.backup")])) not in own:
+        message = say(
+            "{path} may be newer, but is damaged or has another recovery code. It was not"
+            " restored."
+        )
+        notes.append(message.put(path=str(newest)))
+    return latest, notes
 
 
-def _has_seal(opened: OpenedBackup, seal: str) -> bool:
-    return f'"seal":"{seal}'.encode(errors="replace") in b"".join(opened.chunks(JOURNAL))
+def _short_seals(opened: OpenedBackup) -> set[str]:
+    """Return the seals of a backup's current and archived journals, as in a backup's name."""
+    return {it[:_SEAL_DIGITS].decode() for name in opened.names for it in _seals(opened, name)}
 
 
 def _backup_that_opens(key: KeyToRestore, code: Secret) -> GivenBackup:

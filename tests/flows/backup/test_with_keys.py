@@ -132,12 +132,39 @@ def test_new_code_writes_new_files_and_each_code_restores_its_own(keyed, new):
     assert store_of(third).cards() == store_of(new).cards() == store_of(keyed).cards()
 
 
-def test_latest_records_are_restored_if_the_clock_was_set_back(old, new):
+@pytest.mark.parametrize("content", [b"", bytes(100), b"approver-gui/records/1\n"])
+def test_folder_restore_names_a_newer_backup_without_a_header(old, new, content):
+    intact = old.back_up()
+    old.now += timedelta(days=1)
+    damaged = old.back_up(None).file
+    damaged.write_bytes(content)
+    result = restore(new)
+    assert result.backup.file == intact.file
+    assert f"{damaged} may be newer, but is damaged" in str(result.notes[0])
+
+
+def test_folder_restore_names_a_backup_of_a_diverging_journal(old, new, tmp_path):
+    second = RecordsHome(tmp_path / "second")
+    second.restore(old.back_up().file)
+    second.decide()
+    diverging = second.back_up(None).file
+    old.now += timedelta(days=1)
+    old.back_up(None)
+    assert f"{diverging} has other records" in str(restore(new).notes[0])
+
+
+@pytest.mark.parametrize("is_archived", [False, True])
+def test_latest_records_are_restored_if_the_clock_was_set_back(old, new, is_archived):
     old.back_up()
+    old.back_up(None)
+    if is_archived:
+        old.journal.set_aside()
     old.decide()
     old.now -= timedelta(days=1)
     latest = old.back_up(None)
-    assert restore(new).backup.file == latest.file
+    result = restore(new)
+    assert result.backup.file == latest.file
+    assert "not restored" not in str(result.notes[0])
 
 
 @pytest.mark.parametrize("fault", ["code", "passphrase", "records", "key"])
