@@ -18,8 +18,8 @@ import signal
 import stat
 import struct
 import sys
-from collections.abc import Iterable, Mapping
-from contextlib import ExitStack
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from string import ascii_uppercase
 from typing import TYPE_CHECKING
@@ -48,11 +48,7 @@ if sys.platform == "win32":
 
     def try_lock(descriptor: int) -> None:
         """Lock an open file exclusively, or raise BlockingIOError if it is locked."""
-        os.lseek(descriptor, 0, os.SEEK_SET)
-        try:
-            msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
-        except OSError as error:  # the only cause is a held lock, but errno varies
-            raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN)) from error
+        _windows_lock(descriptor, msvcrt.locking)
 
     def disable_core_dumps() -> None:
         """Disable Windows error reporting, which would offer to upload process memory."""
@@ -148,6 +144,26 @@ else:
         for kind, most in ((resource.RLIMIT_CPU, cpu_s), (resource.RLIMIT_FSIZE, file_bytes)):
             if most is not None:
                 resource.setrlimit(kind, (most, most))
+
+
+_UNLOCK, _LOCK_NOW = 0, 2  # LK_UNLCK and LK_NBLCK of msvcrt
+
+
+def _windows_lock(descriptor: int, locking: Callable[[int, int, int], None]) -> None:
+    """Lock a file's first byte. Raises BlockingIOError if it is taken, or OSError.
+
+    The error codes do not identify a drive without locks, so an unused byte is tried too.
+    """
+    os.lseek(descriptor, 0, os.SEEK_SET)
+    with suppress(OSError):
+        return locking(descriptor, _LOCK_NOW, 1)
+    os.lseek(descriptor, 1 + int.from_bytes(os.urandom(4)) % 2**30, os.SEEK_SET)
+    try:
+        locking(descriptor, _LOCK_NOW, 1)
+        locking(descriptor, _UNLOCK, 1)
+    except OSError as error:
+        raise OSError(errno.ENOLCK, os.strerror(errno.ENOLCK)) from error
+    raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
 
 
 # Drives on Windows. The functions take kernel32 as an argument, so tests can run anywhere.

@@ -1,13 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # ruff: noqa: N802  # the names of Windows functions
-"""Tests which drives are listed on Windows, with a stand-in for kernel32."""
+"""Tests for drives and locks on Windows, with stand-ins for kernel32 and msvcrt."""
 
+import errno
+import os
 import struct
 from pathlib import Path
 
 import pytest
 
-from approver_gui.system import _windows_drives
+from approver_gui.system import _windows_drives, _windows_lock
 
 REMOVABLE, FIXED, NETWORK, OPTICAL = 2, 3, 4, 5
 USB, SATA, EMMC, VIRTUAL_DISK, NVME = 7, 11, 13, 15, 17
@@ -74,3 +76,20 @@ def test_drive_is_listed_if_it_is_removable_or_a_fixed_usb_drive(kind, bus, is_l
 @pytest.mark.parametrize("kind", [FIXED, REMOVABLE])
 def test_system_drive_is_not_listed_even_if_it_is_a_usb_drive(kind):
     assert _windows_drives(Kernel(C=(kind, USB))) == ()
+
+
+@pytest.mark.parametrize(("has_locks", "code"), [(True, errno.EAGAIN), (False, errno.ENOLCK)])
+def test_windows_lock_distinguishes_a_held_lock_from_a_drive_without_locks(
+    tmp_path, has_locks, code
+):
+    held = {0}
+
+    def locking(descriptor, mode, _length):
+        position = os.lseek(descriptor, 0, os.SEEK_CUR)
+        if not has_locks or (mode and position in held):
+            raise PermissionError
+        held.symmetric_difference_update({position})
+
+    with (tmp_path / "lock").open("wb") as file, pytest.raises(OSError, match=f"Errno {code}"):
+        _windows_lock(file.fileno(), locking)
+    assert held == {0}
