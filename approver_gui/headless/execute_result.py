@@ -168,13 +168,11 @@ def show(
 
 
 def _show_details(terminal: Terminal, arguments: Namespace, result: Result) -> None:
-    # Missing sheets were reported before execution. Only rejections and overrides are repeated.
-    disputed = [c for c in _ceremonies(result) if c.verified_rejections or c.override_reason]
     if isinstance(result, TransactionResult):
         if result.saved:
             path = safe_text(str(result.saved))
             terminal.show(f"Signed transaction, verified with the public key: {path}")
-        for line in transaction_objections(disputed):
+        for line in transaction_objections(result.ceremonies):
             terminal.show(line)
         return
     if isinstance(result, FolderResult):
@@ -194,8 +192,10 @@ def _show_details(terminal: Terminal, arguments: Namespace, result: Result) -> N
         if not result.stage.receipt.finish_error:
             kind = artefact_name(artefact) if artefact else "Signature"
             terminal.show(f"{kind}, verified with the public key: {path}")
-    is_folder = isinstance(result, FolderResult)
-    for ceremony in disputed:
+    for ceremony in _ceremonies(result):
+        is_folder = isinstance(result, FolderResult)
+        if is_folder and not ceremony.verified_rejections:
+            continue  # the file's row marks token-only approvals
         operation = ceremony.operation
         name = (
             operation.payload.name if isinstance(operation, SignPayload) else operation.title()
