@@ -11,7 +11,12 @@ _SCHEDULERS = ("cron", "crond", "anacron", "atd")
 
 
 def is_unread(out: TextIO) -> bool:
-    """Return whether output goes to the null device, the system log or a cron job's log.
+    """Return whether output is discarded, or may go to a cron job's log."""
+    return is_discarded(out) or (not out.isatty() and _is_cron_job())
+
+
+def is_discarded(out: TextIO) -> bool:
+    """Return whether output goes to the null device or the system log.
 
     Any other file or pipe counts as read, because scripts capture the output.
     """
@@ -24,8 +29,7 @@ def is_unread(out: TextIO) -> bool:
             os.get_terminal_size(out.fileno())
             return False
         return True
-    is_system_log = os.environ.get("JOURNAL_STREAM") == f"{target.st_dev}:{target.st_ino}"
-    return is_system_log or _is_cron_job()
+    return os.environ.get("JOURNAL_STREAM") == f"{target.st_dev}:{target.st_ino}"
 
 
 def _is_cron_job() -> bool:
