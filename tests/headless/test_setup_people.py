@@ -93,13 +93,36 @@ def test_an_omitted_name_an_owner_and_a_mistyped_leaver_change_nothing(tmp_path)
     assert changes(site) == before
 
 
-def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
-    site = finished(tmp_path, more="[rules]\nrejection_blocks = true\n")
+def with_lost_key(folder):
+    site = finished(folder, more="[rules]\nrejection_blocks = true\n")
     site.give_keys("fresh")
     site.edit_plan(('key = "user2"\n', 'key = "fresh"\nlost_key = "unknown"\n'))
     words = site.run().err.split("comparison words: ")[1].split(".")[0]
     site.edit_plan(("unknown", " ".join(words.split())))
-    count = len(changes(site))
+    return site
+
+
+def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
+    site = with_lost_key(tmp_path)
+    count, journal = len(changes(site)), site.places.journal_file.read_bytes()
+    ended = site.run()
+    assert ended.code == ExitCode.DONE, ended.err
+    assert changes(site)[count:] == ["registration_begun", "rules_changed"]
+    assert "Nothing to do" in site.run().out
+    site.places.journal_file.write_bytes(journal)  # like a computer that has only the roster
+    assert site.run().code == ExitCode.DONE
+    assert len(changes(site)) == count
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_removed", [True, False])
+def test_a_lost_key_is_replaced_although_the_roster_was_edited_first(tmp_path, is_removed):
+    site = with_lost_key(tmp_path)
+    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    key = None if is_removed else site.store(site.places.keys_folder).card("fresh").public
+    ident, count = "crypto-user/user2", len(changes(site))
+    flow.look()
+    flow.means.keeper.save(flow.means.keeper.load().with_key(ident, key), {ident})
     ended = site.run()
     assert ended.code == ExitCode.DONE, ended.err
     assert changes(site)[count:] == ["registration_begun", "rules_changed"]

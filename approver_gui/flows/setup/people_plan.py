@@ -17,6 +17,7 @@ from approver_gui.flows.setup.people_change import (
     LostKey,
     Newcomer,
     PeopleChange,
+    _entries,
     _incomplete_change,
     _is_shared,
     pending_change,
@@ -104,13 +105,24 @@ def _lost(
         stated, own = plan.lost_keys[user.username], present.get(user.ident, b"")
         entries = flow.means.journal.about(user=user.ident)
         earlier = [it.text("old_fingerprint") for it in entries if it.act == Act.KEY_CHANGED]
+        listed = (it for step in facts.roster.steps for it in step.change.before.people)
+        earlier += (it.fingerprint.hex() for it in listed if it.username == user.username)
         named = next((it for it in (own.hex(), *earlier) if _is_named(it, stated)), None)
         if named is None:
             message = say("the roster's key of {user} has these comparison words: {words}")
             words = first_words(own) if own else say("none")
             raise fault("lost_key", "", message.put(user=user.username, words=words))
-        if named == own.hex() or LostKey(user, named) in pending.lost:
+        is_open = named == own.hex() or LostKey(user, named) in pending.lost
+        if is_open or (facts.user(user) and _is_edited_by_hand(user, flow, facts)):
             yield LostKey(user, named)
+
+
+def _is_edited_by_hand(user: UserConfig, flow: SetupFlow, facts: Facts) -> bool:
+    """Return whether a user's key was removed or changed only in the roster."""
+    own = next((it for it in facts.roster.members if it.ident == user.ident and it.key), None)
+    saves = _entries(flow.means.journal, Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
+    acts = [it.act for it in saves if user.ident in it.texts("named")]
+    return own is None or (not own.proven_at and acts[-1:] == [Act.ROSTER_CHANGED])
 
 
 def _is_named(fingerprint: str, stated: str) -> bool:
