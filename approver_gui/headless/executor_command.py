@@ -187,6 +187,7 @@ class _InstallationCommand:
     def _show_warnings(self) -> None:
         for warning in self.installation.warnings:
             self.terminal.remark(f"Warning: {warning}")
+        self.installation.warnings.clear()
 
     def _non_approvers(self) -> frozenset[str]:
         names = self.arguments.not_an_approver or ()
@@ -229,6 +230,7 @@ class _InstallationCommand:
         is_script, passwords = self.arguments.secrets_fd is not None, self._passwords()
         with closing(self.context.open_hsm(connection)) as hsm:
             installation.check_cluster(request, hsm, passwords, self.context.clock())
+            self._show_warnings()  # some are a reason not to confirm a key
             confirmed = self._confirm_keys(request)
             # Do not call everyone to the terminal for a run that will change nothing.
             tests_all = is_script or not (request.is_dry_run or installation.failures)

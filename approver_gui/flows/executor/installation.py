@@ -42,6 +42,7 @@ from approver_gui.flows.executor.locking import (
 )
 from approver_gui.flows.executor.readiness import key_fault
 from approver_gui.flows.files import writing
+from approver_gui.flows.people._held_keys import held_key_warnings
 from approver_gui.flows.people.policy import history_warnings
 from approver_gui.flows.setup.login import Login, log_in, log_out
 from approver_gui.hsm.answers import Key
@@ -239,6 +240,7 @@ class Installation:
             return roster
         try:
             self.changes = keeper.review(path, resets_policy=bool(self._request.reset_reason))
+            self.warnings += held_key_warnings(roster, self.changes.new, self._journal)
             roster = self.changes.new
         except RefusedError as error:
             why = error.detail

@@ -18,8 +18,8 @@ from dataclasses import dataclass, field
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.record import ID_DIGITS
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of
-from approver_gui.keys.roster import Roster, RosterUser
-from approver_gui.text import say
+from approver_gui.keys.roster import Roster, RosterUser, changes
+from approver_gui.text import Sentence, say
 
 _BEGUN, _DONE, _REFUSED = (
     act_of(Task.REGISTRATION, outcome)
@@ -48,10 +48,10 @@ class _Holders:
                 self.confirmed.add(user)
         elif user not in self.assigned:
             self.confirmed |= self.assigned & {*entry.texts("proved")}
-            changes = entry.texts("changes")
+            items = entry.texts("changes")
             # A user without a role is also removed when the role becomes known.
             known = (it for it in self.assigned if not it.startswith("/"))
-            self.former.update(it for it in known if f"user removed {it}" in changes)
+            self.former.update(it for it in known if f"user removed {it}" in items)
         elif entry.act == _BEGUN:
             self.confirmed.add(user)
         elif entry.act == Act.KEY_CHANGED and new:
@@ -99,6 +99,13 @@ def require_new_keys(
     for ident in sorted(users):
         if error := held_key_error(old, new, ident, journal):
             raise error
+
+
+def held_key_warnings(old: Roster, new: Roster, journal: Journal) -> Iterator[Sentence]:
+    """Yield a warning for each key that an imported roster adds and that was held before."""
+    for ident in sorted(changes(old, new).to_be_named):
+        if error := held_key_error(old, new, ident, journal):
+            yield Sentence("{first} {second}").put(first=error.detail, second=error.hint)
 
 
 def _is_other_role(member: RosterUser, user: RosterUser) -> bool:

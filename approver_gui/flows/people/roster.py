@@ -24,7 +24,7 @@ from approver_gui.flows.ceremony.operations import LEAST_M, join_names
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.files import read_file
-from approver_gui.flows.people._held_keys import require_new_keys
+from approver_gui.flows.people._held_keys import held_key_warnings, require_new_keys
 from approver_gui.flows.people._persons import approved_person, require_assignable
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
@@ -121,9 +121,11 @@ class RosterChanges:
         new = self._keeper.review(path).new
         if isinstance(state, LoggedIn):
             new = _with_cluster_roles(new, state.roster)
+        review, journal = _reviewed(old, new, state, path), self._keeper._journal  # noqa: SLF001
         if not isinstance(parse(read_file(path, MAX_FILE_BYTES)), Roster):  # keys added by hand
-            require_new_keys(old, new, changes(old, new).to_be_named, self._keeper._journal)  # noqa: SLF001
-        return _reviewed(old, new, state, path)
+            require_new_keys(old, new, review.proposed.to_be_named, journal)
+        held = held_key_warnings(old, new, journal)
+        return replace(review, warnings=(*held, *review.warnings))
 
     def accept(
         self, review: RosterReview, named: Collection[str], flow: CoordinateFlow

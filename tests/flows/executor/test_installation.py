@@ -180,6 +180,16 @@ def test_mfa_user_and_locked_out_user_are_refused_without_a_login(host):
     assert logins(host, "user1") == logins(host, "user2") == 0
 
 
+def test_update_warns_about_a_leavers_key_before_it_is_confirmed(executor):
+    roster = read_roster(executor.roster)
+    *staying, leaver = roster.members
+    members = (*staying, replace(leaver, username="user4", person="Dana"))
+    (path := executor.base / "new.json").write_bytes(dump(replace(roster, members=members)))
+    ended = executor.run("update", "--roster", path, typed=keyboard([]))
+    assert ended.err.count("The key for user4 belongs to crypto-user/user3") == 1
+    assert ended.err.index("belongs to") < ended.err.index("Compare these words")
+
+
 def test_inconsistent_owner_is_refused(host):
     host.cluster.set_fault(Fault(FaultKind.INCONSISTENT_ATTRIBUTES))
     assert_refused(host, host.init(), "owner is inconsistent")

@@ -12,7 +12,7 @@ from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.people._held_keys import held_key_error
 from approver_gui.flows.people._public_keys import KeyFile, review_keys
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster, word
@@ -46,6 +46,19 @@ def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
     assert keys.obstacle
     with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
         env.people.accept(keys.review, {USER2}, env.flow)
+
+
+def test_importing_a_roster_warns_only_about_a_key_that_was_held_before(env):
+    def warnings(roster):
+        review = env.people.review_file(env.flow.state, env.lay(dump(roster)))
+        return [str(it) for it in review.warnings if "belongs to" in str(it)]
+
+    env.keep(a_roster().proved({USER3}, env.clock()))
+    without = env.people.remove_key(env.member(USER3), env.flow)
+    assert warnings(a_roster()) == []
+    assert warnings(without.with_key(USER2, key_of("user4").public)) == []
+    (warning,) = warnings(without.with_key(USER2, KEY))
+    assert f"The key for user2 belongs to {USER3}" in warning
 
 
 @pytest.mark.parametrize("has_signed", [False, True])
