@@ -615,7 +615,29 @@ def test_accepted_initialisation_is_not_repeated_while_aws_lags(site, tmp_path):
         sent.append(request)
 
     plane.initialise = initialise
-    assert "still reports UNINITIALIZED" in site.run().err
+    pauses = []
+    site.pauses, site.clock = pauses.append, lambda: now() + timedelta(seconds=sum(pauses))
+    ended = site.run()
+    assert "Waiting: " in ended.err
+    assert "still reports UNINITIALIZED" in ended.err
+
+
+def test_finished_plan_reports_a_key_type_and_a_rule_that_it_cannot_apply(tmp_path):
+    site = NearSite(tmp_path)
+    site.give_keys(*USERS)
+    site.write_plan(without="rehearse = true\n", more="[rules]\nrejection_blocks = false\n")
+    assert "WARNING" not in site.run().out
+    site.edit_plan(("rejection_blocks = false", "rejection_blocks = true"))
+    assert "that a rejection blocks execution, but" in site.run().out
+    site.edit_plan(("use = 2\n", 'use = 2\nkind = "ec-secp256k1"\n'))
+    ended = site.run()
+    assert ended.code == REFUSED
+    assert "rsa-2048 / ec-secp256k1" in ended.out
+    site.places.journal_file.unlink()  # the key is now found, not generated
+    site.edit_plan(("ec-secp256k1", "rsa-2048"))
+    assert site.run().code == DONE
+    site.edit_plan(("rsa-2048", "rsa-4096"))
+    assert "rsa-2048 / rsa-4096" in site.run().out
 
 
 def test_finished_plan_warns_if_the_cluster_has_too_few_hsms(tmp_path):

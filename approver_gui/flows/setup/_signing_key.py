@@ -53,7 +53,7 @@ def signing_key(
     if not key.at or record.listed_at > key.at:
         key = replace(key, label=record.label, manage=record.manage, use=record.use)
     if number_in(record.reference) != number:
-        key = replace(key, reference=reference)
+        key = replace(key, reference=reference, _kind="")
     if checked and not changed:
         return key
     return replace(

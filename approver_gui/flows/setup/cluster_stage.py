@@ -86,6 +86,7 @@ _HSM_REQUESTED = act_of(Task.HSM_CREATION, TaskOutcome.BEGUN)
 _HOST_BEGUN = act_of(Task.HOST_PREPARATION, TaskOutcome.BEGUN)
 _CLOCK_SKEW = timedelta(minutes=5)
 """The largest difference between this computer's clock and AWS's that AWS accepts."""
+_USUAL_LAG = timedelta(minutes=2)  # of AWS's reported state after a change
 _CREATION_LOCK = ".creation"
 
 
@@ -598,6 +599,8 @@ class ClusterStage(RunState):
         if facts.described and facts.described.state != AwsClusterState.UNINITIALIZED:
             return self._waiting(AwsWork.INITIALISATION, facts.described)
         if (at := facts.noted.initialised_at) and at <= self._clock() < at + LISTED_BY:
+            if facts.described and self._clock() < at + _USUAL_LAG:
+                return self._waiting(AwsWork.INITIALISATION, facts.described)
             raise wrong_state_error(
                 say("AWS accepted the initialisation, but still reports UNINITIALIZED."),
                 say("Continue in a few minutes. After 15 minutes, it can be requested again."),

@@ -193,10 +193,11 @@ def test_changes_that_the_existing_cluster_would_refuse_are_problems(harness, tm
     assert locked_topics(facts) == set(Topic) - {Topic.ADMINS}
     quorum = replace(facts.survey, quorum_values=(("user", 2), ("quorum", 2)))
     guarded = draft.with_facts(replace(facts, survey=quorum))
+    keyless = draft.with_facts(replace(facts, key=None))
     for title, changed in {
         "The key already exists": replace(draft, label="other"),
         "This cluster already has an approval policy": replace(draft, rejection_blocks=True),
-        "Key type not available": replace(draft, kind=KeyKind.ED25519),
+        "Key type not available": replace(keyless, kind=KeyKind.ED25519),
         "The admin quorum is already set": guarded,
         "Cannot create users": guarded.with_person("sam", Role.ADMIN).with_admin_quorum(2),
     }.items():
