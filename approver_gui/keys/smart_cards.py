@@ -3,7 +3,7 @@
 
 Each key has a file ``<name>.card.json`` (0600) in the same folder as the encrypted keys. It
 identifies the module, smart card and key, and never contains a PIN. Such a key cannot be backed
-up, so its owner should register a second key.
+up, and an HSM user has only one registered key, so the team needs spare approvers.
 """
 
 import hashlib

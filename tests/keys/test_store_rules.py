@@ -464,8 +464,7 @@ def test_smart_card_key_has_no_file_to_change_and_stays_on_its_card(card_store, 
     expected = (
         "This key is on a smart card",
         "The key 'ann' never leaves its smart card, so there is no key file.",
-        "Register a second key, on another smart card or on this computer, in case this one is"
-        " lost.",
+        "If the smart card is lost, create and register a new key.",
     )
     assert_error(expected, store.backup, "ann", secret())
     assert_error(expected, store.change_passphrase, "ann", secret(), OTHER)
