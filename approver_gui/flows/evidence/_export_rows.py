@@ -107,7 +107,7 @@ def check_row(
     checked = check_receipt(receipt, as_executed(roster, row.entries), need=need)
     if receipt.sheet.sheet.is_transaction:
         # The key signed the digest in the approved sheet, or Q4 is a stop. Its only warning
-        # asks for the file, which an export never has.
+        # asks for the file, which an export never has. ``verify_export`` states that limit.
         kept = (it for it in checked.findings if (it.check_id, it.verdict) != _NEEDS_FILE)
         checked = replace(checked, findings=tuple(kept))
     # Too few approvals of the token, or of a sheet that the policy required, are a stop.
@@ -182,9 +182,9 @@ def instructions(
         ),
         say(
             "A receipt proves who approved an operation, and that the key signed the approved"
-            " file. Times, totals and operations without a receipt rest on the journal."
-            " Nothing here proves that the key signed nothing else: CloudHSM does not log"
-            " signatures."
+            " file or, for a transaction, the approved digest. Times, totals and operations"
+            " without a receipt rest on the journal. Nothing here proves that the key signed"
+            " nothing else: CloudHSM does not log signatures."
         ),
     )
     texts = (

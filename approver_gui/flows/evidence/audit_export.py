@@ -83,6 +83,11 @@ _MAX_LIST_BYTES = 256 * 1024 * 1024
 _LATE = Sentence("{status}. {words} ({advice})")
 _ABOUT = Sentence("{name}: {note}")
 _NO_RECEIPT = say("No receipt is stored, so only the journal shows who approved.")
+_DIFFERS = say("index.csv and the journal do not agree.")
+_DIGEST_ONLY = say(
+    "Whether the approved digest of each transaction belongs to its unsigned file, which is not"
+    " in the export. Check this with 'receipt verify --payload'."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -303,6 +308,7 @@ class VerifiedExport:
     # the values to compare with independent sources, by label, in hex
     fingerprints: tuple[tuple[str, str], ...]
     _coverage: ExportCoverage = field(default_factory=ExportCoverage)
+    _not_checked: tuple[Sentence, ...] = ()  # limits that honest exports have too
 
 
 def _origin(stated: dict[str, Any]) -> tuple[str, datetime]:
@@ -361,9 +367,9 @@ def verify_export(folder: Path) -> VerifiedExport:
     computed = json.loads(json.dumps(coverage.fields()), object_hook=_without_words)
     if not (is_old or damage) and stated != computed:
         damage.append(say("coverage.json and the journal do not agree."))
-    differs = say("index.csv and the journal do not agree.")
-    lines, receipts = {line.get("id", "").removeprefix(MARK): line for line in index}, 0
+    lines = {line.get("id", "").removeprefix(MARK): line for line in index}
     unproven: list[Sentence] = []
+    valid: list[bool] = []  # for each valid receipt, whether it is for a transaction
     fingerprints = {(f"Last seal of {p.name}", s): None for p, s in journals.last_seals.items()}
     for row in journals.rows:
         line, cells = lines.get(row.subject.id, {}), row.cells()
@@ -377,21 +383,26 @@ def verify_export(folder: Path) -> VerifiedExport:
             notes = (_ABOUT.put(name=row.subject.id, note=it) for it in _unknown_outcome(row))
             (unproven if row.subject.is_open and not is_old else warnings).extend(notes)
         if not line_agrees(line, row, cells):
-            damage.append(_ABOUT.put(name=row.subject.id, note=differs))
+            damage.append(_ABOUT.put(name=row.subject.id, note=_DIFFERS))
         receipt, roster = (files.get(line.get(name, "")) for name in ("receipt", "roster"))
         verdict, words = Verdict.STOP, NO_ROSTER if receipt else _NO_RECEIPT
         if receipt and roster:
             data = [read_file(path, _MAX_LIST_BYTES) for path in (receipt, roster)]
             verdict, words, _ = check_row(row, *data)
             if verdict is not Verdict.STOP:
-                receipts += 1
+                valid.append(receipt_file.parse(data[0]).sheet.sheet.is_transaction)
                 fingerprints |= dict.fromkeys(receipt_fingerprints(*data))
         if verdict is not Verdict.GOOD and (receipt or row.needs_receipt):
             note = _ABOUT.put(name=row.subject.id, note=words)
             (unproven if verdict is Verdict.STOP else warnings).append(note)
     if len(index) > len(journals.rows):
-        damage.append(differs)
-    findings = tuple(damage), tuple(unproven), (*gaps, *warnings)
+        damage.append(_DIFFERS)
+    findings = tuple(damage), tuple(unproven), (*gaps, *warnings), tuple(sorted(fingerprints))
     return VerifiedExport(
-        period, len(index), receipts, *findings, tuple(sorted(fingerprints)), coverage
+        period,
+        len(index),
+        len(valid),
+        *findings,
+        coverage,
+        (_DIGEST_ONLY,) if any(valid) else (),
     )

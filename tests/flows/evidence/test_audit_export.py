@@ -163,6 +163,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     whole, single = (line.split()[1:] for line in lines if line.startswith("    approver-gui"))
     verified = auditor.run(*whole)
     assert (verified.code, verified.out.count("Warning")) == (DONE, 2), verified.out
+    assert "Not checked" not in verified.out
     for text in (
         "Valid receipts  3",
         "Approver crypto-user/user3",

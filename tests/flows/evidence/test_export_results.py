@@ -144,7 +144,7 @@ def test_coverage_file_and_notes_state_both_uncovered_ends(home):
         *("A ceremony belongs", "index.csv has one", "The column operation"),
         *("1. Install Approver", "approver-gui report --verify", "In PowerShell on"),
         *(r"& 'C:\Program Files\Approver", "It works offline.", "2. Anyone can"),
-        *("3. The signed", "approver-gui receipt verify", "A receipt proves"),
+        *("3. The signed", "approver-gui receipt verify", "Use it if", "A receipt proves"),
     ]
     assert f"Approver GUI {__version__} or later" in paragraphs[9]
     assert readme.endswith("signatures.\n")

@@ -86,6 +86,10 @@ def test_export_has_no_warning_for_a_transaction_but_checks_its_signature(tmp_pa
     )
     assert (ended.json["receipts"], len(ended.json["problems"])) == (not is_forged, is_forged)
     assert row_warnings(ended) == []
+    limit = "belongs to its unsigned file"
+    assert [limit in it for it in ended.json["not_checked"]] == [True] * (not is_forged)
+    shown = Console(tmp_path / "auditor").run("report", "--verify", tmp_path / "export")
+    assert (limit in shown.out) is not is_forged
 
 
 def test_audit_log_is_expected_to_have_one_token_for_each_signature(terminal):
