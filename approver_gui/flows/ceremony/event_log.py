@@ -9,7 +9,7 @@ from typing import Self
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Stage, status_of
 from approver_gui.flows.ceremony.request_replies import ReplyState
-from approver_gui.flows.ceremony.returned_files import AddedReply
+from approver_gui.flows.ceremony.returned_files import _UNKNOWN_KEY, AddedReply
 from approver_gui.flows.ceremony.review_requests import unsigned_file
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, grouped_hex, say
@@ -80,7 +80,9 @@ class CeremonyEventLog:
         if before.voters == after.voters and before.policy == after.policy:
             return self
         approved = {v.voter.name: self.approved_at.get(v.voter.name, at) for v in after.votes}
-        return replace(self.tell(at, Verdict.DOUBT, _RECOUNTED), approved_at=approved)
+        entries = tuple(_after_recount(event, before, after) for event in self.entries)
+        log = replace(self, entries=entries, approved_at=approved)
+        return log.tell(at, Verdict.DOUBT, _RECOUNTED)
 
     def with_votes(self, execution: Ceremony | DirectOperation, at: datetime) -> Self:
         """Return the log with ``at`` as the time of each approval that it does not have yet."""
@@ -90,6 +92,22 @@ class CeremonyEventLog:
 
     def _with(self, more: Collection[CeremonyEvent]) -> Self:
         return replace(self, entries=(*self.entries, *more)[-MAX_EVENTS:])
+
+
+def _after_recount(
+    event: CeremonyEvent, before: ApprovalCount, after: ApprovalCount
+) -> CeremonyEvent:
+    """Return an event, without its verdict if it warned of a key that is no longer missing."""
+    values = dict(event.words.values)
+    if event.check_id not in ("M8", "M9") and values.get("words") != _UNKNOWN_KEY:
+        return event
+    old, new = (
+        {finding.check_id for finding in tally.findings if finding.file == values.get("file")}
+        for tally in (before, after)
+    )
+    return (
+        replace(event, verdict=None) if "M1" in new - old and not new & {"M8", "M9"} else event
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -130,6 +130,31 @@ def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
     assert seated.journal.find(Act.FILES_ADDED)[-1].texts("approvers") == ("user2",)
 
 
+@pytest.mark.parametrize("way", ["added", "watched"])
+def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way):
+    seated.keeper.save(seated.keeper.load().with_key("crypto-user/user2", None))
+    table = Table(seated)
+    ceremony, folder = table.ask_to_sign(), table.hand_out().parent
+    for name, signer in (("user2.sig", "user2"), ("signature.bin", "stranger")):
+        if way == "added":
+            table.add((name, signature_of(signer, ceremony)))
+        else:
+            (folder / name).write_bytes(signature_of(signer, ceremony))
+            table.look()
+    assert "user2.sig" in told(table.page.view.problems)
+
+    drop_on(table.page, seated.lay(public_pem("user2"), "user2.pub"))
+    table.settle()
+    dialog = seated.dialog(PublicKeysDialog)
+    dialog.compared.click()
+    seated.press(dialog.primary)
+
+    assert approvers(table.ceremony) == ["user2"]
+    assert "user2.sig" not in told(table.page.view.problems)
+    assert "signature.bin" in told(table.page.view.problems)
+    assert any(line.startswith("user2.sig") for line in table.happened)
+
+
 def test_batch_assigns_each_signature_to_its_token_and_signs_without_a_question(coordinator_ui):
     batch = BatchPageDriver(coordinator_ui)
     signed = [signature_of(name, c) for c in batch.begin_all() for name in ("user2", "user3")]
