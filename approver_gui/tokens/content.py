@@ -63,7 +63,8 @@ class RejectionScope:
 
     An operation without a payload has a digest for the cluster's ID and one for each HSM,
     because every computer invents its own ID if it does not know the real one. These digests
-    ignore the cluster's name, the key's label and the case of user names.
+    ignore the cluster's name, the key's label and the case of user names. The fingerprint is
+    then that of the real ID, because two clusters can share an HSM's serial number.
     """
 
     content: str
@@ -124,7 +125,9 @@ def rejection_scope(sheet: OperationRequest, digests: Iterable[bytes] = ()) -> R
         operation = sheet.operation, arguments, sheet.requester.lower()
         targets = ((it, key.reference if key else "") for it in (cluster.ident, *cluster.hsms))
         digests_by_target = (json_digest((target, *operation)) for target in targets)
-        return RejectionScope(content, _NO_KEY, digests=frozenset(digests_by_target))
+        has_real_id = cluster.ident and not cluster.ident.startswith("cluster-here-")
+        fingerprint = json_digest(cluster.ident.lower()) if has_real_id else ""
+        return RejectionScope(content, _NO_KEY, fingerprint, frozenset(digests_by_target))
     signed = {payload.sha256.hex(), sheet.argument("digest"), *(it.hex() for it in digests)}
     fingerprint = (key.fingerprint or b"").hex()
     return RejectionScope(content, key.reference, fingerprint, frozenset(signed - {""}))

@@ -41,6 +41,7 @@ def test_scope_without_a_payload_ignores_only_names_that_can_change(tmp_path):
     assert applies(cluster=replace(sheet.cluster, ident="cluster-here-0123456789ab"))
     assert applies(cluster=replace(sheet.cluster, hsms=("new",)))
     assert not applies(cluster=replace(sheet.cluster, ident="cluster-other", hsms=("new",)))
+    assert not applies(cluster=replace(sheet.cluster, ident="cluster-other", hsms=("1", "3")))
     assert not applies(key=replace(sheet.key, reference="0x1"))
     assert not applies(operation="share-key")
     assert not applies(requester="user2")
