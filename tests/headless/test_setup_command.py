@@ -622,6 +622,53 @@ def test_accepted_initialisation_is_not_repeated_while_aws_lags(site, tmp_path):
     assert "still reports UNINITIALIZED" in ended.err
 
 
+SECOND_CA = 'name = "second"\ncommon_name = "Second CA"\n'
+SECOND_COMPANY_CA = 'certificate = "second.pem"\nsigned = "second.crt"\n'
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        (OWN_CA, SECOND_CA),
+        (OWN_CA, COMPANY_CA),
+        (COMPANY_CA, SECOND_COMPANY_CA),
+        (COMPANY_CA, OWN_CA),
+    ],
+    ids=["local-local", "local-external", "external-external", "external-local"],
+)
+def test_cluster_is_not_initialised_with_a_ca_that_the_plan_no_longer_names(
+    aws_site, first, second
+):
+    site, folder = aws_site, aws_site.folder
+    site.signers.add("second")  # provides its passphrase
+    for chain, certificate in (("company.pem", "signed.crt"), ("second.pem", "second.crt")):
+        cas = of_length(1, kind="P-384", begins=now() - DAY, ends=now() + 9000 * DAY)
+        (folder / chain).write_bytes(b"".join(certificates(cas)))
+        pem = signed_by(cas[0], csr=site.ownership().csr, now=now())
+        (folder / certificate).write_bytes(pem)
+
+    def deny(*_request):
+        del site.plane.initialise
+        raise refusal("AccessDenied")
+
+    site.plane.initialise = deny
+    site.edit_plan((OWN_CA, first))
+    assert "FAILED Initialise the cluster" in site.run().out
+    site.edit_plan((first, second))
+    ended = site.run()
+    assert (ended.code, site.plane.sent) == (REFUSED, [])
+    assert "which is not the plan's CA" in ended.err
+
+    working = site.places.clusters_folder / NAME
+    outdated = working / f"{NAME}_CustomerHsmCertificate.crt"
+    earlier = outdated.read_bytes()
+    for path in (working / "customerCA.crt", outdated):
+        assert str(path) in ended.err
+        path.unlink()
+    assert "done   Initialise the cluster" in site.run().out
+    assert site.plane.sent == [outdated.read_bytes()] != [earlier]
+
+
 def test_finished_plan_reports_a_key_type_and_a_rule_that_it_cannot_apply(tmp_path):
     site = NearSite(tmp_path)
     site.give_keys(*USERS)

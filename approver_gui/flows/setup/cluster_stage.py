@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
+from approver_gui.cluster import reading
 from approver_gui.cluster.authority import Subject
 from approver_gui.cluster.certificates import KNOWN_ROOTS, ROOT_FILE_NAMES, Root
 from approver_gui.cluster.port import (
@@ -436,6 +437,30 @@ class ClusterStage(RunState):
         chosen = facts.issuer.name if facts.issuer else ""
         return is_open and not self.options.is_scripted and "" != chosen != name != ""
 
+    def _require_planned_issuer(self) -> None:
+        """Refuse to let a plan confirm the initialisation with a CA that it does not name."""
+        issuer, wanted, files = self.facts.issuer, self.plan.authority, self.flow.files
+        if issuer is None or not self.options.is_scripted:
+            return
+        if (path := wanted.certificate) and path.exists():
+            data = read_file(path, reading.MAX_FILE_BYTES)
+            chain = reading.clean_chain(data, path.name, files.read(files.signed_place))
+            differs = reading.fingerprint_of_issuer(chain) != issuer.paper.fingerprint
+        elif issuer.name or not wanted.name:
+            differs = issuer.name != wanted.name
+        else:  # an imported certificate, or the plan's CA with its key on another computer
+            differs = any(it.act == Act.ISSUING_CERTIFICATE_TAKEN for it in self.flow.entries())
+        if differs:
+            hint = say(
+                "Name that CA in the plan. To use another, delete {issuer} and {signed}."
+            )
+            raise wrong_state_error(
+                say("The CSR was signed by {subject}, which is not the plan's CA.").put(
+                    subject=issuer.paper.subject
+                ),
+                hint.put(issuer=str(files.issuer_place), signed=str(files.signed_place)),
+            )
+
     def _authority(self, _view: StepView) -> Stop | None:
         wanted = self.plan.authority
         if self.facts.is_initialised:
@@ -609,6 +634,7 @@ class ClusterStage(RunState):
         is_first = facts.noted.attempt is InitialisationAttempt.NONE
         if is_manual and not is_first:
             return self._initialise_manually()
+        self._require_planned_issuer()
         if self._confirms:
             remark = None if is_first else view.missing
             issuer = facts.issuer.paper
@@ -620,6 +646,7 @@ class ClusterStage(RunState):
         self._take_folder()  # the cluster certificate may have been added to it
         if self.facts.is_initialised:
             return None
+        self._require_planned_issuer()
         cluster_id = self.facts.cluster_id
         instructions = (
             by_hand.initialise(self._location(self.flow.folder), cluster_id),
