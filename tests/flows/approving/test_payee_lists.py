@@ -70,6 +70,11 @@ def test_second_line_of_a_name_is_not_an_alias_by_itself():
     assert names(text) == {"Acme", "Acme North", "Bolt"}
 
 
+def test_second_line_of_a_name_keeps_the_aliases_of_earlier_columns():
+    text = f"Alias;Name;Name 2;IBAN\nZenith;Acme;North;{iban(1)}\n"
+    assert names(text) == {"Zenith", "Acme", "Acme North"}
+
+
 def test_factor_keeps_its_accounts_until_their_suppliers_change_them(approver):
     load(approver, paying(Nord=7))
     load(approver, f"{HOLDERS}Acme;{iban(1)};Nord\nBolt;{iban(1)};Nord\nCole;{iban(3)};Nord\n")
