@@ -25,7 +25,7 @@ def is_discarded(out: TextIO) -> bool:
     except (OSError, ValueError):
         return False
     if stat.S_ISCHR(target.st_mode):
-        with suppress(OSError):  # On Windows, isatty is true for NUL too.
+        with suppress(OSError, ValueError):  # On Windows, isatty is true for NUL too.
             os.get_terminal_size(out.fileno())
             return False
         return True
