@@ -29,7 +29,9 @@ def back_up_key(machine: VirtualMachine) -> Secret:
     """Back up the new key and the records to the first drive, and return the recovery code."""
     _submit(machine, "backup")
     code = _read_recovery_code(machine)
-    machine.type(f"{PASSPHRASE}\t\t{code[-GROUP_CHARACTERS:]}")
+    machine.type(PASSPHRASE)
+    machine.press("ret")  # move to the next required input
+    machine.type(code[-GROUP_CHARACTERS:])
     _submit(machine, "backed-up")
     return Secret(code)
 

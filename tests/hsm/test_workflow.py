@@ -32,7 +32,13 @@ class CliSession:
         module = ["-m", "approver_gui.hsm.embedded", "--state", str(state), "interactive"]
         environment = {"PYTHONPATH": str(ROOT), "PATH": "/usr/bin:/bin", "TERM": "xterm"}
         self.child = pexpect.spawn(
-            sys.executable, module, cwd=folder, env=environment, timeout=120, encoding="utf-8"
+            sys.executable,
+            module,
+            cwd=folder,
+            env=environment,
+            timeout=120,
+            encoding="utf-8",
+            use_poll=True,
         )
         self.child.delaybeforesend = None
         self.child.expect_exact(PROMPT)

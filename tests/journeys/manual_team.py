@@ -33,7 +33,7 @@ class ManualTeam:
         owned_cluster(self.cluster)
         line = ["-m", "approver_gui.hsm.embedded", "--state", str(self.cluster), "interactive"]
         self._console = pexpect.spawn(
-            sys.executable, line, cwd=ROOT, encoding="utf-8", timeout=300
+            sys.executable, line, cwd=ROOT, encoding="utf-8", timeout=300, use_poll=True
         )
         self._console.delaybeforesend = None
         self._console.expect_exact(_PROMPT)

@@ -47,7 +47,9 @@ class Harness:
         argv = ["-m", "approver_gui.signing", str(self.folder / "token.json"), *options]
         if key:
             argv += ["--key", str(self.folder / f"{key.name}.json")]
-        child = pexpect.spawn(sys.executable, argv, cwd=ROOT, encoding="utf-8", timeout=120)
+        child = pexpect.spawn(
+            sys.executable, argv, cwd=ROOT, encoding="utf-8", timeout=120, use_poll=True
+        )
         self.output = ""
         for question, answer in answers:
             child.expect_exact(question)

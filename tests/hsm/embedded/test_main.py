@@ -132,7 +132,7 @@ def child(owned):
     argv = ["-m", "approver_gui.hsm.embedded", "--state", str(owned), "interactive"]
     environ = {"PATH": "/usr/bin:/bin", "TERM": "xterm"}
     how = {"cwd": ROOT, "env": environ, "timeout": 120, "encoding": "utf-8"}
-    spawned = pexpect.spawn(sys.executable, argv, **how)
+    spawned = pexpect.spawn(sys.executable, argv, use_poll=True, **how)
     spawned.delaybeforesend = None
     spawned.expect_exact(PROMPT)
     yield spawned

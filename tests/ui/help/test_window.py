@@ -233,6 +233,7 @@ def test_f1_in_a_dialog_without_a_topic_uses_the_page_behind_it(approver):
 
 def test_finding_in_a_table_opens_its_check_by_keyboard_and_mouse(approver):
     approver.open()
+    approver.page.review.card.checks.click()
     table = next(t for t in approver.page.findChildren(FindingsTable) if t.rows.rows)
     table.choose(1)
     QTest.keyClick(table, Qt.Key.Key_Return)
