@@ -36,6 +36,7 @@ def store(tmp_path) -> KeyStore:
     return KeyStore(folder, no_box, Clock(), QUICK, AUTHORITY, connect_card=SmartCardClient)
 
 
+@pytest.mark.long
 def test_smart_card_ca_creates_its_certificate_and_signs_csr(kept, store, tmp_path):
     authorities = CaStore(tmp_path / "authorities", store, Clock())
     with pytest.raises(WrongPassphraseError):
@@ -48,6 +49,7 @@ def test_smart_card_ca_creates_its_certificate_and_signs_csr(kept, store, tmp_pa
     assert rejection_reason(a_request(), signed, ca_info.certificate, Clock()()) is None
 
 
+@pytest.mark.long
 def test_smart_card_ca_can_be_certified_by_parent_ca(kept, store, tmp_path):
     authorities = CaStore(tmp_path / "authorities", store, Clock())
     root = AuthorityHarness(tmp_path / "offline")
@@ -63,6 +65,7 @@ def test_smart_card_ca_can_be_certified_by_parent_ca(kept, store, tmp_path):
     assert rejection_reason(a_request(), signed, ca_info.certificate, Clock()()) is None
 
 
+@pytest.mark.long
 def test_approver_key_cannot_be_used_as_ca_key(kept, store, tmp_path):
     approving = KeyStore(
         tmp_path / "keys", no_box, Clock(), QUICK, connect_card=SmartCardClient

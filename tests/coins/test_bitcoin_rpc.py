@@ -76,6 +76,7 @@ def test_response_without_one_psbt_is_refused_with_the_cause(document, problem):
     assert problem in refusal(text.encode(), BITCOIN)
 
 
+@pytest.mark.long
 def test_damaged_response_does_not_crash_preview_review_or_signing(dice, cases):
     for _ in range(cases(1000, 200)):
         text = dice.choice([*RESPONSES.values()])

@@ -272,6 +272,7 @@ def run_in_session(terminal, coordinator, run, command, *options):
     )
 
 
+@pytest.mark.long
 def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):
     terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
     cluster, drive = terminal.desk, terminal.stick

@@ -49,6 +49,7 @@ def key_step(ended):
     return next(it for it in json.loads(ended.out)["steps"] if it["step"] == "key")
 
 
+@pytest.mark.long
 def test_a_plan_adds_and_removes_people_on_computers_that_never_ran_the_setup(tmp_path):
     site = finished(tmp_path)
     add(site)
@@ -62,6 +63,7 @@ def test_a_plan_adds_and_removes_people_on_computers_that_never_ran_the_setup(tm
     assert "Nothing to do" in site.run().out
 
 
+@pytest.mark.long
 def test_a_plan_adds_a_person_on_a_computer_that_never_ran_the_setup(tmp_path):
     site = finished(tmp_path)
     add(site)
@@ -71,6 +73,7 @@ def test_a_plan_adds_a_person_on_a_computer_that_never_ran_the_setup(tmp_path):
     assert "user2, user3, user4" in [value for _name, value in rows]
 
 
+@pytest.mark.long
 def test_a_new_label_adds_a_second_key_and_both_plans_stay_done(tmp_path):
     site = finished(tmp_path)
     first = site.plan.read_text()
@@ -83,6 +86,7 @@ def test_a_new_label_adds_a_second_key_and_both_plans_stay_done(tmp_path):
     assert sorted(key.label for key in known.keys) == ["release-key", "second-key"]
 
 
+@pytest.mark.long
 def test_a_confirmed_host_step_is_open_again_if_a_listing_contradicts_it(tmp_path):
     site = finished(tmp_path)
     add(site)
@@ -100,6 +104,7 @@ def test_a_confirmed_host_step_is_open_again_if_a_listing_contradicts_it(tmp_pat
     assert (ended.code, "--share user4" in ended.err) == (ExitCode.TOO_FEW, True)
 
 
+@pytest.mark.long
 def test_a_share_made_outside_the_plan_is_shown_and_does_not_stop_it(tmp_path):
     site = finished(tmp_path)
     text = site.plan.read_text()
@@ -111,6 +116,7 @@ def test_a_share_made_outside_the_plan_is_shown_and_does_not_stop_it(tmp_path):
     assert "also shared with user4" in key_step(ended)["warning"]
 
 
+@pytest.mark.long
 def test_a_plan_warns_of_a_user_who_was_removed_in_the_window(tmp_path):
     site = finished(tmp_path)
     plan, text = open_plan(site.plan), site.plan.read_text()
@@ -123,6 +129,7 @@ def test_a_plan_warns_of_a_user_who_was_removed_in_the_window(tmp_path):
     )
 
 
+@pytest.mark.long
 def test_a_skipped_policy_renewal_is_never_reported_as_done(tmp_path):
     site = finished(tmp_path, more="[rules]\nrejection_blocks = true\n")
     members = {it.username: it for it in flow_of(site).facts.roster.members}
@@ -136,6 +143,7 @@ def test_a_skipped_policy_renewal_is_never_reported_as_done(tmp_path):
         assert (ended.code, rows["policy"]) == (ExitCode.REFUSED, "skipped")
 
 
+@pytest.mark.long
 def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_path):
     site = finished(tmp_path)
     with Cluster.open(site.state) as cluster:
@@ -157,6 +165,7 @@ def session_of(site, name):
     return session
 
 
+@pytest.mark.long
 def test_a_plan_does_not_recreate_a_user_who_was_removed_on_another_computer(tmp_path):
     site = finished(tmp_path)
     first, text = site.places, site.plan.read_text()
@@ -169,6 +178,7 @@ def test_a_plan_does_not_recreate_a_user_who_was_removed_on_another_computer(tmp
     assert flow_of(site).facts.survey.user("user3", "crypto-user") is None
 
 
+@pytest.mark.long
 def test_a_plan_uses_the_stored_key_list_if_the_owner_uses_mfa(tmp_path):
     site = finished(tmp_path)
     move_to_another_computer(site)
@@ -177,6 +187,7 @@ def test_a_plan_uses_the_stored_key_list_if_the_owner_uses_mfa(tmp_path):
     assert "sign the login challenge" in site.run("--wait", "0").err
 
 
+@pytest.mark.long
 def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
     site = finished(tmp_path)
     with closing(session_of(site, "user1")) as session:
@@ -186,6 +197,7 @@ def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
     assert "is missing from the last key list" in site.run().out
 
 
+@pytest.mark.long
 def test_a_successor_cannot_keep_the_departed_owners_password(tmp_path):
     site = finished(tmp_path)
     (owner,) = (it for it in flow_of(site).facts.roster.members if it.username == "user1")

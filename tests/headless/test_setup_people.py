@@ -79,6 +79,7 @@ def test_a_change_waits_for_a_signature_and_continues(tmp_path):
     assert changes(site)[count:] == ["registration_begun", "execution_begun"]
 
 
+@pytest.mark.long
 def test_an_omitted_name_an_owner_and_a_mistyped_leaver_change_nothing(tmp_path):
     site = finished(tmp_path)
     text, before = site.plan.read_text(), changes(site)
@@ -102,6 +103,7 @@ def with_lost_key(folder):
     return site
 
 
+@pytest.mark.long
 def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
     site = with_lost_key(tmp_path)
     count, journal = len(changes(site)), site.places.journal_file.read_bytes()
@@ -129,6 +131,7 @@ def test_a_lost_key_is_replaced_although_the_roster_was_edited_first(tmp_path, i
     assert "Nothing to do" in site.run().out
 
 
+@pytest.mark.long
 def test_with_an_executor_the_command_waits_until_the_hosts_commands_are_confirmed(tmp_path):
     site = finished(tmp_path)
     add(site)
@@ -166,6 +169,7 @@ def test_a_newcomer_cannot_register_the_leavers_key(tmp_path, newcomer):
     assert f"The key for {newcomer} belongs to crypto-user/user3" in ended.err
 
 
+@pytest.mark.long
 def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path):
     site = finished(tmp_path, more="[rules]\nrequires_sheet = true\n")
     plan = open_plan(site.plan)
@@ -187,6 +191,7 @@ def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path)
     assert "done   Delete the user user3" in ended.out, ended.err
 
 
+@pytest.mark.long
 def test_a_policy_change_without_approvals_is_kept_for_the_next_run(tmp_path):
     site = finished(tmp_path, more="[rules]\nrequires_sheet = true\n")
     site.edit_plan(*((f'key = "{name}"\n', "") for name in USERS[1:]))

@@ -22,6 +22,7 @@ def site(tmp_path) -> NearSite:
     return site
 
 
+@pytest.mark.long
 def test_plan_creates_policy_once_and_later_ceremonies_include_sheets(site):
     site.write_plan(more=RULES)
     assert json.loads(site.run("--json").out)["requires_sheet"] is True
@@ -33,6 +34,7 @@ def test_plan_creates_policy_once_and_later_ceremonies_include_sheets(site):
     assert (site.acts().count("rules_changed"), site.acts().count("execution_done")) == (1, 2)
 
 
+@pytest.mark.long
 def test_plan_creates_no_policy_by_default_and_never_replaces_one(site):
     site.write_plan()
     assert json.loads(site.run("--json").out)["requires_sheet"] is False

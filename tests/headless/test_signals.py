@@ -109,6 +109,7 @@ def test_signal_before_any_change_exits_with_signal_code(tmp_path, number, code,
     assert list(runner.temporary.iterdir()) == []
 
 
+@pytest.mark.long
 def test_terminated_rehearsal_removes_temporary_folder(tmp_path):
     (temporary := tmp_path / "temporary").mkdir()
     environ = {"TMPDIR": str(temporary), "QT_QPA_PLATFORM": "offscreen"}

@@ -359,6 +359,7 @@ def ssh(*argv, typed=""):
     )
 
 
+@pytest.mark.long
 def test_file_is_signed_through_sshd_under_the_coordinators_name(remote):
     ended = remote.sign()
     assert ended.code == DONE, ended.err
@@ -369,6 +370,7 @@ def test_file_is_signed_through_sshd_under_the_coordinators_name(remote):
     assert (removed.code, "The server refused the login" in removed.err) == (CLUSTER, True)
 
 
+@pytest.mark.long
 def test_sshd_gives_no_command_shell_terminal_sftp_or_forwarding(remote, tmp_path):
     marker, host = tmp_path / "marker", remote.destination
     command = ssh(host, f"touch {marker}")

@@ -47,6 +47,7 @@ def rejected_and_closed(stage: Stage) -> Verdict:
     return after["T15"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_key_chosen", [False, True])
 def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, is_key_chosen):
     user, folder = user_of(with_backups(stage)), stage.stick / "backups"

@@ -38,6 +38,7 @@ def kept_in(ended) -> Path:
     return Path(re.search(r"participants' folders: (\S+)", ended.out)[1])
 
 
+@pytest.mark.long
 def test_rehearsal_passes_every_step(rehearsed):
     ended, _out, home = rehearsed
     assert ended.code == 0, ended.err

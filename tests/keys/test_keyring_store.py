@@ -206,6 +206,7 @@ _START = (
 EXPLICIT = "explicitly choose the protection 'passphrase only'"
 
 
+@pytest.mark.long
 @pytest.mark.skipif(
     not all(map(shutil.which, _NEEDED)), reason="needs Debian's gnome-keyring and dbus"
 )

@@ -145,6 +145,7 @@ def test_pin_is_not_tried_on_a_card_that_has_the_right_serial_number_but_lacks_t
     assert odd_card.slots_of_tried_pins() == []
 
 
+@pytest.mark.long
 @needs_soft_card
 def test_only_signing_keys_are_listed_and_duplicate_ids_are_distinguished(keyed_card, tmp_path):
     add_key(keyed_card, "for encryption", MechanismFlag.DECRYPT | MechanismFlag.ENCRYPT)

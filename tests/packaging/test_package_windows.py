@@ -123,6 +123,7 @@ def test_icon_contains_png_for_every_size():
         assert struct.unpack_from(">I", image, 16)[0] % 256 == side
 
 
+@pytest.mark.long
 @pytest.mark.skipif(
     shutil.which("x86_64-w64-mingw32-gcc") is None or shutil.which("rsvg-convert") is None,
     reason="needs gcc-mingw-w64-x86-64-win32 and librsvg2-bin",

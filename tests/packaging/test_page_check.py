@@ -23,6 +23,7 @@ def check_pages(home, *arguments):
     )
 
 
+@pytest.mark.long
 def test_every_approver_page_is_opened(tmp_path):
     result = check_pages(tmp_path, "approver")
     assert result.returncode == 0, result.stderr

@@ -286,6 +286,7 @@ def test_verdict_is_recomputed_at_signing_time(approver):
         approver.flow.sign(opened, USER1)  # it is already signed
 
 
+@pytest.mark.long
 def test_token_file_too_full_for_another_signature_is_refused_before_unlocking(approver):
     full = a_service_token(approvals=[an_approval(f"user{n}") for n in range(MAX_USERS)])
     with pytest.raises(RefusedError, match="found 1025 items") as refused:

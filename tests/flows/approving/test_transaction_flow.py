@@ -229,6 +229,7 @@ def through_codes(content, version):
     return content_of(codes.content(parcel.is_whole))
 
 
+@pytest.mark.long
 def test_100_tokens_and_their_approvals_can_be_sent_as_qr_codes(approver):
     paths = HUNDRED.write(approver.stick, with_payload=False)
     files = {path.name: path.read_bytes() for path in approver.stick.iterdir()}

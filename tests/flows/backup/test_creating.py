@@ -109,6 +109,7 @@ def test_rotation_keeps_manual_backups_and_those_of_others(old, new):
     assert set(old.drive.iterdir()) == {*others, files[0], *files[-10:]}
 
 
+@pytest.mark.long
 def test_burst_of_decisions_keeps_the_last_backup_of_each_earlier_period(old):
     old.back_up(remember=True)
     daily = [automatic(old, timedelta(days=1)) for _ in range(70)]

@@ -56,6 +56,7 @@ def test_second_hsm_waits_for_active_across_a_pause_a_restart_and_a_timeout(run)
     assert run.plane.zones == ["zone-a", "zone-b"]
 
 
+@pytest.mark.long
 def test_host_is_configured_once_more_with_all_hsms_after_a_restart(run):
     log = with_configure_cli(run)
     assert "again" in str(run.until(stops.HostStop).stop.commands.steps[-1].words)
@@ -66,6 +67,7 @@ def test_host_is_configured_once_more_with_all_hsms_after_a_restart(run):
     assert log.read_text().splitlines() == ["-a 192.0.2.11", BOTH]
 
 
+@pytest.mark.long
 def test_command_for_all_hsms_is_only_shown_if_the_plan_skips_the_host(run):
     log = with_configure_cli(run)
     run.until(stops.WaitingStop, work=stops.AwsWork.FURTHER_HSM)
@@ -86,6 +88,7 @@ def test_manual_command_for_all_hsms_runs_through_ssh():
     assert line == f"ssh -t host 'sudo configure-cli {BOTH}'"
 
 
+@pytest.mark.long
 def test_setup_continues_if_add_cluster_is_refused_but_the_cluster_responds(run):
     script = '[ "$(wc -l < "$log")" -eq 1 ] || { echo "already exists" >&2; exit 1; }'
     with_configure_cli(run, script, has_address=False)

@@ -37,6 +37,7 @@ def wallet_run(tmp_path, fault: FaultKind) -> Run:
     return run
 
 
+@pytest.mark.long
 def test_setup_fails_if_the_cluster_refuses_secp256k1_digests(tmp_path):
     run = wallet_run(tmp_path, FaultKind.NO_SECP256K1_DIGEST)
     run.until(stops.ApprovalsStop)
@@ -52,6 +53,7 @@ def test_setup_fails_if_the_cluster_refuses_secp256k1_digests(tmp_path):
     assert "hash" not in f"{error.detail} {error.hint}"
 
 
+@pytest.mark.long
 def test_report_states_only_the_attribute_if_the_cluster_ignores_destroyable(tmp_path):
     run = wallet_run(tmp_path, FaultKind.DESTROYABLE_IGNORED)
     progress = run.until(stops.FinishedStop)

@@ -58,6 +58,7 @@ def is_at(kind: ChangeStep):
     return lambda stop: getattr(stop, "kind", None) is kind
 
 
+@pytest.mark.long
 def test_replacement_finishes_if_admin_and_owner_use_mfa(tmp_path):
     team = MfaTeam(tmp_path)
     for name in ("admin", "user1"):
@@ -68,6 +69,7 @@ def test_replacement_finishes_if_admin_and_owner_use_mfa(tmp_path):
     assert team.shares("user4") == {"release-key": {"user2", "user4"}}
 
 
+@pytest.mark.long
 def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_it(tmp_path):
     team = MfaTeam(tmp_path)
     enable_mfa(team.session("user1"), "user1")
@@ -90,6 +92,7 @@ def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_i
     assert team.setup.site.acts().count("login_refused") == 1
 
 
+@pytest.mark.long
 def test_preview_stops_for_locked_owner_and_for_registration_with_mfa(tmp_path):
     team = Team(tmp_path)
     enable_mfa(team.session("user2"), "user2")
@@ -102,6 +105,7 @@ def test_preview_stops_for_locked_owner_and_for_registration_with_mfa(tmp_path):
     assert "user1 must log in, but" in str(team.open(LEAVING).run().stop.error.detail)
 
 
+@pytest.mark.long
 def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
     team, change = Team(tmp_path), PeopleChange(leaving=(user("user1"),))
     team.set_policy(Policy(one_vote_a_person=True))
@@ -134,12 +138,14 @@ def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
     assert {it.username for it in present_terms(team.roster).people} == {"user2", "user3"}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["user1", "user2"])
 def test_preview_warns_of_a_reset_only_for_the_executors_own_password(tmp_path, name):
     warnings = review(Team(tmp_path), PeopleChange(lost=lost(name), has_executor=True)).warnings
     assert any("cannot sign until" in str(it) for it in warnings) == (name == "user1")
 
 
+@pytest.mark.long
 def test_leavers_ssh_key_is_a_step_on_the_executors_host(tmp_path):
     team, title = Team(tmp_path), "Delete any SSH key of user3 on the executor's host"
     change = replace(LEAVING, has_executor=True)
@@ -162,6 +168,7 @@ def test_leavers_ssh_key_is_a_step_on_the_executors_host(tmp_path):
     assert "cannot check" in str(row.note)
 
 
+@pytest.mark.long
 def test_policy_approvals_from_before_and_during_a_pause_count(tmp_path):
     team = Team(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))
@@ -178,6 +185,7 @@ def test_policy_approvals_from_before_and_during_a_pause_count(tmp_path):
     team.runner.close()
 
 
+@pytest.mark.long
 def test_approval_counts_once_its_public_key_reaches_the_roster(tmp_path):
     team = Team(tmp_path)
     keeper, whole = team.flow.means.keeper, team.roster

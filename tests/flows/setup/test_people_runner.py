@@ -222,6 +222,7 @@ def test_a_loss_in_a_later_step_stops_before_the_first_change(tmp_path, names):
     assert (team.setup.changes(), pending_change(team.flow.means.journal)) == (before, None)
 
 
+@pytest.mark.long
 def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
     team = Team(tmp_path)
     team.second_key()
@@ -297,6 +298,7 @@ def test_a_rejection_holds_a_step_also_after_a_restart(tmp_path, kind):
     assert pending_change(team.flow.means.journal) is None
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_lifted", [False, True])
 def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
     tmp_path, is_lifted
@@ -318,6 +320,7 @@ def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
     team.runner.close()
 
 
+@pytest.mark.long
 def test_another_computer_needs_the_roster_and_the_owners_login(tmp_path):
     team = Team(tmp_path)
     team.flow.means.keeper.export(tmp_path / "roster.json")
@@ -334,6 +337,7 @@ def test_another_computer_needs_the_roster_and_the_owners_login(tmp_path):
     assert "setup_begun" not in team.setup.site.acts()
 
 
+@pytest.mark.long
 def test_with_an_executor_the_keys_are_changed_by_commands_on_its_host(tmp_path):
     team = Team(tmp_path)
     team.finish(replacing(team, has_executor=True), restarts=True)
@@ -348,6 +352,7 @@ def test_with_an_executor_the_keys_are_changed_by_commands_on_its_host(tmp_path)
     assert "user3" not in team.users()
 
 
+@pytest.mark.long
 def test_a_later_listing_without_the_hosts_result_refuses_the_confirmation(tmp_path):
     team = Team(tmp_path)
     team.open(replacing(team, has_executor=True))
@@ -374,6 +379,7 @@ def test_a_later_listing_without_the_hosts_result_refuses_the_confirmation(tmp_p
     team.until(lambda stop: isinstance(stop, stops.FinishedStop))
 
 
+@pytest.mark.long
 def test_an_owner_who_left_stays_out_of_later_policies(tmp_path):
     team = Team(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))
@@ -385,6 +391,7 @@ def test_an_owner_who_left_stays_out_of_later_policies(tmp_path):
     assert warning.startswith("user1 left the approval policy")
 
 
+@pytest.mark.long
 def test_a_warning_that_only_lost_the_date_of_its_listing_is_not_confirmed_again(tmp_path):
     team = Team(tmp_path)
     change, known = replacing(team), team.flow.means.meeting.known_keys.load()

@@ -70,6 +70,7 @@ def test_runner_refuses_an_executor_and_keeps_the_id_of_a_direct_connection(tmp_
     assert runner.plan.target.plane == ByHandChoice("")
 
 
+@pytest.mark.long
 def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(tmp_path):
     team = Team(tmp_path)
     joining = (
@@ -116,6 +117,7 @@ def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(
     assert outcomes(team) == ["finished"]
 
 
+@pytest.mark.long
 def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned(tmp_path):
     team = Team(tmp_path)
     site, error = team.setup.site, refused()
@@ -164,6 +166,7 @@ def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned
     assert (outcomes(team), pending_change(team.flow.means.journal)) == (["abandoned"], None)
 
 
+@pytest.mark.long
 def test_policy_request_is_reused_until_it_expires_and_counts_only_its_approvals(tmp_path):
     team = Team(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))

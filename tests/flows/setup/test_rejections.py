@@ -35,6 +35,7 @@ def names_of(stop):
     return [user.username for user in stop.approvers]
 
 
+@pytest.mark.long
 def test_rejected_test_signature_waits_until_it_is_executed_with_a_reason(run):
     stop = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
     *others, objector = names_of(stop)
@@ -50,6 +51,7 @@ def test_rejected_test_signature_waits_until_it_is_executed_with_a_reason(run):
     assert isinstance(run.runner.run().stop, FinishedStop)
 
 
+@pytest.mark.long
 def test_rejection_ends_when_its_user_approves_a_new_token(run):
     first = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
     other, *_rest, objector = names_of(first)
@@ -63,6 +65,7 @@ def test_rejection_ends_when_its_user_approves_a_new_token(run):
     assert isinstance(run.runner.poll().stop, FinishedStop)
 
 
+@pytest.mark.long
 def test_rejection_stops_the_admin_quorum_change(tmp_path):
     run = Run(tmp_path, ("admin2", "admin3"))
     stop = run.until(ApprovalsStop, step=SetupStep.QUORUM).stop

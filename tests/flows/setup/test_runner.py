@@ -100,6 +100,7 @@ def live_secrets() -> set[bytes]:
 # --- Whole runs ---
 
 
+@pytest.mark.long
 def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last_use(run):
     assert run.runner.look().is_paused
     assert not run.site.places.journal_file.exists()
@@ -343,6 +344,7 @@ def test_manual_run_shows_commands_and_accepts_files(aws_run):
 # --- People ---
 
 
+@pytest.mark.long
 def test_wrong_password_is_asked_again_and_is_not_kept(run):
     run.until(stops.RegistrationStop)
     run.restart()
@@ -357,6 +359,7 @@ def test_wrong_password_is_asked_again_and_is_not_kept(run):
     assert (run.runner.run().stop, run.runner.progress.passwords_held) == (stop, ())
 
 
+@pytest.mark.long
 def test_choosing_another_person_cancels_the_token_and_forgets_the_password(run):
     assert run.until(stops.RegistrationStop).stop.others == (USER3, USER1)
     run.runner.choose_person(USER1)
@@ -383,6 +386,7 @@ def test_key_is_registered_only_after_a_valid_reply_and_a_confirmation(run):
     assert member.key.fingerprint() == shown.key_fingerprint
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", [stops.RegistrationStop, stops.ApprovalsStop])
 def test_expired_token_is_removed_and_can_be_replaced(run, kind):
     old = run.until(kind).stop.token
@@ -410,6 +414,7 @@ def test_drive_that_returns_after_a_restart_loses_the_old_token_and_its_signed_c
     assert names == {"notes.json", "user2.pem", new.token.saved.path.name}
 
 
+@pytest.mark.long
 def test_approvals_can_be_exchanged_as_qr_codes(run):
     stop = run.until(stops.ApprovalsStop).stop
     token = stop.token.saved.path.read_bytes()
@@ -420,6 +425,7 @@ def test_approvals_can_be_exchanged_as_qr_codes(run):
     assert run.runner.run().facts.rehearsed.approvers
 
 
+@pytest.mark.long
 def test_token_removed_by_another_runner_is_saved_again_until_that_runner_has_used_its_own(run):
     first, stop = run.runner, run.until(stops.RegistrationStop).stop
     run.runner = run.new_runner()

@@ -94,6 +94,7 @@ def test_visit_and_registration_state_their_position_and_explain_each_refusal(ru
     assert USER2 in runner.look().facts.unregistered()
 
 
+@pytest.mark.long
 def test_script_creates_all_users_first_and_confirms_the_key_and_its_test_signature(run):
     runner, config = run.runner, run.plan.wishes.key
     run.until(PasswordStop)

@@ -162,6 +162,7 @@ def test_read_only_commands_do_not_write_to_disk(quorum_cluster, path):
     assert seen() == before
 
 
+@pytest.mark.long
 def test_long_session_does_not_leak_memory(quorum_cluster):
     hsm = quorum_cluster.session().log_in("user1")
     hsm.ask(an_ec_key("key"))

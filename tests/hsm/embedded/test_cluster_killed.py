@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 
+import pytest
+
 from approver_gui.hsm import requests as r
 from approver_gui.hsm.embedded.store import Store
 from approver_gui.hsm.types import Role, Service, TokenScope
@@ -64,6 +66,7 @@ def report(what):
     sys.stdout.flush()
 
 
+@pytest.mark.long
 def test_random_kills_lose_no_confirmed_change_and_repeat_none(tmp_path, dice, cases):
     users, done, interrupted = {"admin", "app_user"}, 0, 0
     heard, most_s = [], LONGEST_S

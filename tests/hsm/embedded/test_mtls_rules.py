@@ -76,6 +76,7 @@ def test_registering_again_repairs_an_inconsistent_anchor(cluster):
     assert cluster.admin.ask(FIRST).coverage == "full"
 
 
+@pytest.mark.long
 def test_console_rejects_clients_without_a_certificate_once_mtls_is_enforced(tmp_path):
     path, client = tmp_path / "cluster.db", tmp_path / "cluster.db.client.crt"
     with closing(ChildCluster(path)) as cluster:

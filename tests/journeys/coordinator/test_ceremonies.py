@@ -83,6 +83,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     dialog.close()
 
 
+@pytest.mark.long
 def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
     stage, page = table.stage, table.page
     first = table.ask_to_sign()
@@ -124,6 +125,7 @@ def assert_not_executable(table: Table, *ids: str) -> None:
     assert table.stage.backstage.asked_for(Sign) == 0
 
 
+@pytest.mark.long
 def test_signed_rejection_shows_reason_on_approver_card(table, approver):
     table.ask_to_sign()
     token = table.hand_out()
@@ -146,6 +148,7 @@ def test_signed_rejection_shows_reason_on_approver_card(table, approver):
 # --- Failures outside the coordinator's control ---
 
 
+@pytest.mark.long
 def test_token_expiring_with_one_of_two_approvals_requires_new_approvals(table):
     stage, page = table.stage, table.page
     old = table.ask_to_sign()
@@ -166,6 +169,7 @@ def test_token_expiring_with_one_of_two_approvals_requires_new_approvals(table):
     assert_not_executable(table)
 
 
+@pytest.mark.long
 def test_lost_response_shows_outcome_unknown_and_prevents_retry(table):
     stage, page = table.stage, table.page
     ceremony = table.ask_to_sign()
@@ -262,6 +266,7 @@ def sign_login(approver: Stage, digest: bytes) -> bytes:
     return signed.entries[0].signature
 
 
+@pytest.mark.long
 def test_login_signature_over_a_sheet_or_token_digest_does_not_count_as_an_approval(
     strict, approver
 ):

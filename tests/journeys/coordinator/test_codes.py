@@ -176,6 +176,7 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver
     assert person.outcomes() == ["receipt"] * 3
 
 
+@pytest.mark.long
 def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, take, tmp_path):
     stage = table.stage
     table.ask_to_sign()

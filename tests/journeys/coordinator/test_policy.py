@@ -159,6 +159,7 @@ def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     assert "No additional policy" in told(policy_ui.page.policy_panel)
 
 
+@pytest.mark.long
 def test_rejection_that_arrives_while_the_dialog_is_open_needs_a_reason(policy_ui):
     policy_ui.require_sheets()
     path = policy_ui.request_relaxation()

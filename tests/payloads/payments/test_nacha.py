@@ -221,6 +221,7 @@ def test_any_change_alters_the_preview_or_causes_a_warning(end, data):
     assert after.traits.kind == "nacha" or (after.looks_like_payments and after.doubts)
 
 
+@pytest.mark.long
 def test_every_character_is_shown_or_causes_a_warning():
     before = shown(build_preview(joined(MIXED)))
     for index, line in enumerate(MIXED[:15]):

@@ -136,6 +136,7 @@ def test_warning_does_not_hide_what_a_token_without_a_sheet_allows(approver):
     assert "may sign anything with this key" in told(approver.page.review.warning.notes)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("language", ["en", "de"])
 @pytest.mark.parametrize(
     ("findings", "advice"),

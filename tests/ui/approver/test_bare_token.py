@@ -157,6 +157,7 @@ def test_copy_equals_the_signed_file_and_never_replaces_a_file(approver):
     assert copy.read_bytes() == saved.path.read_bytes()
 
 
+@pytest.mark.long
 def test_qr_code_is_shown_on_request_or_at_once_for_a_scanned_token(approver):
     approver.open(a_token())
     approver.approve()

@@ -185,6 +185,7 @@ def test_next_token_removes_earlier_signatures_but_not_keys(custodian):
     assert custodian.page.restarted.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("file", ["token.json", "signature.bin"])
 def test_approvals_that_arrive_at_one_path_are_all_kept(custodian, file):
     custodian.add("token.json", "ann.pub", "ben.pub", "cat.pub")

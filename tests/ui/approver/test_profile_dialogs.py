@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for loading a baseline and editing a key profile in the approver's window."""
 
+import pytest
 from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.flows.approving.profiles import read_baseline_files
@@ -149,6 +150,7 @@ def test_columns_can_be_chosen_for_a_table_that_is_not_recognised(approver):
     assert "Account changed" in approver.page.review.warning.title
 
 
+@pytest.mark.long
 def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
     open_salaries(approver)
     approver.approve()

@@ -351,6 +351,7 @@ def run_python(*arguments: object) -> subprocess.CompletedProcess[str]:
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("role", ROLES)
 def test_application_opens_a_new_window_after_a_restore(bare, tmp_path, role):
     bare.book.record(Act.TOKEN_REJECTED)

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for previewing an operation and sending it for review."""
 
+import pytest
+
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 
 AMBIGUOUS = b'{"pay": 1, "pay": 1000000}'
@@ -55,6 +57,7 @@ def test_review_button_is_hidden_if_the_operation_needs_no_approvals(operation_u
     assert page.ask.property("role") == "primary"
 
 
+@pytest.mark.long
 def test_request_is_stored_without_a_token_and_shown_after_the_next_login(seated):
     controller = seated.controller
     page = controller.operation

@@ -50,6 +50,7 @@ def copy_token(window):
     return ceremony, folder
 
 
+@pytest.mark.long
 def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(window):
     (stored,), stick = send(window), window.stage.stick
     op_id, view = stored.request.digest.hex()[:8], window.page.request_view

@@ -109,6 +109,7 @@ def test_watched_folder_warns_only_about_signatures_meant_for_this_token(table):
     assert (checks(table.ceremony), len(alarms(table))) == (["M13"], 2)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["user2.sig", "user3.sig", "signature.bin"])
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
@@ -130,6 +131,7 @@ def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
     assert seated.journal.find(Act.FILES_ADDED)[-1].texts("approvers") == ("user2",)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way):
     seated.keeper.save(seated.keeper.load().with_key("crypto-user/user2", None))
@@ -184,6 +186,7 @@ def approve_without_sheets(table):
     table.add(*((name, signature_of(name, table.ceremony)) for name in ("user2", "user3")))
 
 
+@pytest.mark.long
 def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
     approve_without_sheets(table)
     assert "no record of a sheet from user2, user3" in told(table.page.view.objections)
@@ -205,6 +208,7 @@ def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
     assert "but not the sheet: user3." in told(table.page.view.objections)
 
 
+@pytest.mark.long
 def test_signature_does_not_count_if_the_policy_requires_sheets(seated):
     seated.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
     table = Table(seated)
@@ -227,6 +231,7 @@ MISTAKES = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_each_unusable_signature_gets_one_warning_with_the_reason(table, way):
     folder, good = table.hand_out().parent, signature_of("user2", table.ceremony)
@@ -242,6 +247,7 @@ def test_each_unusable_signature_gets_one_warning_with_the_reason(table, way):
     assert approvers(table.ceremony) == []
 
 
+@pytest.mark.long
 def test_digest_files_and_payload_cause_no_warning_and_no_delay(seated):
     table = Table(seated)
     digest = table.ask_to_sign("user2.bin", NOISE[:200]).token.digest
@@ -263,6 +269,7 @@ def test_digest_files_and_payload_cause_no_warning_and_no_delay(seated):
     assert isinstance(table.ceremony.stage, Executed)
 
 
+@pytest.mark.long
 def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(seated):
     right, ids = seated.keeper.load(), ["crypto-user/user2", "crypto-user/user3"]
     swapped = right.with_key(ids[0], key_of("user3").public)
@@ -288,12 +295,14 @@ def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
     assert [checks(ceremony) for ceremony in live] == [["M1", "M1"]] * 3
 
 
+@pytest.mark.long
 def test_damaged_sheet_makes_every_missing_sheet_a_warning(table):
     approve_without_sheets(table)
     table.add(("user2.signed.sheet.json", approved_sheet(table.ceremony.sheet, "user2")[:-40]))
     assert "but not the sheet: user2, user3." in told(table.page.view.objections)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("gap", ["archived", "used before"])
 def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(seated, gap):
     if gap == "archived":
@@ -316,6 +325,7 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(se
     assert "no record of a sheet from user2, user3" in told(table.page.view.objections)
 
 
+@pytest.mark.long
 def test_refusal_of_an_outdated_key_advises_checking_the_roster(seated):
     outdated = seated.keeper.load().with_key("crypto-user/user2", key_of("outdated").public)
     seated.keeper.save(outdated, ["crypto-user/user2"])

@@ -222,6 +222,7 @@ def test_rejected_transaction_is_signed_only_after_the_same_person_approves(wind
     assert window.signed == ["payment.psbt"] * 2
 
 
+@pytest.mark.long
 def test_addresses_warn_about_an_embedded_cluster_behind_the_executor(window):
     page = window.controller.operation
     page.choose(page.transaction)
@@ -382,6 +383,7 @@ def test_unrecorded_signature_is_shown_with_its_warning_and_journalled(altered_w
     assert done.text("warning") == "Disk full."
 
 
+@pytest.mark.long
 def test_dropped_rejection_that_no_roster_verifies_needs_a_reason(
     qtbot, tmp_path, make_executor
 ):
