@@ -154,7 +154,10 @@ class Label(QLabel):
         """
         super().enterEvent(event)
         if self.property("fixed"):
+            has_tab_stop = self.focusPolicy() & Qt.FocusPolicy.TabFocus
             self.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
+            if has_tab_stop:  # Qt has just replaced the policy with ClickFocus.
+                self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
         """Show the focus indicator when the label receives the focus.

@@ -81,6 +81,13 @@ def test_fixed_width_label_can_be_selected_with_mouse(qtbot, active):
     assert label.selectedText() == "d25d"
 
 
+@pytest.mark.parametrize("focus", [True, False])
+def test_mouse_over_a_fixed_width_label_does_not_change_the_tab_order(show, focus):
+    label, inside = show(Label("d25d 8b66", fixed=True, focus=focus)), QPointF(2, 2)
+    QCoreApplication.sendEvent(label, QEnterEvent(inside, inside, inside))
+    assert bool(label.focusPolicy() & Qt.FocusPolicy.TabFocus) is focus
+
+
 def test_long_label_is_elided_and_complete_in_tool_tip(show):
     label = show(ElidedLabel("from /media/" + "very-" * 60 + "long"))
     label.resize(200, 30)
