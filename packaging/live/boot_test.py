@@ -303,6 +303,8 @@ def approve(
                     "The cluster did not execute the operation.", "See the output above."
                 )
         machine.press("ctrl-q")
+        machine.wait_for_change("no-backup", 120)  # The backup drive is not connected.
+        machine.press("ret")
         machine.wait_until_off()
     check_preferences(keys, folder)  # the defaults would have replaced them
     print(
