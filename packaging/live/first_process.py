@@ -15,6 +15,7 @@ import secrets
 import select
 import struct
 import subprocess
+import sys
 import time
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -229,6 +230,8 @@ class Questions:
 
     def serve(self, process: "subprocess.Popen[bytes]") -> None:
         """Handle drive requests and detect drive changes until ``process`` exits."""
+        if sys.platform != "linux":  # mypy also checks this file on macOS
+            raise OSError("The live system requires Linux.")
         end, least, seen = os.pidfd_open(process.pid), memory()["MemAvailable"], 0
         while process.poll() is None:
             self.answer_next(EVERY_MS, end)

@@ -30,7 +30,7 @@ def problem(version: tuple[int, ...], platform: str, path: str | None = None) ->
     """
     if platform == "win32":
         return (
-            "dev.py runs on Linux and macOS. On Windows, use the installer or run: "
+            "dev.py needs Linux or macOS (untested). On Windows, use the installer or run: "
             'py -m pip install ".[codes,card,coins]"'
         )
     if version >= OLDEST:
