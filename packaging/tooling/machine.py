@@ -189,7 +189,7 @@ def require_debian(command: str) -> None:
         raise SetUpError(
             f"`dev.py {command}` needs Debian or Ubuntu.",
             "Run it in a Debian container or virtual machine. To install the program on this "
-            "system instead, run: pipx install '.[coordinator,codes,card,coins]'",
+            "system instead, run: pipx install '.[codes,card]'",
         )
 
 

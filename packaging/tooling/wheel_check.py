@@ -90,11 +90,13 @@ def _install_and_rehearse(wheel: Path, *, newest: bool) -> int:
             "-c",
             str(constraints),
         ]
-        install = ["install", *options, "--no-warn-script-location", f"{wheel}[{extras}]"]
-        environment.run_pip(obtain(base, _BUILD), python, install, scratch)
-        return offscreen([str(python), "-I", "-c", _IMPORT_ALL]) or offscreen(
-            [str(python.with_name("approver-gui")), "rehearse"]
-        )
+        install = ["install", *options, "--no-warn-script-location"]
+        pip = obtain(base, _BUILD)
+        environment.run_pip(pip, python, [*install, str(wheel)], scratch)
+        if status := offscreen([str(python.with_name("approver-gui")), "rehearse"]):
+            return status
+        environment.run_pip(pip, python, [*install, f"{wheel}[{extras}]"], scratch)
+        return offscreen([str(python), "-I", "-c", _IMPORT_ALL])
 
 
 if __name__ == "__main__":

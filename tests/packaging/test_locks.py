@@ -128,3 +128,9 @@ def test_blockchain_tools_are_pinned_by_hash_without_urls():
 def test_blockchain_tools_are_not_installed_with_the_program():
     tools = names(PROJECT["dependency-groups"]["chains"])
     assert not tools & {name for part in LOCKS for name in pins(part)}
+
+
+def test_plain_installation_on_linux_includes_the_coordinator_extra():
+    on_linux = {f"{line}; sys_platform == 'linux'" for line in EXTRAS["coordinator"]}
+    assert on_linux
+    assert on_linux <= {*PROJECT["project"]["dependencies"]}
