@@ -124,6 +124,39 @@ def test_index_terms_find_their_sections(language):
         assert manual.locate(topic) in [it.location for it in manual.search(terms)[:3]], topic
 
 
+@pytest.mark.parametrize(
+    ("english", "german"),
+    [
+        ("approval_data", "approval_data"),
+        ("what is approval data", "was sind Genehmigungsdaten"),
+        ("token file format", "Format der Token-Datei"),
+    ],
+)
+def test_search_finds_the_guide_to_token_files(english, german):
+    for manual, query in ((Manual("en"), english), (Manual("de"), german)):
+        assert manual.search(query)[0].location.guide == "tokens"
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        "Quorum Failed",
+        "Quorum approval is required for this operation",
+        "No token signatures provided",
+        "Too few quorum approvals: currently 1 approvals, but 2 approvals required",
+        "Invalid username-signature pair for quorum authorization",
+        "InvalidQuorumSignature",
+        "Invalid quorum value provided.",
+        "Key selection criteria matched 48 keys. Refine selection criteria",
+        "the key must be available on at least 2 HSMs",
+        "Failed to initialize hsm1 context",
+        "HSM is disconnected",
+    ],
+)
+def test_search_for_a_cluster_error_puts_a_section_that_quotes_it_first(manual, message):
+    assert message[:24] in manual.search(message)[0].section.text
+
+
 def test_search_for_a_command_or_option_puts_its_text_first(manual):
     sections = manual.guides["commands"].sections
     markdown = "\n".join(section.markdown for section in sections)
