@@ -44,6 +44,7 @@ _CHECK_ID = r"[A-Z][0-9]{1,2}"
 _HEADING = re.compile(r"(#{1,6}) +(.+)")
 _CHECK_DEFINITION = re.compile(rf"(?:#+ |\| *\**)({_CHECK_ID})\**(?::| *\|)")
 _LINK = re.compile(r"(?:(?P<guide>[a-z-]+)(?P<german>\.de)?\.md)?(?:#(?P<slug>.+))?")
+_MESSAGE = re.compile(r"`([A-Z]\w+ [\w -]+)`")
 _PICTURE = re.compile(r"pictures/(?:en|de)/[a-z0-9-]+\.png")
 _STEMS = {
     "en": re.compile(
@@ -57,7 +58,7 @@ _SAME_STEM, _SYNONYM, _PART = 0.9, 0.8, 0.4
 _K1, _B, _HEADING_WEIGHT = 1.2, 0.5, 1.2
 """The two constants of the BM25 ranking, and the score that a match in a heading adds."""
 _EXACT, _PHRASE = 3, 1.4
-"""The factors for an option or a whole heading, and for other text, that occurs as typed."""
+"""The factors for an option, heading or error message that occurs as typed, and other text."""
 _GUIDE_FACTORS = {
     **dict.fromkeys(("tasks", *GUIDES_WITH_CHECKLIST), 1.2),
     **dict.fromkeys(("commands", "certificates", "python", "transactions", "live"), 0.8),
@@ -345,6 +346,7 @@ class _Passage:
     text: str
     folded: str  # the heading, the index terms and the text
     keywords: frozenset[str]  # the words of the heading, and the index terms
+    messages: Sequence[str]  # the error messages that the text quotes, folded
 
 
 class _Index:
@@ -365,7 +367,10 @@ class _Index:
                 folded, words = f"{label} {_fold(text)}", frozenset(re.findall(r"\w+", label))
                 for word, count in Counter(re.findall(r"\w+", folded)).items():
                     self._counts[word][len(self._passages)] = count
-                self._passages.append(_Passage(section, location, heading, text, folded, words))
+                messages = [_fold(message) for message in _MESSAGE.findall(markdown)]
+                self._passages.append(
+                    _Passage(section, location, heading, text, folded, words, messages)
+                )
         self._mean_length = sum(len(p.folded) for p in self._passages) / len(self._passages)
         self._stems = {_forms(word, language)[1] for word in self._counts}
         self._stems.update(_word_lists(language)[1])
@@ -418,6 +423,7 @@ class _Index:
             if not phrase.isalnum() and phrase in passage.folded:
                 totals[at] *= _EXACT if "--" in phrase else _PHRASE
             totals[at] *= _EXACT if phrase == passage.heading else 1
+            totals[at] *= _EXACT if any(it in phrase for it in passage.messages) else 1
             totals[at] *= _GUIDE_FACTORS.get(passage.location.guide, 1)
             totals[at] *= _CHECK_FACTOR if re.match(r"[a-z]\d+:", passage.heading) else 1
         least = max(totals.values(), default=0) / 4
