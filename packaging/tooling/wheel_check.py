@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """``dev.py test --pythons``: tests the installed wheel on several Python versions.
 
-For each Python, this installs the wheel with every extra into a new environment, imports every
-module and runs ``approver-gui rehearse``. Each Python runs this file as a script, so that it
-uses a pip that supports it.
+For each Python, this installs the wheel into a new environment and runs ``approver-gui
+rehearse``. It then adds the extras and imports every module. Each Python runs this file as a
+script, so that it uses a pip that supports it.
 """
 
 import os
