@@ -10,7 +10,7 @@ import re
 import struct
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from datetime import UTC, datetime, timedelta
 from enum import Enum
 from functools import partial
@@ -39,7 +39,8 @@ ADMIN_SERVICES = ("user", "quorum", "cluster")
 KEY_SERVICES = ("key-usage", "key-management")
 KNOWN_SERVICES = (*ADMIN_SERVICES, *KEY_SERVICES, "registration")
 RECORD_BYTES = 80
-_LAYOUT = struct.Struct(">HHIQ16s32sQQ")
+_FORMATS = ("H", "H", "I", "Q", "16s", "32s", "Q", "Q")  # in the order of Record's fields
+_LAYOUT = struct.Struct(">" + "".join(_FORMATS))
 _HSM_NAME = re.compile(r"[A-Za-z0-9_]{1,31}")
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _LAST_DAY_S = 253402214400  # 9999-12-31: later times overflow in some time zones
@@ -69,6 +70,14 @@ class Record:
         if self.issued_s > _LAST_DAY_S:
             return None
         return _EPOCH + timedelta(seconds=self.issued_s)  # avoids OS limits at year 3000
+
+
+def field_offsets(name: str, record_index: int) -> range:
+    """Return the offsets in the approval data from which a field of a Record is decoded."""
+    index = [it.name for it in fields(Record)].index(name)
+    sizes = [struct.calcsize(f">{code}") for code in _FORMATS]
+    start = record_index * RECORD_BYTES + sum(sizes[:index])
+    return range(start, start + sizes[index])
 
 
 def is_hsm_name(name: str) -> bool:

@@ -36,7 +36,7 @@ from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS
 from approver_gui.tokens.approval_count import FileFinding
-from approver_gui.tokens.codec import comparison_digest
+from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.tokens.statements import as_title, meaning
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.token_facts import TokenCountdown
@@ -380,7 +380,9 @@ class CombinePage(FileDropPage):
         if result is None:
             return
         token, unverified = result.tally.original, len(result.needed_unverified)
-        self.words.show_digest(comparison_digest(token, result.sheet))
+        self.words.show_digest(
+            comparison_digest(token, result.sheet), token_start=token_start(token)
+        )
         self.subject.tell(_describe(result))
         if missing := result.tally.missing - unverified:
             self.missing.tell(tr("Missing: {count}").format(count=missing))

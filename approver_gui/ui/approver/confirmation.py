@@ -26,6 +26,7 @@ from approver_gui.ui.approver.token_facts import (
     first_issued,
     is_low,
     prominent_notes,
+    show_comparison,
 )
 from approver_gui.ui.controls.blocks import GAP, CaptionedValue, ComparisonPhrase, Rule, Surface
 from approver_gui.ui.controls.dialogs import SecretField
@@ -63,7 +64,7 @@ class ConfirmedToken(QWidget):
         self.review_again = button(tr("Review again"), role="link")
         self.reject = button(tr("Reject..."), role="link")
         self.words = ComparisonPhrase()
-        self.words.show_digest(opened.comparison_digest, follows_request=opened.follows_request)
+        show_comparison(self.words, opened)
         self.decoded = DecodedToken()
         self.decoded.show_token(opened.token)
         self.headline: HeadlineView | None = None

@@ -21,7 +21,7 @@ from approver_gui.text import grouped_hex
 from approver_gui.tokens.statements import meaning
 from approver_gui.ui.approver.drive_notices import EjectNotice, place_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
-from approver_gui.ui.approver.token_facts import TokenCountdown, first_issued
+from approver_gui.ui.approver.token_facts import TokenCountdown, first_issued, show_comparison
 from approver_gui.ui.controls.blocks import (
     GAP,
     PAGE_MARGIN,
@@ -368,7 +368,7 @@ class SavedView(QWidget):
         self._file_row.setVisible(reply.saved is not None)
         self.manual.show_saved(reply.saved)
         self._content.setMaximumWidth(scaled(CONTENT_WIDTH if code else _PLAIN_WIDTH))
-        self.words.show_digest(opened.comparison_digest, follows_request=opened.follows_request)
+        show_comparison(self.words, opened)
         # After a registration, the coordinator compares the key's words, not the token's.
         registers = isinstance(opened.token, RegistrationToken) and not reply.is_rejection
         self.words.setVisible(not registers)

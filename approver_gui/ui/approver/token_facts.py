@@ -10,15 +10,17 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.signing.checks import (
+    RECORD_BYTES,
     TOKEN_LIFE,
     Finding,
+    digest_matches,
     is_slightly_ahead,
     read_entries,
     service_of,
 )
 from approver_gui.signing.token_file import LoginToken, RegistrationToken, ServiceToken
 from approver_gui.text import safe_text
-from approver_gui.tokens.codec import Token, digests
+from approver_gui.tokens.codec import Token, digests, token_start
 from approver_gui.tokens.findings import LabelledValue, Value
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
@@ -29,8 +31,9 @@ from approver_gui.tokens.statements import (
     read_statements,
     records,
     requester_statements,
+    statement_offsets,
 )
-from approver_gui.ui.controls.blocks import TimeLeft
+from approver_gui.ui.controls.blocks import ComparisonPhrase, TimeLeft
 from approver_gui.ui.controls.layouts import TurningRow, clear, grid, hbox, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import Panel
@@ -96,13 +99,15 @@ def _lines(values: Sequence[Value], most: int | None) -> str:
 # --- The first screen ---
 
 _FULL_HEIGHT = 440  # pixels at the default font size
+_BYTES_PER_LINE = 8
 
 
 class DecodedToken(Panel):
     """The service, key, requester and issue time, as read from the signed data.
 
-    The large form is the main content of a token that has no sheet. The compact form, for lists
-    and short windows, omits the captions.
+    The large form is the main content of a token that has no sheet. It adds each field's bytes,
+    and says which digest is signed. The compact form, for lists and short windows, omits the
+    captions.
     """
 
     def __init__(self, *, is_large: bool = False) -> None:
@@ -110,12 +115,13 @@ class DecodedToken(Panel):
         self._is_large, self._caption = is_large, tr("Decoded from the signed data")
         self._is_compact = False
         self._token: Token | None = None
-        self._facts = grid(24, 12) if is_large else grid(10, 2)
-        self._note = Label(wrap=True)
-        caption = Label(self._caption, role="strong" if is_large else "small", wrap=True)
-        title = hbox(Icon("signed"), caption, spacing=6, grows=1)
+        self._facts = grid(16, 12) if is_large else grid(10, 2)
+        self._note, self._digest_note = Label(wrap=True), Label(wrap=True)
+        self._title = Label(self._caption, role="strong" if is_large else "small", wrap=True)
+        title = hbox(Icon("signed"), self._title, spacing=6, grows=1)
         spacing, margin = (16, 24) if is_large else (3, 10)
-        vbox(self, title, self._note, self._facts, None, spacing=spacing, margin=margin)
+        parts = (title, self._note, self._facts, self._digest_note, None)
+        vbox(self, *parts, spacing=spacing, margin=margin)
         self.setSizePolicy(
             QSizePolicy.Policy.Preferred,
             QSizePolicy.Policy.Expanding if is_large else QSizePolicy.Policy.Preferred,
@@ -130,17 +136,69 @@ class DecodedToken(Panel):
         self._token = token
         facts, top = facts_of(read_statements(token)), Qt.AlignmentFlag.AlignTop
         note = "" if facts else _why_not_decoded(token)
-        set_accessible(self, self._caption, note or _spoken(facts))
+        title, byte_rows = self._caption, []
+        if self._is_large and isinstance(token, ServiceToken):
+            offsets = statement_offsets(token)
+            title = _data_title(token, offsets)
+            byte_rows = [_byte_labels(token.approval_data, field) for field in offsets]
+        digest_note = _digest_origin(token) if self._is_large else ""
+        self._title.show_text(title)
+        self._digest_note.tell(digest_note)
+        set_accessible(self, title, f"{note or _spoken(facts)}\n{digest_note}".rstrip())
         if self._is_compact and facts:
             note, facts = " \u00b7 ".join(value for _label, value in facts), []
         self._note.tell(note)
         clear(self._facts)
         role = "question" if self._is_large and not isinstance(token, PolicyToken) else ""
+        self._facts.setColumnStretch(3, 1 if byte_rows else 0)
         for row, (label, value) in enumerate(facts):
-            caption = Label(capitalised(label), role="muted")
-            for column, cell in enumerate((caption, Label(value, role=role, wrap=True))):
+            cells = Label(capitalised(label), role="muted"), Label(value, role=role, wrap=True)
+            for column, cell in enumerate((*cells, *(byte_rows[row] if byte_rows else ()))):
                 self._facts.addWidget(cell, row, column, top)
                 cell.show()
+
+
+def _data_title(token: ServiceToken, offsets: Sequence[range]) -> str:
+    """Return a heading with the size of the data and the record that contains the offsets."""
+    title = tr("approval_data: {count} bytes").format(count=len(token.approval_data))
+    if offsets:
+        return tr("{data}, record {number} of {total} (one per HSM)").format(
+            data=title, number=offsets[0].start // RECORD_BYTES + 1, total=len(records(token))
+        )
+    if records(token):
+        return tr("{data}, in records that contradict one another").format(data=title)
+    return title
+
+
+def _byte_labels(approval_data: bytes, offsets: range) -> tuple[Label, Label]:
+    """Return labels for a field's position and bytes. Only a name's padding is shortened."""
+    field, padding = approval_data[offsets.start : offsets.stop], ""
+    if len(field) > _BYTES_PER_LINE and field.endswith(b"\0\0"):
+        field, padding = field.rstrip(b"\0") + b"\0", "\u2026"
+    starts = range(0, len(field), _BYTES_PER_LINE)
+    lines = "\n".join(field[start : start + _BYTES_PER_LINE].hex(" ") for start in starts)
+    position = tr("bytes {range}").format(range=f"{offsets[0]}\u2013{offsets[-1]}")
+    return Label(position, role="muted"), Label(lines + padding, fixed=True, wrap=True)
+
+
+def _digest_origin(token: Token) -> str:
+    """Return how the digest relates to ``approval_data``, or "" if no HSM issued the token."""
+    match token:
+        case ServiceToken() if digest_matches(token):
+            return tr('You sign "token", which is the SHA-256 of all of approval_data.')
+        case RegistrationToken() if all(map(digest_matches, token.entries)):
+            return tr('In each entry, you sign "unsigned", the SHA-256 of its approval_data.')
+        case ServiceToken() | RegistrationToken():
+            return tr(
+                "A digest in this file is not the SHA-256 of its approval_data, so the data"
+                " does not show what you would sign."
+            )
+        case LoginToken():
+            return tr(
+                'The file has no approval_data. You sign each "unsigned" digest as it is.'
+            )
+        case PolicyToken() | ReviewRequest():
+            return ""
 
 
 def _is_random(token: Token) -> bool:
@@ -158,6 +216,17 @@ def _why_not_decoded(token: Token) -> str:
             " registration, so sign only a token that you are expecting."
         )
     return tr("The signed data cannot be decoded.")
+
+
+def show_comparison(phrase: ComparisonPhrase, opened: TokenOpened) -> None:
+    """Show the comparison words and, for a token without a sheet, the start of ``token``."""
+    token = opened.token
+    start = token_start(token) if isinstance(token, ServiceToken) else ""
+    phrase.show_digest(
+        opened.comparison_digest,
+        follows_request=opened.follows_request,
+        token_start="" if opened.enclosed else start,
+    )
 
 
 def is_low(view: QWidget) -> bool:

@@ -87,21 +87,36 @@ class ComparisonPhrase(Panel):
         self.note = Label(role="small", wrap=True)
         icon = Icon("phone", lambda: colours().accent)
         title = hbox(icon, Label(heading, role="small"), None, spacing=6)
-        vbox(self, title, self._label, self.note, spacing=3, margin=_PHRASE_PADDING)
+        self.token_start = CaptionedValue(
+            tr('Approvers without a sheet compare the start of "token" instead:')
+        )
+        self.token_start.value.setProperty("fixed", True)
+        parts = (title, self._label, self.note, self.token_start)
+        vbox(self, *parts, spacing=3, margin=_PHRASE_PADDING)
         self.note.hide()
-        self.setToolTip(tr("The coordinator and the approver must see the same eight words."))
+        self.token_start.hide()
 
-    def show_digest(self, digest: bytes, *, follows_request: bool = False) -> None:
+    def show_digest(
+        self, digest: bytes, *, follows_request: bool = False, token_start: str = ""
+    ) -> None:
         """Show the comparison words for a digest from ``codec.comparison_digest``.
 
         ``follows_request`` marks a token that was issued after a review, and adds a note
-        that explains why the words have changed.
+        that explains why the words have changed. ``token_start`` is from ``codec.token_start``,
+        for an approver who has no sheet and therefore sees other words than the coordinator.
         """
         self.words = to_pgp_words(digest)[:SHOWN_WORDS]
         self._break_lines()
         note = tr("Each token has new words, even for the same request.")
         note = note if follows_request else ""
         self.note.tell(note)
+        self.token_start.value.show_text(token_start and f"{token_start}\u2026")
+        self.token_start.setVisible(bool(token_start))
+        tip = tr("The coordinator and the approver must see the same eight words.")
+        if token_start:
+            tip = tr("The words match only if both of you have the sheet, or neither has.")
+            note = f"{note} {self.token_start.caption.text()} {token_start}".lstrip()
+        self.setToolTip(tip)
         set_accessible(self, self._heading, " ".join((*self.words, note)).rstrip())
 
     def resizeEvent(self, event: QResizeEvent) -> None:

@@ -29,7 +29,7 @@ from approver_gui.flows.ceremony.transactions import comparison_digest as whole_
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.exchange.operation_names import drive_folder
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
-from approver_gui.tokens.codec import comparison_digest
+from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
@@ -498,7 +498,10 @@ class HandOutDialog(CopyDialog):
             )
             self.note(note)
         self.digest = ComparisonPhrase()
-        self.digest.show_digest(comparison_digest(ceremony.token, ceremony.sheet))
+        self.digest.show_digest(
+            comparison_digest(ceremony.token, ceremony.sheet),
+            token_start=token_start(ceremony.token),
+        )
         self.add_results(self.digest)
 
     def lacks(self) -> str:

@@ -33,7 +33,8 @@ from approver_gui.flows.setup import by_hand
 from approver_gui.flows.setup.by_hand import Instruction
 from approver_gui.flows.setup.target import parse
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import local_time, say, short_time
+from approver_gui.text import Sentence, local_time, say, short_time
+from approver_gui.ui.controls.blocks import Disclosure
 from approver_gui.ui.controls.dialogs import ask_files, ask_folder
 from approver_gui.ui.controls.fields import FilterField
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
@@ -189,11 +190,22 @@ def notes(beside: LogBesideJournal | None) -> str:
     """
     if beside is None:
         return translate(WHAT_A_LOG_PROVES)
-    first, *rest = map(translate, beside.timeline.notes())
-    shown = " ".join(rest[:MAX_NOTES])
-    if len(rest) > MAX_NOTES:
-        shown += tr(" And {count} more notes.").format(count=len(rest) - MAX_NOTES)
-    return f"{first}\n{shown}"
+    secondary = _secondary_notes(beside)
+    first, *rest = (translate(it) for it in beside.timeline.notes() if it not in secondary)
+    return f"{first}\n{' '.join(rest)}".rstrip()
+
+
+def _secondary_notes(comparison: LogBesideJournal) -> Sequence[Sentence]:
+    timeline = comparison.timeline
+    return timeline.notes()[1:] if comparison.is_clean else timeline.clock_notes()
+
+
+def _technical_details(comparison: LogBesideJournal) -> str:
+    secondary = _secondary_notes(comparison)
+    shown = " ".join(map(translate, secondary[:MAX_NOTES]))
+    if len(secondary) > MAX_NOTES:
+        shown += tr(" And {count} more notes.").format(count=len(secondary) - MAX_NOTES)
+    return shown
 
 
 def findings(beside: LogBesideJournal | None) -> str:
@@ -203,6 +215,12 @@ def findings(beside: LogBesideJournal | None) -> str:
     lines = []
     if unexplained := beside.timeline.unexplained():
         lines.append(translate(unexplained))
+    if count := beside.timeline.counts.get(MatchKind.ONLY_HERE):
+        missing = tr(
+            "Actions that are only in the journal: {count}. Check that you opened the logs of"
+            " all HSMs."
+        )
+        lines.append(missing.format(count=count))
     if not beside.journal.holds and beside.journal.breaks:
         broken = tr(
             "The journal's hash chain is broken, so its entries are unreliable: {words}"
@@ -299,7 +317,9 @@ class TimelinePage(QWidget):
         text = tr("The executor does not provide the audit log. Open the log's files instead.")
         self.executor_note = Label(text, role="muted", wrap=True)
         top = vbox(None, line, self.executor_note, spacing=4)
-        self.notes = MessagePanel("doubt")
+        self.notes = MessagePanel("note")
+        self._secondary = Label(role="muted", wrap=True, focus=True)
+        self.details = Disclosure(tr("Technical details"), self._secondary)
         self.show_unexplained = button(tr("Show these events"), self._show_unexplained)
         self.findings = MessagePanel("doubt", acts=(self.show_unexplained,))
         self.trouble = MessageBar()
@@ -320,6 +340,7 @@ class TimelinePage(QWidget):
         self.empty = nothing_open(self.fetching)
         above = (top, self.notes, self.findings, self.trouble, self._progress, self._filters)
         layout = vbox(self, *above, self.both, spacing=12, margin=24, grows=len(above))
+        layout.addWidget(self.details)
         layout.addWidget(self.empty, 1, Qt.AlignmentFlag.AlignTop)
         self._look = Timer(self, LOOK_MS, self._render_progress)
         context.state_changed.connect(self._render_buttons)
@@ -422,14 +443,23 @@ class TimelinePage(QWidget):
         self.table.setFocus()
 
     def _wanted(self) -> RowFilter:
-        pressed = (kind for kind, toggle in self.kinds.items() if toggle.isChecked())
-        return self.filter.text(), frozenset(pressed)
+        """Return the filter. Without one, entries that the HSM need not log are hidden."""
+        text = self.filter.text()
+        kinds = frozenset(kind for kind, toggle in self.kinds.items() if toggle.isChecked())
+        if not kinds and not text.strip():
+            kinds = frozenset(MatchKind) - {MatchKind.NOT_LOGGED}
+        return text, kinds
 
     def _render(self) -> None:
         comparison = self.beside
         self._render_buttons()
         self._render_progress()
-        self.notes.tell(notes(comparison))
+        if comparison and comparison.is_clean:
+            result = tr("The audit log and the journal agree for the period that both cover.")
+            self.notes.tell(notes(comparison), "note", result)
+        else:
+            self.notes.tell(notes(comparison), "doubt" if comparison else "note", "")
+        self.details.setVisible(comparison is not None)
         self.findings.tell(findings(comparison))
         self.show_unexplained.setVisible(bool(comparison and comparison.timeline.unexplained()))
         self.both.setVisible(comparison is not None)
@@ -438,6 +468,7 @@ class TimelinePage(QWidget):
         self.rows.show_rows(None, ())
         if comparison is None:
             return
+        self._secondary.show_text(_technical_details(comparison))
         for kind, toggle in self.kinds.items():
             count = comparison.timeline.counts.get(kind, 0)
             label = f"{kind_words(kind)}: {count}"
