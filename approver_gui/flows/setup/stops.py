@@ -245,6 +245,7 @@ class OpenToken:
     expires_at: datetime
     is_expired: bool = False
     problem: ApproverError | None = None  # why it was not saved, or a returned file is invalid
+    start: str = ""  # of a service token's ``token`` field, for approvers without a sheet
 
     @property
     def words(self) -> str:

@@ -160,7 +160,7 @@ class DecodedToken(Panel):
 
 def _data_title(token: ServiceToken, offsets: Sequence[range]) -> str:
     """Return a heading with the size of the data and the record that contains the offsets."""
-    title = tr("approval_data: {count} bytes").format(count=len(token.approval_data))
+    title = "approval_data: " + tr("{count} bytes").format(count=len(token.approval_data))
     if offsets:
         return tr("{data}, record {number} of {total} (one per HSM)").format(
             data=title, number=offsets[0].start // RECORD_BYTES + 1, total=len(records(token))
