@@ -41,7 +41,7 @@ MOST_STOPS = 200
 class SetupJourney:
     """A set-up that starts with an empty home folder. The approval keys already exist."""
 
-    expected_warnings = "You already approved this request"  # on an approver's computer
+    expected_warnings = "already approved this request"  # on an approver's computer
 
     def __init__(
         self, bot: QtBot, folder: Path, *, by_keyboard: bool = False, clock: Clock | None = None

@@ -172,21 +172,40 @@ def _scope(asked: Mapping[str, Fact]) -> str:
     return "".join(values_of(asked.get("hsm_key") or asked.get("service"))[:1])
 
 
-def check_earlier_entries(journal: Journal, token: Token) -> Iterator[Finding]:
-    """Yield findings about earlier journal entries for any of a token's digests."""
+def _already_signed(signed: Entry, key_name: str, *, is_service: bool) -> Finding:
+    """Return the warning about an earlier signature. Several people may share a computer."""
+    key, user = signed.text("key"), signed.text("username")
+    if key == key_name:
+        approval = say(
+            "You already approved this request at {when}, with key {key}, as {user}."
+        )
+        other = say("You already signed this file at {when}, with key {key}, as {user}.")
+    else:
+        approval = say(
+            "Key {key} on this computer already approved this request at {when}, as {user}."
+        )
+        other = say("Key {key} on this computer already signed this file at {when}, as {user}.")
+    finding = doubt(
+        "T13", approval if is_service else other, when=signed.at, key=key, user=user
+    )
+    return replace(finding, subject="signed")  # Choosing a key does not make it a new warning.
+
+
+def check_earlier_entries(
+    journal: Journal, token: Token, key_name: str = ""
+) -> Iterator[Finding]:
+    """Yield findings about earlier journal entries for any of a token's digests.
+
+    ``key_name`` is the key that is about to sign, if one has been chosen.
+    """
     is_service = isinstance(token, ServiceToken)
     known, events = records_of(journal), (Act.TOKEN_SIGNED, Act.TOKEN_REJECTED)
     about = (known.about_token(digest.hex(), *events) for digest in digests(token))
     entries = sorted(chain.from_iterable(about), key=lambda entry: entry.number)
     last = {entry.act: entry for entry in entries}
-    if signed := last.get(Act.TOKEN_SIGNED):
-        message = say("You already signed this file at {when}, with key {key}, as {user}.")
-        if is_service:
-            message = say(
-                "You already approved this request at {when}, with key {key}, as {user}."
-            )
-        key, user = signed.facts.get("key"), signed.facts.get("username")
-        yield doubt("T13", message, when=signed.at, key=key, user=user)
+    by_key = {entry.text("key"): entry for entry in entries if entry.act == Act.TOKEN_SIGNED}
+    for signed in (by_key[key_name],) if key_name in by_key else by_key.values():
+        yield _already_signed(signed, key_name, is_service=is_service)
     if rejected := last.get(Act.TOKEN_REJECTED):
         message = say("You already rejected this request at {when}: {reason}")
         yield doubt("T15", message, when=rejected.at, reason=rejected.facts.get("reason"))

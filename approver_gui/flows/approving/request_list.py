@@ -52,6 +52,8 @@ _DECISIONS: Mapping[str, FileOutcome] = {
     Act.REQUEST_ACCEPTED: FileOutcome.ACCEPTED,
     Act.ACCEPTANCE_WITHDRAWN: FileOutcome.WITHDRAWN,
 }
+# words that describe the file in a name such as registration-token.json
+_NOT_USERS = ("token", "tokens", "unsigned", "signed", "request", "file", "quorum", "mfa")
 _Sheets = Mapping[bytes, Sequence[tuple[Path, OperationRequest]]]
 
 
@@ -108,7 +110,7 @@ def registration_name(username: str) -> Sentence:
     return say("Register your key for quorum approvals as {user}?").put(user=username)
 
 
-def _registering_user(path: Path, token: Token) -> str:
+def registering_user(path: Path, token: Token) -> str:
     """Return the user that a registration's file claims to be for, or "" if it is unclear."""
     if not isinstance(token, RegistrationToken):
         return ""
@@ -118,8 +120,9 @@ def _registering_user(path: Path, token: Token) -> str:
         case {"signatures": [{"username": str(name)}]} if is_hsm_name(name):
             return name
         case _:
-            named = re.fullmatch(r"registration-(\w+)(?:-\d+)?\.json", path.name)
-            return named[1] if named else ""
+            named = re.fullmatch(r"registration-(\w+)(?:-[0-9a-f]+)*\.json", path.name)
+            name = named[1] if named else ""
+            return name if is_hsm_name(name) and name.lower() not in _NOT_USERS else ""
 
 
 def _sheet_name(sheet: OperationRequest) -> Sentence | str:
@@ -147,7 +150,7 @@ def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRe
     return ListedRequest(
         path,
         registration_name(user)
-        if (user := _registering_user(path, token))
+        if (user := registering_user(path, token))
         else name_of(token, sheet),
         expires=expires,
         is_request=isinstance(token, ReviewRequest),

@@ -143,13 +143,16 @@ class KeyPurposes:
     ) -> KeyName | None:
         """Return the key that was last used for all these purposes, or None if there is none.
 
-        ``suggested`` is returned instead if it is not known to have another purpose.
+        ``suggested``, or the only key, is returned instead if it is not known to have another
+        purpose.
         """
         wanted = {purpose for purpose in purposes if purpose}
 
         def fits(key: KeyName) -> bool:
             return not any(purpose_warning(self.of(key), purpose) for purpose in wanted)
 
+        if len(keys) == 1:
+            suggested = keys[0]
         if suggested and suggested in keys and fits(suggested):
             return suggested
         listed = {key.number: key for key in keys}

@@ -50,6 +50,7 @@ class CeremonyPageState:
     stepping: frozenset[str] = frozenset()  # batches with a cluster request in progress
     requests: tuple[RequestRow, ...] = ()  # open requests, oldest first
     saved: frozenset[str] = frozenset()  # IDs of the executions whose results were saved
+    saved_paths: Mapping[str, Path] = field(default_factory=dict)  # their latest files, by ID
 
     @property
     def batch(self) -> Batch | None:
@@ -162,7 +163,7 @@ class CeremonyPageState:
         return replace(self, batches=tuple(batches))
 
     def with_saved_result(self, execution_id: str, path: Path) -> "CeremonyPageState":
-        state = replace(self, saved=self.saved | {execution_id})
+        state = self._with_saved({execution_id: path})
         if (batch := self.batch_of(execution_id)) is None:
             return state
         for at, member in batch.among(self.deeds).items():
@@ -172,8 +173,13 @@ class CeremonyPageState:
 
     def with_saved_batch(self, batch: Batch) -> "CeremonyPageState":
         files = overview(batch, self.deeds).places
-        saved = {file.deed.id for file in files if file.deed and file.item.saved}
-        return replace(self.with_batch(batch), saved=self.saved | saved)
+        saved = {it.deed.id: it.item.saved for it in files if it.deed and it.item.saved}
+        return self._with_saved(saved).with_batch(batch)
+
+    def _with_saved(self, paths: Mapping[str, Path]) -> "CeremonyPageState":
+        return replace(
+            self, saved=self.saved | {*paths}, saved_paths={**self.saved_paths, **paths}
+        )
 
     def after(self, state: CoordinateState, now: datetime) -> "CeremonyPageState":
         """Return a copy of the page state that reflects a new flow state.

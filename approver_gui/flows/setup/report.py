@@ -293,6 +293,7 @@ def _key(facts: Facts) -> Iterator[Section]:
     if done:
         rows += [
             (say("Rehearsal signature"), done.at),
+            *([(say("Operation ID"), done.operation_id)] if done.operation_id else []),
             (say("Ceremony"), done.ceremony),
             (say("Approved by"), ", ".join(done.approvers) or say("no one")),
             (say("SHA-256 of the signed data"), digest_in(done.payload_sha256)),

@@ -58,6 +58,9 @@ class StartView(QWidget):
         self._problems: Sequence[Sentence] = ()
         self.headline = Label(tr("Requests"), role="headline")
         self.read_code = icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit)
+        self.open_file = icon_button("file", tr("Open a file..."), self.files_asked.emit)
+        self.combine = icon_button("people", tr("Combine signatures"), self.combine_asked.emit)
+        self._actions = self.open_file, self.combine, self.read_code
         self.drives, self.requests = StickNotice(), RequestList()
         self.choose = self.drives.choose
         self.choose.clicked.connect(self.folder_asked)
@@ -82,7 +85,7 @@ class StartView(QWidget):
             "play", tr("Start practice"), lambda: practise(self), role="link"
         )
         keys = hbox(Icon("key"), self._key_words, self.practice, spacing=12, grows=1)
-        title = FlowLayout(self.headline, self.read_code, apart=1)
+        title = FlowLayout(self.headline, *self._actions, apart=len(self._actions))
         self._content = vbox(
             None, title, self._found, self._area, None, keys, spacing=GAP, margin=PAGE_MARGIN
         )
@@ -193,5 +196,5 @@ class StartView(QWidget):
             # Tab enters the view at its focus proxy and would skip any earlier widget.
             others = [part for part in reading_order(self._content) if part is not self.choose]
             set_tab_order(
-                [self.choose, *sorted(others, key=lambda part: part is self.read_code)]
+                [self.choose, *sorted(others, key=lambda part: part in self._actions)]
             )

@@ -7,6 +7,8 @@ from typing import TypeVar
 
 from PySide6.QtCore import QObject, QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import (
+    QAccessible,
+    QAccessibleAnnouncementEvent,
     QAction,
     QCloseEvent,
     QColor,
@@ -66,7 +68,9 @@ from approver_gui.ui.controls.widgets import (
     SMALLEST_PILL,
     ElidedLabel,
     Icon,
+    Label,
     StatusButton,
+    breakable,
 )
 from approver_gui.ui.controls.worker import workers_of
 from approver_gui.ui.shell.context import WindowContext
@@ -405,7 +409,12 @@ class WindowController(QObject):
         show_bug(bug, self.window)
 
     def say(self, words: str) -> None:
-        self.window.statusBar().showMessage(safe_text(words), STATUS_MS)
+        """Announce a message, and show it next to the menus unless the page shows it."""
+        text = safe_text(words)
+        forms, labels = (text, breakable(text)), self.window.pages.findChildren(Label)
+        is_on_page = any(label.isVisible() and label.text() in forms for label in labels)
+        self.window.statusBar().showMessage("" if is_on_page else text, STATUS_MS)
+        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(self.window, text))
 
     def _on_settings_changed(self) -> None:
         app = QApplication.instance()

@@ -153,13 +153,22 @@ def test_reopening_a_signed_token_warns_with_the_time_of_the_latest_approval(app
     opened = approver.open()
     assert (opened.verdict, opened.findings[0].check_id) == (Verdict.DOUBT, "T13")
     assert words_of(opened, "T13") == (
-        "You already approved this request at 2026-03-14T12:00:00Z, with key user1, as user1."
+        "Key user1 on this computer already approved this request at 2026-03-14T12:00:00Z,"
+        " as user1."
     )
     own = "The approval listed as user1 was made with your own key user1."
     assert words_of(approver.open(signed.token), "T11") == own
     approver.approve(opened, replace(ACKNOWLEDGED, username="user2"))
     again = words_of(approver.restart().open(approver.lay()), "T13")
-    assert "2026-03-14T12:01:40Z, with key user1, as user2" in again
+    assert "2026-03-14T12:01:40Z, as user2" in again
+
+
+def test_earlier_approval_is_called_yours_only_for_the_key_that_made_it(approver):
+    approver.sign()
+    own, other = (approver.flow.open(approver.lay(), key) for key in ("user1", "user2"))
+    assert words_of(own, "T13").startswith("You already approved")
+    assert words_of(other, "T13").startswith("Key user1 on this computer already approved")
+    assert own.verdict is other.verdict is Verdict.DOUBT
 
 
 def test_new_token_for_recently_approved_request_gets_a_note(approver):

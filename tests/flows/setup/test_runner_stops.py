@@ -11,7 +11,7 @@ from approver_gui.errors import ApproverError, NewPasswordError
 from approver_gui.flows.ceremony.operations import key_cautions
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.run_state import ADMIN, RunOptions
-from approver_gui.flows.setup.steps import SetupStep
+from approver_gui.flows.setup.steps import SetupStep, rehearse
 from approver_gui.flows.setup.stops import PasswordStop, PasswordUse, VisitStop
 from approver_gui.signing.messages import Secret
 from tests.flows.setup.runs import NOT_NOW, Run, refusing
@@ -136,6 +136,7 @@ def test_script_creates_all_users_first_and_confirms_the_key_and_its_test_signat
     progress = runner.run()
     assert isinstance(progress.stop, stops.FinishedStop)
     assert progress.facts.rehearsed.approvers == ("user2", "user3")
+    assert f"operation {token.digest.hex()[:8]} signed" in str(rehearse(progress.facts).proven)
     assert [bool(str(note)) for note in progress.notes] == [True]
     assert runner.pause().stop == runner.look().stop == progress.stop
 

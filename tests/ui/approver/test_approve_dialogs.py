@@ -57,12 +57,16 @@ def open_dialog(show, stage):
     """
 
     def opening(
-        token: Token | None = None, *, locked: bool = True, keys: OwnKeys | None = None
+        token: Token | None = None,
+        *,
+        locked: bool = True,
+        keys: OwnKeys | None = None,
+        name: str = "a.json",
     ) -> ApproveDialog:
         cards, settings = stage.store.cards(), Settings(idle_lock_s=300)
         settings = settings.with_user(cards[0].fingerprint.hex(), "officer1", "crypto-user")
         dialog = ApproveDialog(
-            opened=opened(token or a_service_token(service="key-usage")),
+            opened=opened(token or a_service_token(service="key-usage"), name=name),
             keys=keys or OwnKeys(cards, settings, "" if locked else "user1"),
             propose=lambda name: HERE.with_name(f"a.{name or 'nobody'}.signed.json"),
             approve=lambda dialog, asked: dialog.taken.append(asked),
@@ -430,3 +434,23 @@ def test_selecting_a_key_updates_the_user_name_role_and_lock_state(
     assert signer.is_locked
     signer.take_unlocked("user1")
     assert not signer.is_locked
+
+
+@pytest.mark.parametrize(
+    ("name", "user"),
+    [
+        ("registration-asmith-0a1b2c3d.json", "asmith"),
+        ("registration-asmith-0a1b2c3d-2.json", "asmith"),
+        ("registration-asmith.json", "asmith"),
+        ("registration-token.json", "officer1"),
+        ("a.json", "officer1"),
+    ],
+)
+def test_registration_suggests_the_user_for_whom_it_was_requested(open_dialog, name, user):
+    dialog = open_dialog(a_registration_token(), name=name)
+    assert (dialog.username.text(), dialog.username.isVisible()) == (user, True)
+
+
+def test_reason_field_is_wide_enough_for_its_example(open_dialog):
+    field = open_dialog(DOUBTFUL).reason
+    assert field.width() > field.fontMetrics().horizontalAdvance(field.placeholderText()) + 20

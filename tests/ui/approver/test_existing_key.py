@@ -116,3 +116,13 @@ def test_combine_page_receives_files_until_it_is_closed(bare, by_menu):
     page.closed.emit()
     bare.take(token)
     assert (page.isVisible(), bare.page.review.isVisible()) == (False, True)
+
+
+def test_start_page_opens_a_file_if_there_is_a_key(stage):
+    user_of(stage.open_window()).click_and_choose("Open a file", stage.lay())
+    assert isinstance(stage.page.state, TokenOpened)
+
+
+def test_start_page_combines_signatures_if_there_is_a_key(stage):
+    user_of(stage.open_window()).click("Combine signatures")
+    assert stage.controller.combine.isVisible()

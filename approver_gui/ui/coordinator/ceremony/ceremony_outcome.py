@@ -2,6 +2,7 @@
 """The screen of a finished ceremony or direct operation."""
 
 from collections.abc import Sequence
+from pathlib import Path
 
 from PySide6.QtWidgets import (
     QWidget,
@@ -138,6 +139,7 @@ class OutcomeView(ScrolledView):
         is_reviewed: bool = False,
         is_unsaved: bool = False,
         is_request_open: bool = False,
+        saved_path: Path | None = None,
     ) -> None:
         self.show_execution(execution, content)
         self._draw_steps(execution, is_reviewed=is_reviewed)
@@ -150,7 +152,11 @@ class OutcomeView(ScrolledView):
         self._draw_stage(execution)
         if self._receipt and self._receipt.forms and self._receipt.forms.artefact:
             saved = tr("{kind}: not saved yet.") if is_unsaved else tr("{kind}: saved.")
-            saved = saved.format(kind=translate(artefact_name(self._receipt.forms.artefact)))
+            saved = tr("{kind}: saved to {path}") if saved_path else saved
+            kind = translate(artefact_name(self._receipt.forms.artefact))
+            saved = saved.format(kind=kind, path=saved_path)
+        elif saved_path:
+            saved = tr("The signature was saved to {path}").format(path=saved_path)
         self.notice.show_status("note" if is_unsaved else "good", saved)
         self.show_log(event_log)
         self._draw_footer(execution, is_logged_in=is_logged_in, is_request_open=is_request_open)

@@ -17,6 +17,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from approver_gui.codes.pictures import is_installed
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.ceremony._late_rejections import (
@@ -620,8 +621,9 @@ class LiveView(ScrolledView):
         self.clock, self.caution, self.box = Countdown(), MessagePanel("doubt"), box
         self.problems, self.segments = ProblemPanels(), ApprovalSegments()
         self.period, self.phrase = Label(role="small", wrap=True), ComparisonPhrase()
-        self.show_code = icon_button("qr", tr("Show QR code..."), role="primary")
-        self.hand_out = icon_button("usb", tr("Copy to USB drive..."))
+        code_role, copy_role = ("primary", "") if is_installed() else ("", "primary")
+        self.show_code = icon_button("qr", tr("Show QR code..."), role=code_role)
+        self.hand_out = icon_button("usb", tr("Copy to USB drive..."), role=copy_role)
         self.copy_options = button("\u2026")
         self.copy_options.setToolTip(tr("Copy to another drive, or with other options"))
         self.copy_options.setAccessibleName(self.copy_options.toolTip())

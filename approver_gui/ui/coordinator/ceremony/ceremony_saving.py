@@ -56,6 +56,7 @@ class OutcomeStage(PagePart):
             is_logged_in=isinstance(self._context.state, LoggedIn),
             content=self._model.contents.select_ceremony(),
             is_unsaved=state.is_unsaved(execution.id),
+            saved_path=state.saved_paths.get(execution.id),
             is_reviewed=bool(ceremony and ceremony.review),
             is_request_open=bool(ceremony and self._requests.is_open(ceremony)),
         )

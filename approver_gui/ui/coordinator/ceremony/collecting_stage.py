@@ -8,6 +8,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QMimeData, Signal
 from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent
@@ -50,7 +51,6 @@ from approver_gui.ui.coordinator.ceremony.ceremony_words import headline_in_list
 from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.ceremony.hand_over import HandOver
 from approver_gui.ui.coordinator.ceremony.request_actions import OpenRequests
-from approver_gui.ui.coordinator.context import alert_user
 
 _SESSION_CHECK = timedelta(seconds=5)  # the time between two queries while a token waits
 
@@ -95,7 +95,7 @@ class CollectingStage(PagePart):
             self._context.do(send_rejections, failed=self._model.noticed.emit)
         changed = (*rejected, *state.grown_ready(before))
         for message in dict.fromkeys(translate(headline_in_list(c, state)) for c in changed):
-            alert_user(self._page, message)
+            QApplication.alert(self._page.window())
             self._model.said.emit(message)
 
     def expire_tokens(self, now: datetime) -> None:

@@ -326,19 +326,30 @@ class HandOver(PagePart):
                 path = folder
                 message = say("The receipts were saved to {path}, read back and compared.")
             self._on_written(
-                target_id, files, message.put(path=str(path)), self._watch.watch is None
+                target_id,
+                files,
+                message.put(path=str(path)),
+                self._watch.watch is None,
+                status=self._copies.receipts_message(folder, len(files)),
             )
 
         job = partial(save_receipts, group, root, self._context.journal)
         self._context.worker.run(job, done, failed)
 
     def _on_written(
-        self, target_id: str, files: WrittenFiles, message: Sentence, is_chosen: bool
+        self,
+        target_id: str,
+        files: WrittenFiles,
+        message: Sentence,
+        is_chosen: bool,
+        *,
+        status: Sentence | None = None,
     ) -> None:
+        """Log ``message`` and announce it, or ``status`` if the page words it differently."""
         for path, data in files:
             self._watch.leave_out(path, data)
         if is_chosen:
             self._watch.choose(files[0][0].parent)
         self._watch.look_again()
         self._model.log_success(target_id, message)
-        self._model.said.emit(translate(message))
+        self._model.said.emit(translate(status or message))

@@ -310,6 +310,7 @@ class PlanForm(QWidget):
         self.chips[role] = chips
         self._lock(topic, chips.add)
         quorum = self._choice(choices.ADMIN_QUORUM if is_admin else choices.USE_QUORUM)
+        quorum.setSizeAdjustPolicy(quorum.SizeAdjustPolicy.AdjustToContents)
         label = Label(caption, wrap=True)
         label.setBuddy(self._lock(topic, with_accessible_name(quorum, caption)))
         heading = FlowLayout(Label(title, role="strong"), Label(duty, role="small"))

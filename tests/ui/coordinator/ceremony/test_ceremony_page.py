@@ -324,6 +324,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     signed.stage.choose(path)
     signed.press(outcome.save)
     assert path.read_bytes() == forms.raw
+    assert f"The signature was saved to {path}" in told(outcome.notice)
     assert "read back and compared" in signed.happened[0]
     asked: list[str] = []
     signed.page.report_asked.connect(asked.append)

@@ -5,8 +5,10 @@ import pytest
 
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import key_addresses
-from approver_gui.flows.ceremony.operations import KeyKind, MakeKey, NewKeyConfig
+from approver_gui.flows.ceremony.key_purposes import KeyPurposes
+from approver_gui.flows.ceremony.operations import KeyKind, KeyName, MakeKey, NewKeyConfig
 from approver_gui.journal import Act
+from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from tests.payloads.numbered import numbered_payments
@@ -91,3 +93,10 @@ def test_new_transaction_key_shows_the_advice_and_its_addresses(seated):
     expected = key_addresses(public_key_of(exported[0]), "bitcoin")["p2wpkh"]
     assert dialog.values[0].text.toPlainText() == expected
     assert "one cosigner" in told(dialog)
+
+
+def test_only_key_is_preselected_unless_it_has_another_purpose():
+    only = KeyName("0x220d", "only")
+    assert KeyPurposes().default_key([Purpose.PAYMENTS], [only]) == only
+    of_ca = KeyPurposes(((only.number, Purpose.CERTIFICATES),))
+    assert of_ca.default_key([Purpose.PAYMENTS], [only]) is None

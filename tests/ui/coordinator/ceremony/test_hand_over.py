@@ -2,6 +2,7 @@
 """Tests for an operation's one folder and one ID in the coordinator's window."""
 
 import shutil
+import sys
 from pathlib import Path
 
 import pytest
@@ -290,3 +291,12 @@ def test_empty_mount_point_is_not_available(tmp_path):
     (usb := tmp_path / "usb").mkdir()
     assert is_available(usb)
     assert not is_available(usb, [tmp_path])
+
+
+def test_copying_is_the_main_button_without_the_qr_code_package(coordinator_ui, monkeypatch):
+    monkeypatch.setitem(sys.modules, "zxingcpp", None)
+    view = CoordinatorEnv(coordinator_ui).page.view
+    assert (view.show_code.property("role") or "", view.hand_out.property("role")) == (
+        "",
+        "primary",
+    )

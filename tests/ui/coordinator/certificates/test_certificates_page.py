@@ -87,7 +87,7 @@ class Operator(Coordinator):
             person.confirm(words)
             drive.reply(person, self)
         self.press(self.view.act)
-        assert self.page.outcome.notice.words.text().endswith(": saved.")
+        assert ": saved to " in self.page.outcome.notice.words.text()
         assert not self.page.unsaved()
 
     def openssl(self, arguments: str) -> str:

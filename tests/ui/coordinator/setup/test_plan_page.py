@@ -219,7 +219,9 @@ def test_removing_people_never_lowers_the_quorum_silently(ui):
     ui.add(*USERS)
     ui.select("Approvals to sign", "3 of 3")
     ui.press("Remove user1")
-    assert ui.find(QComboBox, "Approvals to sign").currentText() == "3 (only 2 available)"
+    quorum = ui.find(QComboBox, "Approvals to sign")
+    assert quorum.currentText() == "3 (only 2 available)"
+    assert quorum.width() > quorum.fontMetrics().horizontalAdvance(quorum.currentText()) + 20
     assert ui.find(QComboBox, "Owner (permanent)").currentText() == "user2"
     assert ui.titles("stop") == ["Too few crypto users"]
 
