@@ -16,7 +16,13 @@ from typing import TYPE_CHECKING
 
 from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.json_text import strict_json
-from approver_gui.incoming.text import base64_bytes, decode_text, plain_bytes
+from approver_gui.incoming.text import (
+    base64_bytes,
+    copied_base64,
+    decode_text,
+    plain_bytes,
+    without_prompt,
+)
 from approver_gui.signing.checks import is_hsm_name, service_of
 from approver_gui.signing.token_file import (
     DIGEST_BYTES,
@@ -25,6 +31,7 @@ from approver_gui.signing.token_file import (
     Approval,
     ServiceToken,
 )
+from approver_gui.tokens.codec import is_placeholder
 from approver_gui.tokens.voters import Approver, MistakeKind, role_for
 
 if TYPE_CHECKING:
@@ -37,6 +44,7 @@ _USUAL_WORDS = (
 )
 _ADDITIONS = re.compile(rf"(?:(?:^|[ _-]+)(?:{_USUAL_WORDS})| ?\(\d+\))+$")
 _SIGNER = re.compile(r"\.(\w+)\.sig(?:ned)?(?:\.|$)")  # as in request.ann.sig.b64
+_DESCRIPTOR = re.compile(r"/dev/stdin|/(?:dev|proc/\w+)/fd/\d+")
 _COMMA_AT_END = re.compile(r",(?=\s*(?:[]}]|\Z))")
 # certutil -encode, which Windows offers instead of base64, labels any data as a certificate.
 _ARMOUR = re.compile(r"-----(?:BEGIN|END) [A-Z ]+-----")
@@ -54,6 +62,8 @@ class LooseSignature:
 
 def name_in(file: str) -> str:
     """Return the user name in a file name such as ``ann.pub``, or "" if it is unclear."""
+    if _DESCRIPTOR.fullmatch(file):
+        return ""
     file_name = PurePath(file).name.lower()
     names = [name for part in file_name.split(".") if (name := _ADDITIONS.sub("", part))]
     if len(names) > 1:
@@ -73,8 +83,8 @@ def read_signatures(untrusted: bytes) -> tuple[LooseSignature, ...]:
     with suppress(ValueError):
         return _entries(untrusted)
     with suppress(ValueError):
-        text = _ARMOUR.sub("", decode_text(untrusted)).strip().rstrip(",").strip('"')
-        return (LooseSignature(_signature(text)),)
+        signature = copied_base64(_ARMOUR.sub("", decode_text(untrusted)))
+        return (LooseSignature(signature),) if len(signature) == SIGNATURE_BYTES else ()
     return ()
 
 
@@ -86,7 +96,7 @@ def wrong_size(untrusted: bytes) -> int | None:
     data = b"" if _is_text(untrusted) else untrusted
     with suppress(ValueError):
         if not data and (text := decode_text(untrusted)).strip(hexdigits + whitespace):
-            data = base64_bytes(text)
+            data = copied_base64(text)
     is_short = DIGEST_BYTES <= len(data) <= 4 * SIGNATURE_BYTES
     return len(data) if is_short and not identify_file(untrusted) else None
 
@@ -108,13 +118,14 @@ def _signature(text: object) -> bytes:
 
 def _entries(untrusted: bytes) -> tuple[LooseSignature, ...]:
     """Parse any part of a ``signatures`` list that was copied from a token file."""
-    text = _COMMA_AT_END.sub("", decode_text(untrusted))
+    text = _COMMA_AT_END.sub("", without_prompt(decode_text(untrusted)))
     for data in (untrusted, text.encode(), f"[{text}]".encode(), f"{{{text}}}".encode()):
         with suppress(ValueError):
             value = strict_json(data, {"signature"})
             if isinstance(value, dict) and value.keys() == {"signatures"}:
                 value = value["signatures"]
-            return tuple(map(_entry, value if isinstance(value, list) else [value]))
+            entries = value if isinstance(value, list) else [value]
+            return tuple(_entry(entry) for entry in entries if not is_placeholder(entry))
     raise ValueError("not a JSON entry")
 
 

@@ -4,6 +4,7 @@
 import os
 import re
 import shutil
+import subprocess
 
 import pytest
 
@@ -126,6 +127,31 @@ def test_import_accepts_openssl_key_and_leaves_file_unchanged(console, pem_file)
     assert console.run("keys", "export-public", "theirs").out.encode() == a_key().public.pem()
     assert pem_file.read_bytes() == before
     assert "The PEM file is unchanged" in ended.err
+
+
+@pytest.mark.linux_only("needs /dev/fd")
+def test_import_reads_key_from_pipe(console, pem_file):
+    with piped(pem_file.read_text()) as key:
+        console.run("keys", "import", "k", f"/dev/fd/{key}", "--passphrase-only", typed=TWICE)
+    assert console.run("keys", "export-public", "k").out.encode() == a_key().public.pem()
+
+
+@pytest.mark.linux_only("needs /dev/fd")
+def test_import_refuses_endless_pipe(console):
+    with subprocess.Popen(["/usr/bin/yes"], stdout=subprocess.PIPE) as writer:
+        ended = console.run("keys", "import", "k", f"/dev/fd/{writer.stdout.fileno()}")
+    assert "The file is too large" in ended.err
+
+
+@pytest.mark.parametrize("typed", ["Zw\u00f6lf", "Zwoelf"])
+def test_import_names_encoding_if_non_ascii_passphrase_fails(console, pem_file, typed):
+    stored = pem_file.with_name("passphrase")
+    stored.write_bytes("Zw\u00f6lf".encode("cp850"))
+    arguments = ("pkcs8", "-topk8", "-passout", f"file:{stored}", "-in", str(pem_file))
+    pem_file.write_bytes(openssl(*arguments))
+    importing = ("keys", "import", "theirs", pem_file, "--passphrase-only")
+    ended = console.run(*importing, typed=[typed, *TWICE])
+    assert (ended.code, "encoding" in ended.err) == (LOCKED, not typed.isascii())
 
 
 def test_import_prompts_for_passphrase_of_encrypted_file(console, pem_file):

@@ -4,6 +4,7 @@
 import base64
 import hashlib
 import json
+import os
 from pathlib import Path
 
 import pytest
@@ -16,7 +17,7 @@ from approver_gui.tokens.voters import Policy
 from tests.builders import a_file, a_service_token, a_signature, an_approval
 from tests.flows.approving.operation import lay
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
-from tests.headless.console import Console
+from tests.headless.console import Console, piped
 from tests.hsm.approvers import key_of
 
 TOKEN = a_service_token(service="key-usage", requester="cus")
@@ -68,7 +69,29 @@ def findings(ended):
     return {(it["id"], it["username"]) for it in ended.json["findings"]}
 
 
+ARN = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab"
+ALGORITHM = "RSASSA_PKCS1_V1_5_SHA_256"
+PLACEHOLDER = {"username": "ben", "role": "crypto-user", "signature": ""}
+
+
+def encoded(data):
+    return base64.b64encode(data).decode()
+
+
+def from_kms(**fields):
+    return json.dumps({"KeyId": ARN, **fields}, indent=4).encode("utf-16")
+
+
+def token_with(*entries):
+    return json.dumps({**json.loads(a_file(TOKEN)), "signatures": entries})
+
+
 FORMS = {
+    "KMS": lambda: from_kms(Signature=encoded(signature("ann")), SigningAlgorithm=ALGORITHM),
+    "KMS text": lambda: "\t".join((ARN, encoded(signature("ann")), ALGORITHM)).encode(),
+    "placeholder": lambda: token_with(PLACEHOLDER, json.loads(entry("ann"))).encode(),
+    "empty entry": lambda: token_with(json.loads(entry("ann")), {}).encode("utf-16"),
+    "listed placeholder": lambda: entry("ann") + b"," + json.dumps(PLACEHOLDER).encode(),
     "binary": lambda: signature("ann"),
     "base64": lambda: base64.b64encode(signature("ann")),
     "wrapped": lambda: base64.encodebytes(signature("ann")),
@@ -277,3 +300,48 @@ def test_merge_and_tally_run_on_windows(custodian):
 
     assert merge(custodian, *files).code == DONE
     assert custodian.run("tally", "token.json", *files, "--need", 2).code == DONE
+
+
+@pytest.mark.parametrize("keys", [("ann.pub", "ben.pub"), ("--roster", "keys.json")])
+def test_public_keys_without_pem_lines_are_used(custodian, keys):
+    put("ann.pub", b"\r\n".join(key_of("ann").public.pem().splitlines()[1:-1]))
+    key = encoded(key_of("ben").public.spki)
+    put("ben.pub", from_kms(PublicKey=key, SigningAlgorithms=[ALGORITHM]))
+
+    ended = merge(custodian, "ann.sig.bin", "ben.sig.bin", *keys)
+
+    assert (ended.json["verdict"], written()) == ("good", expected("ann", "ben"))
+
+
+def test_placeholder_is_never_written_as_unverified_signature(custodian):
+    put("token.json", token_with(json.loads(entry("ann")), PLACEHOLDER).encode())
+    assert merge(custodian, "token.json", "ann.pub", "--unverified").code == TOO_FEW
+
+
+@pytest.mark.parametrize("need", [1, 2])
+def test_merge_states_session_rule_if_it_writes_file(custodian, need):
+    files = ("token.json", "ann.sig.bin", "ann.pub")
+    ended = custodian.run("merge", *files, "--need", need, "--out", "out.json")
+    assert ("session that requested the token" in ended.err) == (need == 1)
+
+
+@pytest.mark.linux_only("needs /dev/fd")
+def test_named_pipes_are_read(custodian):
+    pem = key_of("ann").public.pem().decode()
+    with piped(encoded(signature("ann"))) as bare, piped(pem) as key:
+        merge(custodian, f"/dev/fd/{bare}", f"ann=/dev/fd/{key}", "ben.sig.bin", "ben.pub")
+    assert written() == expected("ann", "ben")
+
+
+@pytest.mark.linux_only("needs /dev/fd")
+def test_descriptor_number_is_not_taken_as_user_name(custodian):
+    with piped(encoded(signature("ann"))) as bare:
+        ended = merge(custodian, f"/dev/fd/{bare}", "ben.sig.bin", "--unverified")
+    assert ended.code == TOO_FEW
+
+
+@pytest.mark.linux_only("needs mkfifo")
+def test_pipe_found_in_folder_is_not_read(custodian):
+    os.mkfifo("pipe.sig.bin")
+    ended = merge(custodian, "*.sig.bin", "ann.pub", "ben.pub")
+    assert (ended.code, "not a regular file" in ended.out) == (DONE, True)

@@ -16,6 +16,7 @@ from approver_gui.keys._loose_files import (
     signer_of,
     wrong_size,
 )
+from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.token_file import MAX_TEXT_CHARACTERS
 from tests.builders import (
@@ -212,3 +213,34 @@ def test_approval_takes_its_role_from_the_entry_the_service_or_the_roster():
         == "admin"
     )
     assert approval_of(foreign, any_role, roster, "ben") == an_approval("ben", None, SIGNATURE)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+@pytest.mark.parametrize(
+    "screen",
+    [
+        "{}[ann@desk ~]$ ",
+        "{}ann@desk:~/keys$ \n",
+        "{}bash-5.2# ",
+        "{}%\nann@Mac keys % ",
+        "{}%\n\u279c  keys git:(main) \u2717 ",
+        "{}\u23ce\nann@desk ~> ",
+        "{}\nann@PC MINGW64 ~\n$ ",
+        "PS C:\\> type ann.sig\r\n{}\r\nPS C:\\> ",
+        "$ base64 -w0 ann.sig\n{}$ ",
+    ],
+)
+def test_signature_and_public_key_are_read_between_prompts(screen, encoding):
+    for text in (TEXT, WRAPPED, ENTRY):
+        (loose,) = read_signatures(screen.format(text).encode(encoding))
+        assert loose.signature == SIGNATURE
+    key = base64.b64encode(a_key().public.spki).decode()
+    assert parse_public_pem(screen.format(key).encode(encoding)) == a_key().public
+
+
+@pytest.mark.parametrize(
+    "screen",
+    ["{0}$ cat b\n{0}$ ", "$ {0}\n{0}", "{0}\nDo not use it.", "Old:\n{0}", "AAAA{0}$"],
+)
+def test_signature_with_text_other_than_prompt_is_not_read(screen):
+    assert read_signatures(screen.format(TEXT).encode()) == ()

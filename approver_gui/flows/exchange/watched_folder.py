@@ -40,7 +40,7 @@ from approver_gui.errors import FileAccessError
 from approver_gui.files import NO_LINK, open_regular
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
 from approver_gui.flows.files import unreadable
-from approver_gui.incoming.pem import is_pem
+from approver_gui.incoming.pem import is_key_like
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
 
@@ -301,7 +301,9 @@ def _is_wanted(wanted: FileKinds, name: str, data: bytes) -> bool:
 
     if is_token_like(name, data) or _is_signature(name, data):
         return True
-    return wanted is FileKinds.REPLIES and (name.lower().endswith(_REPLY_NAMES) or is_pem(data))
+    return wanted is FileKinds.REPLIES and (
+        name.lower().endswith(_REPLY_NAMES) or is_key_like(data)
+    )
 
 
 def _is_signature(name: str, data: bytes) -> bool:

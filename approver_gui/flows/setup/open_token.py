@@ -26,7 +26,7 @@ from approver_gui.flows.setup.registration import (
     verified_pair,
 )
 from approver_gui.flows.setup.stops import OpenToken
-from approver_gui.incoming.pem import is_pem
+from approver_gui.incoming.pem import is_key_like
 from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
 from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say
@@ -192,7 +192,7 @@ class TokenExchange:
                     and any(entry.signature for entry in token.entries)
                 ):
                     message = say("{file} is signed, but its public key is missing.")
-                    if any(map(is_pem, self._returned.values())):
+                    if any(map(is_key_like, self._returned.values())):
                         message = say(
                             "None of the public keys verifies the signature in {file}."
                         )

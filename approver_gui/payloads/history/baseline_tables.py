@@ -59,9 +59,15 @@ _STATEMENT = re.compile(
 )
 _BOOKED = re.compile("buchung|book|posted|posting|transaction|valuta|completed")
 _DATE_HEADING = re.compile(r"(?:date|datum|tag)\b")
+_PERIOD = r"(?:\b[ymq]td\b|annual|year|jahr|monat|to date|20[0-9]{2})"
+_TRADE = "(?:spend|purchases|umsae?tz(?!steuer))"
+_CLEAR_TURNOVER = re.compile(
+    rf"turnover|revenue|omzet\b|fatturato|chiffre d ?affaires|{_PERIOD}.{{0,12}}{_TRADE}"
+    rf"|{_TRADE}.{{0,12}}{_PERIOD}"
+)
 _TURNOVER = re.compile(
-    r"turnover|revenue|spend|purchases|volume|\bytd|annual|year|jahr|lifetime|to date"
-    r"|20[0-9]{2}|total paid|last payment|letzte|outstanding|balance|umsae?tze?\b"
+    rf"{_CLEAR_TURNOVER.pattern}|spend|purchases|volume|\b[ymq]td|annual|year|jahr|lifetime"
+    r"|to date|20[0-9]{2}|total paid|last payment|letzte|outstanding|balance|umsae?tze?\b"
 )
 _NO_ACCOUNT, _RECEIVED = say("no account number"), say("not an outgoing payment")
 
@@ -183,7 +189,8 @@ def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> Basel
 def _has_turnover(found: CsvTable, choice: ColumnChoice) -> bool:
     """Return whether the supposed amounts are a statistic in a payee list.
 
-    A table with payment dates or references, or a bank statement, is not such a list.
+    A table with payment dates, or a bank statement, is not such a list. Nor is one with
+    references, unless a heading can only mean turnover: lists have account references too.
     """
     table, columns = found.table, found.table.columns
     has_validity = any(
@@ -199,10 +206,13 @@ def _has_turnover(found: CsvTable, choice: ColumnChoice) -> bool:
     dates = (columns.headings[index] for index in _with_booking_date(table).columns.due)
     has_dates = any(
         (it.role is ColumnRole.DUE or _BOOKED.search(it.words) or it.words == "")
-        and not re.search("last|letzte", it.words)
+        and not re.search(r"last|letzte|days\b|tage\b", it.words)
         for it in dates
     )
-    return not (has_dates or columns.references or _as_statement(found, table, choice))
+    has_references = columns.references and not any(
+        _CLEAR_TURNOVER.search(it.words) for it in columns.headings
+    )
+    return not (has_dates or has_references or _as_statement(found, table, choice))
 
 
 def _has_occasional_numbers(table: EntryTable) -> bool:

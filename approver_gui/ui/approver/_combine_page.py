@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows._combining import (
     MAX_FILES,
+    SESSION_RULE,
     Combination,
     Combiner,
     InputFile,
@@ -447,7 +448,8 @@ class CombinePage(FileDropPage):
         )
         self.restarted.tell(restarted if state.is_next_token else "")
         saved = tr("Saved. Add this to the cloudhsm-cli command:")
-        self.saved.tell(self.argument if state.saved else "", caption=saved)
+        usage = f"{self.argument}\n{translate(SESSION_RULE)}"
+        self.saved.tell(usage if state.saved else "", caption=saved)
 
     def _show_time(self) -> None:
         result = self._state.result

@@ -151,6 +151,12 @@ def test_file_is_refused_if_it_is_unsigned_badly_signed_or_for_another_token(
 # --- Identifying the files ---
 
 
+def test_registration_accepts_bare_public_key_and_signature_with_prompt():
+    key = b"".join(PEM.splitlines()[1:-1])
+    files = [("k", key), ("s", base64.b64encode(the_signature()) + b"ann@desk:~$ ")]
+    assert read(TOKEN, *pick_registration_files(files)).key.pem() == PEM
+
+
 def test_signature_and_key_files_are_identified_whatever_their_names_and_order():
     file, bare = signed(dump(TOKEN), "user1"), the_signature()
     assert pick_registration_files([("a.signed.json", file), ("a.public.pem", PEM)]) == (

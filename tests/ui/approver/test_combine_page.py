@@ -77,6 +77,7 @@ def test_matching_signatures_are_saved_and_argument_is_shown(custodian):
     assert plain(custodian.page.subject.text()).endswith("requested by cus")
     assert custodian.page.save.text() == "Save..."
     assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
+    assert "session that requested the token" in plain(custodian.page.saved.words.text())
     custodian.page.copy.click()
     argument = shlex.split(QApplication.clipboard().text(), posix=not IS_WINDOWS)
     assert [word.strip('"') for word in argument] == ["--approval", str(custodian.out)]
