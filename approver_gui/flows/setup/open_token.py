@@ -30,7 +30,7 @@ from approver_gui.incoming.pem import is_key_like
 from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
 from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.codec import comparison_digest, digests, parse
+from approver_gui.tokens.codec import comparison_digest, digests, parse, token_start
 
 _REGISTERING = act_of(Task.REGISTRATION, TaskOutcome.BEGUN)
 
@@ -70,11 +70,18 @@ class TokenExchange:
     def view(self) -> OpenToken:
         pending = self.pending
         if not isinstance(pending, OpenCeremony):
-            digest = comparison_digest(pending.token)
+            digest, start = comparison_digest(pending.token), ""
         else:
             digest = comparison_digest(pending.ceremony.token, pending.ceremony.sheet)
+            start = token_start(pending.ceremony.token)
         return OpenToken(
-            self._folder, self._saved, digest, self.expires_at, self.is_expired, self._problem
+            self._folder,
+            self._saved,
+            digest,
+            self.expires_at,
+            self.is_expired,
+            self._problem,
+            start,
         )
 
     def save(self, folder: Path) -> None:

@@ -222,6 +222,8 @@ def show_comparison(phrase: ComparisonPhrase, opened: TokenOpened) -> None:
     """Show the comparison words and, for a token without a sheet, the start of ``token``."""
     token = opened.token
     start = token_start(token) if isinstance(token, ServiceToken) else ""
+    advice = tr('You have only the token file, so compare the start of "token" instead:')
+    phrase.token_start.caption.show_text(advice)
     phrase.show_digest(
         opened.comparison_digest,
         follows_request=opened.follows_request,

@@ -61,7 +61,7 @@ def test_token_with_a_sheet_keeps_its_operation_id_and_key_profile(approver):
     approver.take(send_token(approver, "march"))
     page = approver.page
     assert f"Operation {page.operation_id(page.state)}" in visible(page.queue)
-    assert (page.review.card.profile.isVisible(), "begins with" in visible(page)) == (
+    assert (page.review.card.profile.isVisible(), 'start of "token"' in visible(page)) == (
         True,
         False,
     )

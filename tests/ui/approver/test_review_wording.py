@@ -58,6 +58,48 @@ def test_only_an_honest_registration_is_called_random(show, panel, token, is_ran
     assert not is_random or "cannot be decoded" not in told(view)
 
 
+def test_fields_are_shown_beside_the_bytes_of_the_earliest_record(show):
+    data = b"".join(
+        a_record(service_code=5, key_handle=0x220E, requester="treasurer", issued_at=seconds)
+        for seconds in (0x60000009, 0x60000000)
+    )
+    view = show(DecodedToken(is_large=True))
+    view.show_token(a_service_token(data=data))
+    shown = " ".join(told(view).split())
+    for expected in (
+        "approval_data: 160 bytes, record 2 of 2",
+        "key-usage (code 5) bytes 82\u201383 00 05",
+        "0x220e bytes 88\u201395 00 00 00 00 00 00 22 0e",
+        "treasurer bytes 112\u2013143 74 72 65 61 73 75 72 65 72 00\u2026",
+        "08:25:36 UTC bytes 144\u2013151 00 00 00 00 60 00 00 00",
+        'You sign "token", which is the SHA-256',
+    ):
+        assert expected in shown
+
+
+@pytest.mark.parametrize(
+    ("token", "text", "has_bytes"),
+    [
+        (a_service_token(data=a_record() + a_record(requester="eve")), "contradict", False),
+        (a_service_token(data=b"unknown"), "approval_data: 7 bytes", False),
+        (a_service_token(digest=bytes(32)), "is not the SHA-256", True),
+        (REGISTRATION, 'you sign "unsigned"', False),
+        (
+            replace(REGISTRATION, entries=(replace(an_entry(b"x"), digest=bytes(32)),)),
+            "is not the SHA-256",
+            False,
+        ),
+        (a_login_token(), "has no approval_data", False),
+    ],
+)
+def test_bytes_and_digest_are_described_for_each_kind_of_token(show, token, text, has_bytes):
+    view = show(DecodedToken(is_large=True))
+    view.show_token(a_service_token())
+    view.show_token(token)
+    assert text in told(view)
+    assert ("bytes 2\u20133" in told(view)) is has_bytes
+
+
 def test_new_words_are_explained_only_for_a_token_that_follows_a_review(show, harness):
     assert review(show, harness, open_token(harness)).card.words.note.isHidden()
     request = harness.flow.open(send_request(harness))

@@ -2,6 +2,7 @@
 """Tests for the ceremony page: its display, the sources of files, and outcomes."""
 
 import errno
+from base64 import b64encode
 from dataclasses import replace
 from datetime import timedelta
 from hashlib import sha256
@@ -70,6 +71,8 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     assert view.title.text() == "payment-0042.json"
     assert view.steps.labels[1].text() == "Review (skipped)"
     assert view.phrase.words == to_pgp_words(sha256(ceremony.sheet.body).digest())[:8]
+    assert b64encode(ceremony.token.digest).decode()[:24] in told(view.phrase)
+    assert "without a sheet" in told(view.phrase)
     assert f"ID in the journal: {ceremony.id}" not in told(view)
     view.details.link.click()
     assert f"ID in the journal: {ceremony.id}" in told(view)

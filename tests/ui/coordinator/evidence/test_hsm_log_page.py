@@ -18,6 +18,7 @@ from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import column, told
 
 LOGIN, DELETION = "CN_LOGIN (0xd)", "CN_DELETE_USER (0xa1)"
+AGREE = "The audit log and the journal agree"
 
 
 def event(coordinator_ui, number: int, opcode: str, user: str, after_s: float = 0) -> str:
@@ -81,7 +82,7 @@ def test_matching_audit_log_and_journal_events_share_a_row(filled):
     stands = column(filled.rows, 0)
     assert "in both" in stands
     assert "only in the audit log" in stands
-    assert "logging not expected" in stands
+    assert "logging not expected" not in stands
     matched = stands.index("in both")
     assert column(filled.rows, 2)[matched] == "CN_LOGIN user1"
     assert column(filled.rows, 4)[matched].startswith("logged in: ")
@@ -91,8 +92,31 @@ def test_matching_audit_log_and_journal_events_share_a_row(filled):
     assert filled.table.isColumnHidden(3)  # a single log needs no name column
     first = told(filled.notes).splitlines()[0]
     assert first.startswith("CloudHSM does not log signing operations, so a missing entry")
-    assert "may differ from its time in the journal by up to 5.0 s" in told(filled.notes)
+    assert AGREE not in told(filled)
     assert "only in the HSM's audit log: 2." in told(filled.findings)
+
+
+def test_clean_log_gives_its_result_first_and_clock_figures_on_request(coordinator_ui, page):
+    open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
+    result, limit = told(page.notes).splitlines()
+    assert result.startswith(AGREE)
+    assert limit.startswith("CloudHSM does not log signing operations")
+    assert "5.0 s" not in told(page)
+    page.details.link.click()
+    assert "5.0 s" in told(page)
+    assert column(page.rows, 0) == ["in both"]
+    page.filter.setText("2026")
+    settle(coordinator_ui, page)
+    assert "logging not expected" in column(page.rows, 0)
+
+
+def test_log_with_a_missing_action_or_no_common_period_is_not_clean(coordinator_ui, page):
+    around = (event(coordinator_ui, n, DELETION, "user9", s) for n, s in enumerate((-60, 60)))
+    open_log(coordinator_ui, page, "".join(around))
+    assert "Actions that are only in the journal: 1." in told(page.findings)
+    open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user9", -9999), name="old")
+    assert not page.findings.isVisible()
+    assert AGREE not in told(page)
 
 
 def test_one_log_file_per_hsm_can_be_opened(coordinator_ui, page):
@@ -153,9 +177,11 @@ def test_log_gaps_and_broken_journal_are_reported(coordinator_ui, page):
     assert "hsm-1.log, at 11: Missing events: 4 (sequence numbers 1 to 4)." in shown
     assert "And 3 more gaps, repeats or restarts." in shown
     open_log(coordinator_ui, page, *(an_event() for _ in range(8)), name="many")
-    assert "And 4 more notes." in told(page.notes)
+    page.details.set_open(True)
+    assert "And 4 more notes." in told(page.details)
     open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"), name="ours")
     assert "was an action performed from this computer" in told(page.notes)
+    assert AGREE not in told(page)
 
 
 def test_reading_shows_progress_and_can_be_stopped(coordinator_ui, page):
@@ -188,7 +214,8 @@ def test_filter_shows_rows_that_contain_every_word_of_the_latest_search(coordina
     assert "1 of " in told(filled)
     filled.filter.clear()
     settle(coordinator_ui, filled)
-    assert filled.rows.rowCount() == len(filled.beside.timeline)
+    timeline = filled.beside.timeline
+    assert filled.rows.rowCount() == len(timeline) - timeline.counts[MatchKind.NOT_LOGGED]
     gate = threading.Event()
     filled.worker.run(gate.wait, lambda _value: None, lambda _error: None)
     for typed in ("u", "us", "user9"):  # while filtering is in progress
@@ -225,7 +252,10 @@ def test_rows_are_filtered_by_the_selected_match_kinds(coordinator_ui, filled):
     filled.kinds[MatchKind.MATCHED].click()
     filled.kinds[MatchKind.ONLY_THERE].click()
     settle(coordinator_ui, filled)
-    assert len(set(column(filled.rows, 0))) > 2
+    assert set(column(filled.rows, 0)) == {"in both", "only in the audit log"}
+    filled.kinds[MatchKind.NOT_LOGGED].click()
+    settle(coordinator_ui, filled)
+    assert set(column(filled.rows, 0)) == {"logging not expected"}
     nothing = filled.kinds[MatchKind.ONLY_HERE]
     assert not nothing.isVisible()
     assert nothing.text() == " only in the journal: 0"
