@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Practice: sample requests, temporary keys and a temporary embedded cluster.
+"""Practice: a first lesson, sample requests, temporary keys and an embedded cluster.
 
 To add a sample, add a row to ``SAMPLES`` in ``samples``.
 """

@@ -140,7 +140,7 @@ class ClusterPracticeSession(PracticeSession):
         return self._cluster.connect()
 
     def attach(self, flow: CoordinateFlow) -> None:
-        self._flow = flow
+        self.flow = flow
 
     def is_own(self, token: Token) -> bool:
         """Also accept the registrations and policy changes of the coordinator's window."""
@@ -158,7 +158,7 @@ class ClusterPracticeSession(PracticeSession):
     # --- Preparation ---
 
     def _prepare_coordinator(self) -> Iterator[Sentence]:
-        self._colleagues = [
+        self.colleagues = [
             PracticeApprover(name, self.folder, self.clock) for name in (COLLEAGUE, REQUESTER)
         ]
         self._sent: dict[str, Path] = {}  # exchange folders by request or ceremony ID
@@ -179,13 +179,13 @@ class ClusterPracticeSession(PracticeSession):
         yield say("Creating the users...")
         cluster.activate()
         cluster.create_users()
-        for approver in (self.user, *self._colleagues):
+        for approver in (self.user, *self.colleagues):
             yield say("Registering the key of {user}...").put(user=approver.name)
             self._register(approver)
         yield say("Generating the signing key...")
-        cluster.make_key()
         wallet = NewKeyConfig(REQUESTER, WALLET_LABEL, KeyKind.K256, (USER, COLLEAGUE))
         owner = Login(REQUESTER, Role.CRYPTO_USER, cluster.passwords[REQUESTER])
+        cluster.setup.make_key(owner)
         cluster.setup.at_tool.make_key(owner, wallet)
 
     def _register(self, approver: PracticeApprover) -> None:
@@ -199,30 +199,30 @@ class ClusterPracticeSession(PracticeSession):
         The history names the cluster's key, which is known only after a login.
         """
 
-    def _logged_in(self) -> LoggedIn:
+    def logged_in(self) -> LoggedIn:
         """Return the coordinator's state, logging in first if necessary."""
-        flow = self._flow
+        flow = self.flow
         if isinstance(flow.state, LoggedIn):
             return flow.state
         if isinstance(flow.state, SignedOut):
             flow.open_session()
         return flow.log_in(REQUESTER, Role.CRYPTO_USER, Secret(self._password))
 
-    def _operation(self, file: SampleFile) -> SignPayload:
+    def operation_for(self, file: SampleFile) -> SignPayload:
         key = next(
             KeyName(key.reference, key.label)
-            for key in self._logged_in().survey.keys
+            for key in self.logged_in().survey.keys
             if key.key_class == KeyClass.PRIVATE
             and (key.label == WALLET_LABEL) == bool(file.network)
         )
         if file.network:
-            source, pem = of_bytes(file.name, file.data), self._flow.export_public_key(key)
+            source, pem = of_bytes(file.name, file.data), self.flow.export_public_key(key)
             return transaction_operations(key, source, file.network, pem)[0]
         return SignPayload(key, of_data(file.name, file.data, Mechanism.RSA_PKCS, Hash.SHA256))
 
     def _draft(self, file: SampleFile, reason: str, at: datetime) -> OperationRequest:
-        state = self._logged_in()
-        operation, public_pem = self._flow.bound(self._operation(file), state)
+        state = self.logged_in()
+        operation, public_pem = self.flow.bound(self.operation_for(file), state)
         purpose = sheets.SheetPurpose(reason, NEEDED)
         draft = sheets.draft_sheet(
             operation,
@@ -239,16 +239,20 @@ class ClusterPracticeSession(PracticeSession):
 
     def offer(self, index: int) -> None:
         if self._sheet is None:
+            # Until now there was no policy, so that the first lesson's bare approvals count.
+            self.logged_in()
+            self._cluster.setup.require_sheets()
+            self.flow.reload_roster()
             super()._record_history()
         if (ceremony := self.ceremony) and ceremony.is_live:
-            self._flow.forget(ceremony.id)
+            self.flow.forget(ceremony.id)
         if self.request:
             self._reviews.withdraw([self.request])
         super().offer(index)
 
     def _send(self, file: SampleFile, reason: str) -> OperationRequest:
-        operation = self._operation(file)
-        (self.request,) = self._reviews.create(self._flow, [operation], reason, REVIEW_PERIOD)
+        operation = self.operation_for(file)
+        (self.request,) = self._reviews.create(self.flow, [operation], reason, REVIEW_PERIOD)
         self._present_request(self._send_request(self.request))
         return self.request.sheet
 
@@ -263,17 +267,17 @@ class ClusterPracticeSession(PracticeSession):
             return
         self._exchange_files()
         if not self.request.sheet.is_transaction:
-            self._reviews.issue(self._flow, self.request)
+            self._reviews.issue(self.flow, self.request)
             return
-        batch = self._reviews.batch([self.request], self._logged_in())
-        step = request_next_token(self._flow, batch)
+        batch = self._reviews.batch([self.request], self.logged_in())
+        step = request_next_token(self.flow, batch)
         if step.halt:
             raise step.halt
         self.batch = batch.after(step)
 
     def execute(self) -> None:
         if ceremony := self.ceremony:
-            self._flow.execute(ceremony.id)
+            self.flow.execute(ceremony.id)
 
     @property
     def ceremony(self) -> Ceremony | None:
@@ -281,7 +285,7 @@ class ClusterPracticeSession(PracticeSession):
         payload = self._sheet and self._sheet.payload
         matches = (
             ceremony
-            for ceremony in reversed(self._flow.state.ceremonies)
+            for ceremony in reversed(self.flow.state.ceremonies)
             if ceremony.sheet and ceremony.sheet.sheet.payload == payload
         )
         return next(matches, None)
@@ -306,12 +310,12 @@ class ClusterPracticeSession(PracticeSession):
 
         This includes operations that the user has prepared in the coordinator's window.
         """
-        state = self._logged_in()
+        state = self.logged_in()
         for stored in self._reviews.open_requests(state.face).requests:
             if stored.id not in self._sent:
                 self._deliver(self._send_request(stored))
             carried = self.drive.at_coordinator.glob(f"*-{stored.operation_id}")
-            if replies := self._replies_in(self._sent[stored.id], *carried):
+            if replies := self.replies_in(self._sent[stored.id], *carried):
                 (updated,) = self._reviews.add_replies([stored], replies, state.roster).requests
                 if self.request and self.request.id == updated.id:
                     self.request = updated
@@ -319,11 +323,11 @@ class ClusterPracticeSession(PracticeSession):
             if ceremony.is_live:
                 if ceremony.id not in self._sent:
                     self._send_token(ceremony)
-                if replies := self._replies_in(self._sent[ceremony.id]):
-                    self._flow.add(ceremony.id, replies)
+                if replies := self.replies_in(self._sent[ceremony.id]):
+                    self.flow.add(ceremony.id, replies)
             elif ceremony.id not in self._receipts and receipts.receipt_of(ceremony):
                 self._receipts.add(ceremony.id)
-                path = self._folder_for(ceremony.id) / receipt_name(ceremony.operation_id)
+                path = self.folder_for(ceremony.id) / receipt_name(ceremony.operation_id)
                 receipts.save(ceremony, path, self._journal)
                 self._delivered.append(path)
 
@@ -344,13 +348,13 @@ class ClusterPracticeSession(PracticeSession):
 
     def _send_request(self, stored: StoredRequest) -> Path:
         """Write a request, have a colleague answer it, and return its path."""
-        folder = self._sent[stored.id] = self._folder_for(stored.sheet.work)
+        folder = self._sent[stored.id] = self.folder_for(stored.sheet.work)
         (path,) = self._reviews.write([stored], folder, by_id=True)
-        self._reply(self._colleagues[0], path)
+        self._reply(self.colleagues[0], path)
         return path
 
     def _send_token(self, ceremony: Ceremony) -> None:
-        folder = self._sent[ceremony.id] = self._folder_for(ceremony.id)
+        folder = self._sent[ceremony.id] = self.folder_for(ceremony.id)
         name = token_name(ceremony.operation_id, ceremony.token_number)
         attached = sheets.attached_files(ceremony)
         token = sheets.write_token_files(
@@ -361,7 +365,7 @@ class ClusterPracticeSession(PracticeSession):
             together=attached,
             proposed=name,
         )
-        self._reply(self._colleagues[0], token.path)
+        self._reply(self.colleagues[0], token.path)
         is_current = (current := self.ceremony) and current.id == ceremony.id
         (self._present if is_current else self._deliver)(token.path)
 
@@ -379,7 +383,8 @@ class ClusterPracticeSession(PracticeSession):
             signed = flow.approve(opened, decision, colleague.passphrase(), keep_unlocked=False)
             flow.save(signed, flow.propose_path(opened, colleague.name))
 
-    def _replies_in(self, *folders: Path) -> list[tuple[str, bytes]]:
+    def replies_in(self, *folders: Path) -> list[tuple[str, bytes]]:
+        """Return the name and content of each reply that no earlier call has returned."""
         paths = sorted(
             path
             for folder in folders

@@ -140,7 +140,7 @@ class PracticeSession:
         self._translate = translate
         self._sheet: OperationRequest | None = None
         self._has_token = False
-        self._colleagues: Sequence[PracticeApprover] = ()
+        self.colleagues: Sequence[PracticeApprover] = ()
         self._delivered: list[Path] = []
         self._own_digests: set[bytes] = set()
 
@@ -163,12 +163,12 @@ class PracticeSession:
         """Return whether this session sent the token or request. Any thread may call this."""
         return all(digest in self._own_digests for digest in digests(token))
 
-    def _allow(self, path: Path) -> None:
+    def allow(self, path: Path) -> None:
         """Allow the approver's window to open a token or request, and any copy of it."""
         self._own_digests.update(digests(parse(read_file(path, MAX_FILE_BYTES))))
 
     def _deliver(self, path: Path) -> None:
-        self._allow(path)
+        self.allow(path)
         self._delivered.append(path)
 
     def _present(self, path: Path) -> None:
@@ -179,7 +179,7 @@ class PracticeSession:
     def _present_request(self, path: Path) -> None:
         """Deliver the current sample's request, unless it will be carried or replaced."""
         self._words, self._request_path = _comparison_words(path), path
-        self._allow(path)
+        self.allow(path)
         if not (self.sample.is_carried or self.sample.substitute):
             self._path = path
             self._deliver(path)
@@ -201,7 +201,7 @@ class PracticeSession:
         if sample.substitute:
             file = sample.substitute(today)
             self._sheet = replace(sheet, payload=_payload_of(file))
-            folder = self._folder_for(secrets.token_hex(16))
+            folder = self.folder_for(secrets.token_hex(16))
             self._path = _write_request(self._sheet, file, folder)
             self._deliver(self._path)
 
@@ -248,15 +248,13 @@ class PracticeSession:
         if self._sheet is None:
             return
         now = self.clock().replace(microsecond=0)
-        code = next(code for code, name in SERVICE_CODES.items() if name == _SERVICE)
-        nonce, issued_s = secrets.token_bytes(16), int(now.timestamp())
         handle = _WALLET_HANDLE if self._sheet.is_transaction else _KEY_HANDLE
-        data = _RECORD.pack(1, code, 1, handle, nonce, REQUESTER.encode(), issued_s, 0)
-        digest = hashlib.sha256(data).digest()
+        token_file = simulated_token(handle, now)
+        (digest,) = digests(parse(token_file))
         sheet = replace(self._sheet, token=digest, made_at=now, valid_until=now + TOKEN_LIFE)
-        path = self._folder_for(sheet.work) / token_name(labelled_id(self._request_path), 1)
+        path = self.folder_for(sheet.work) / token_name(labelled_id(self._request_path), 1)
         write_file(sheet_path_for(path), operation_file.dump(operation_file.new(sheet)))
-        write_file(path, _token_file(data, digest, handle))
+        write_file(path, token_file)
         self._has_token = True
         self._present(path)
 
@@ -315,10 +313,10 @@ class PracticeSession:
 
     def _send(self, file: SampleFile, reason: str) -> OperationRequest:
         sheet = self._draft(file, reason, self.clock())
-        self._present_request(_write_request(sheet, file, self._folder_for(sheet.work)))
+        self._present_request(_write_request(sheet, file, self.folder_for(sheet.work)))
         return sheet
 
-    def _folder_for(self, work: str) -> Path:
+    def folder_for(self, work: str) -> Path:
         folder = self.exchange / work[:8]
         folder.mkdir(exist_ok=True)
         return folder
@@ -336,7 +334,7 @@ class PracticeSession:
                 attached = reader.open(path).enclosed
                 # A colleague would not approve a first certificate after only payments.
                 is_draft = attached and attached.picture and attached.picture.draft
-                for approver in (self.user, *(self._colleagues if is_draft else ())):
+                for approver in (self.user, *(self.colleagues if is_draft else ())):
                     history = EarlierPayloads.beside(approver.journal.path)
                     history.remember(attached, approver.key_info.fingerprint, at)
 
@@ -378,7 +376,12 @@ def _comparison_words(path: Path) -> tuple[str, ...]:
         return to_pgp_words(end.value.comparison_digest)[:SHOWN_WORDS]
 
 
-def _token_file(approval_data: bytes, digest: bytes, handle: int) -> bytes:
+def simulated_token(handle: int, issued_at: datetime) -> bytes:
+    """Return a token file for one use of a key. No cluster would accept it."""
+    code = next(code for code, name in SERVICE_CODES.items() if name == _SERVICE)
+    nonce, issued_s = secrets.token_bytes(16), int(issued_at.timestamp())
+    approval_data = _RECORD.pack(1, code, 1, handle, nonce, REQUESTER.encode(), issued_s, 0)
+    digest = hashlib.sha256(approval_data).digest()
     token = {
         "version": "2.0",
         "service": _SERVICE,

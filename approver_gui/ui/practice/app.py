@@ -18,6 +18,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from approver_gui.airgap import Airgap
 from approver_gui.flows.files import is_live
+from approver_gui.flows.practice.first_lesson import FirstLesson
 from approver_gui.flows.practice.isolation import PracticeApproveFlow, PracticeKeyManager
 from approver_gui.flows.practice.session import PracticeSession
 from approver_gui.settings import Settings
@@ -29,6 +30,7 @@ from approver_gui.ui.controls.theme import (
     translate,
 )
 from approver_gui.ui.controls.worker import Timer
+from approver_gui.ui.practice.first_lesson import FirstLessonGuide
 from approver_gui.ui.practice.guide import PracticeGuide, PracticeSplash
 from approver_gui.ui.practice.screen import WindowArrangement
 from approver_gui.ui.shell.app import catch_bugs
@@ -55,6 +57,7 @@ class PracticeWindows(QObject):
         *,
         is_alone: bool,
         screen_area: QRect | None = None,
+        has_first_lesson: bool = False,
     ) -> None:
         """``screen_area`` is the space for the windows. It defaults to the whole screen."""
         super().__init__()
@@ -63,6 +66,8 @@ class PracticeWindows(QObject):
             folder, clock, translate
         )
         self.guide: PracticeGuide | None = None
+        self.first_lesson: FirstLessonGuide | None = None
+        self._has_first_lesson = has_first_lesson
         self.windows: list[BaseWindow] = []
         self._is_closing, self._screen_area = False, screen_area
         self._closed_windows: list[QWidget] = []
@@ -96,20 +101,40 @@ class PracticeWindows(QObject):
         self.windows = [window]
         if type(session) is PracticeSession:
             self.guide = PracticeGuide(session, window, context)
+            if self._has_first_lesson:
+                self.first_lesson = FirstLessonGuide(FirstLesson(session), self.guide)
         else:
+            from approver_gui.ui.practice import cluster_lesson  # noqa: PLC0415
             from approver_gui.ui.practice import coordinator as both  # noqa: PLC0415
 
             cluster_session = cast("ClusterPracticeSession", session)
             guide = both.ClusterPracticeGuide(cluster_session, window, context, self._display)
             self.guide, self.windows = guide, [guide.coordinator, window]
-        self.guide.take_over_main_buttons()
-        free = self._screen_area or window.screen().availableGeometry()
-        self.guide.arrangement = WindowArrangement(self.windows, free)
+            if self._has_first_lesson:
+                self.first_lesson = cluster_lesson.ClusterLessonGuide(guide)
         for each in self.windows:
             each.installEventFilter(self)
-        self.guide.arrangement.open()
-        self.guide.start()
+        if self.first_lesson:
+            self.guide.arrangement = WindowArrangement(self.windows, QRect())  # one at a time
+            self.first_lesson.finished.connect(self._start_samples)
+            self.first_lesson.start()
+            self.guide.arrangement.open()
+        else:
+            self._start_samples(0)
         self.opened.emit(window)
+
+    def _start_samples(self, index: int) -> None:
+        if guide := self.guide:
+            guide.take_over_main_buttons()
+            free = self._screen_area or guide.approver.screen().availableGeometry()
+            guide.arrangement = WindowArrangement(self.windows, free)
+            guide.arrangement.open()
+            guide.start(index)
+
+    def _stop_guides(self) -> None:
+        for guide in (self.first_lesson, self.guide):
+            if guide:
+                guide.stop()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         guide = self.guide
@@ -123,7 +148,7 @@ class PracticeWindows(QObject):
         is_hidden = isinstance(event, QHideEvent) and not event.spontaneous()
         if is_hidden and not guide.arrangement.is_switching:
             self._closed_windows.append(watched)
-            guide.stop()
+            self._stop_guides()
             QTimer.singleShot(0, self, self.close)
         return False
 
@@ -132,8 +157,7 @@ class PracticeWindows(QObject):
         if self._is_closing:
             return
         self._is_closing = True
-        if self.guide:
-            self.guide.stop()
+        self._stop_guides()
         self.splash.worker.finish()
         self.splash.close()
         for window in self.windows:
@@ -180,7 +204,12 @@ def run_practice(
     with TemporaryDirectory(prefix="approver-practice-", ignore_cleanup_errors=True) as folder:
         is_alone = is_windows or is_live()
         practice = PracticeWindows(
-            Path(folder), display, clock, network_state, is_alone=is_alone
+            Path(folder),
+            display,
+            clock,
+            network_state,
+            is_alone=is_alone,
+            has_first_lesson=True,
         )
         practice.opened.connect(catch_bugs)
         practice.opened.connect(shown)

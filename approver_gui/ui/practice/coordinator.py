@@ -2,6 +2,7 @@
 """The practice guide for both roles, which adds the coordinator's window."""
 
 from collections.abc import Callable
+from typing import TypeVar
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.signatures import SignatureStore
@@ -19,6 +20,8 @@ from approver_gui.ui.coordinator.window import CoordinatorWindow
 from approver_gui.ui.practice.guide import PracticeGuide
 from approver_gui.ui.practice.lesson import LessonAction
 from approver_gui.ui.shell.window import BaseWindow
+
+T = TypeVar("T")
 
 
 class ClusterPracticeGuide(PracticeGuide):
@@ -61,19 +64,19 @@ class ClusterPracticeGuide(PracticeGuide):
         to_approver.setText(tr("Show the approver"))
         to_approver.clicked.connect(lambda: self.turn_to(approver))
 
-    def _submit(
+    def submit(
         self,
-        job: Callable[[], PracticeProgress],
-        done: Callable[[PracticeProgress], None],
+        job: Callable[[], T],
+        done: Callable[[T], None],
         failed: Callable[[ApproverError], None],
     ) -> None:
         context = self._coordinating
 
-        def finished(progress: PracticeProgress) -> None:
+        def finished(result: T) -> None:
             if context.flow.state is context.state:
-                done(progress)
+                done(result)
             else:  # publish the state only if it has changed, to avoid needless rendering
-                context.do(lambda _flow: progress, done, failed)
+                context.do(lambda _flow: result, done, failed)
 
         context.worker.run(job, finished, failed)
 

@@ -3,7 +3,7 @@
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, TypeVar, cast
 
 from PySide6.QtCore import QObject, Qt
 from PySide6.QtWidgets import QDialog, QPushButton, QWidget
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from approver_gui.ui.approver.window import ApproverController
     from approver_gui.ui.practice.screen import WindowArrangement
 
+T = TypeVar("T")
 POLL_MS = 400
 
 
@@ -80,7 +81,7 @@ def omissions(session: PracticeSession) -> str:
 class PracticeBanner(Panel):
     """A banner that marks a window as practice and shows the next step."""
 
-    def __init__(self, window: BaseWindow) -> None:
+    def __init__(self, window: BaseWindow, *, marks_title: bool = True) -> None:
         super().__init__("tint", tr("Practice"))
         self.title, self.text = Label(tr("Practice"), role="accent"), Label(wrap=True)
         self.words, self.note = Label(role="strong", wrap=True), Label(role="small", wrap=True)
@@ -93,7 +94,8 @@ class PracticeBanner(Panel):
         for part in (self.words, self.note, self.other, self.switch):
             part.hide()
         window.above.insertLayout(0, vbox(None, self, margin=(24, 6, 24, 0)))
-        window.setWindowTitle(tr("Practice: {title}").format(title=window.windowTitle()))
+        if marks_title:
+            window.setWindowTitle(tr("Practice: {title}").format(title=window.windowTitle()))
 
 
 class PracticeEndDialog(TaskDialog):
@@ -157,9 +159,19 @@ class PracticeGuide(QObject):
             main.clicked.disconnect()
             main.clicked.connect(self._on_main_button)
 
-    def start(self) -> None:
+    def stand_by(self) -> None:
+        """Leave the windows to the first lesson until :meth:`start` is called."""
+        self._approving.approve.blank.practice.hide()
+        for banner in self.banners:
+            banner.hide()
         self._unlock()
-        self._act(partial(self.session.offer, 0))
+
+    def start(self, sample_index: int = 0) -> None:
+        for banner in self.banners:
+            banner.show()
+        self.progress = PracticeProgress(sample_index, PracticeStage.REVIEW)
+        self._unlock()
+        self._act(partial(self.session.offer, sample_index))
         self._timer.start()
 
     def stop(self) -> None:
@@ -185,12 +197,13 @@ class PracticeGuide(QObject):
 
     # --- Steps ---
 
-    def _submit(
+    def submit(
         self,
-        job: Callable[[], PracticeProgress],
-        done: Callable[[PracticeProgress], None],
+        job: Callable[[], T],
+        done: Callable[[T], None],
         failed: Callable[[ApproverError], None],
     ) -> None:
+        """Run a job in the session's thread."""
         self._worker.run(job, done, failed)
 
     def _poll(self) -> None:
@@ -225,7 +238,7 @@ class PracticeGuide(QObject):
             self._context.trouble.emit(error)
 
         self._pending += 1
-        self._submit(job, done, failed)
+        self.submit(job, done, failed)
 
     def _show_progress(self, before: PracticeProgress) -> None:
         progress = self.progress

@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The guide for the first lesson with both roles, which adds the coordinator's steps."""
+
+from functools import partial
+
+from approver_gui.flows.practice.cluster_lesson import LESSON_FILE, ClusterLesson
+from approver_gui.flows.practice.first_lesson import FirstLessonStage
+from approver_gui.flows.practice.session import COLLEAGUE
+from approver_gui.ui.controls.blocks import PAGE_MARGIN
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import Heading, Label
+from approver_gui.ui.coordinator.controller import CEREMONY, EVIDENCE
+from approver_gui.ui.practice.coordinator import ClusterPracticeGuide
+from approver_gui.ui.practice.first_lesson import FirstLessonGuide, FirstLessonStep
+from approver_gui.ui.shell.window import Page
+
+_LOG_TAB, _APPROVAL_EVENT = 2, "CN_APPROVE_TOKEN"
+
+
+class _AttemptsPage(Page):
+    """The cluster's responses to the three attempts to sign the lesson's file."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        headline = Heading(tr("Attempts to sign {file}").format(file=LESSON_FILE.name))
+        note = tr(
+            "Practice skips Approver GUI's own checks here and asks the cluster directly."
+        )
+        verified = tr("The public key verifies the signature.")
+        signed = MessagePanel("good", tr("With two approvals: signed"), verified)
+        self._refusals = (
+            MessagePanel("stop", tr("Without a token: refused")),
+            MessagePanel("stop", tr("With the same token again: refused")),
+        )
+        parts = (headline, Label(note, role="muted", wrap=True), signed, *self._refusals)
+        vbox(self, *parts, None, spacing=12, margin=PAGE_MARGIN)
+
+    def show_refusals(self, sentences: tuple[str, ...]) -> None:
+        for panel, sentence in zip(self._refusals, sentences, strict=False):
+            panel.tell(tr('The cluster reported: "{sentence}"').format(sentence=sentence))
+
+
+class ClusterLessonGuide(FirstLessonGuide):
+    """The first lesson on the embedded cluster. It ends with the audit log."""
+
+    lesson: ClusterLesson
+    guide: ClusterPracticeGuide
+
+    def __init__(self, guide: ClusterPracticeGuide) -> None:
+        super().__init__(ClusterLesson(guide.session), guide)
+        self._chapters[1:] = (
+            tr("Now you are the coordinator"),
+            tr("Try to cheat"),
+            tr("The audit log"),
+        )
+        self._hand_in_label = tr("Take it to the coordinator")
+        self._sign = guide.controller.ceremony.view.act
+        self._page_buttons.append(self._sign)
+        self._attempts = _AttemptsPage()
+        guide.coordinator.place.addWidget(self._attempts)
+        self._add_banner(guide.coordinator)
+
+    def _step(self) -> FirstLessonStep:
+        lesson = self.lesson
+        match self.stage:
+            case FirstLessonStage.ONE_APPROVAL:
+                text = tr("One approval is not enough. {name} has sent a signature file.")
+                text = text.format(name=COLLEAGUE)
+                label = tr("Add {name}'s signature").format(name=COLLEAGUE)
+                chapter, job = 2, lesson.add_colleague
+            case FirstLessonStage.QUORUM:
+                text = tr("Both approvals are valid. Have the HSM sign.")
+                label = tr("Show the approvals")
+                return FirstLessonStep(2, text, label, self._show_stage, self._sign)
+            case FirstLessonStage.SIGNED:
+                text = tr("The HSM has signed. Could you have done it without approvals?")
+                chapter, label, job = 2, tr("Sign without a token"), lesson.sign_without_token
+            case FirstLessonStage.REFUSED_WITHOUT_TOKEN:
+                text = tr("The cluster enforces the quorum. Does the token work twice?")
+                chapter, label, job = 3, tr("Use the token again"), lesson.reuse_token
+            case FirstLessonStage.REFUSED_USED_TOKEN:
+                text = tr("A token works only once. Every signature needs new approvals.")
+                chapter, label, job = 3, tr("Show the audit log"), lesson.continue_to_log
+            case FirstLessonStage.AUDIT_LOG:
+                text = tr(
+                    "The filter shows the approvals that the HSMs logged. An HSM never logs the"
+                    " signature itself."
+                )
+                return FirstLessonStep(4, text, tr("Finish the lesson"), self._finish)
+            case _:
+                return super()._step()
+        return FirstLessonStep(chapter, text, label, partial(self._run, job))
+
+    def _show_stage(self) -> None:
+        controller = self.guide.controller
+        match self.stage:
+            case (
+                FirstLessonStage.ONE_APPROVAL
+                | FirstLessonStage.QUORUM
+                | FirstLessonStage.SIGNED
+            ):
+                controller.show_ceremony(self.lesson.ceremony_id)
+            case FirstLessonStage.REFUSED_WITHOUT_TOKEN | FirstLessonStage.REFUSED_USED_TOKEN:
+                self._attempts.show_refusals(self.lesson.refusals)
+                controller.place.setCurrentWidget(self._attempts)
+                controller.turn_to(CEREMONY)
+            case FirstLessonStage.AUDIT_LOG:
+                controller.place.setCurrentWidget(controller.ceremony)
+                controller.turn_to(EVIDENCE)
+                controller.evidence.turn_to(_LOG_TAB)
+                controller.evidence.log.filter.setText(_APPROVAL_EVENT)
+                controller.evidence.log.read_embedded()
+            case _:
+                super()._show_stage()
+                return
+        self.guide.turn_to(self.guide.coordinator)
