@@ -14,6 +14,7 @@ from approver_gui.flows.setup.run_state import ADMIN, RunOptions
 from approver_gui.flows.setup.steps import SetupStep, rehearse
 from approver_gui.flows.setup.stops import PasswordStop, PasswordUse, VisitStop
 from approver_gui.signing.messages import Secret
+from approver_gui.tokens.codec import digests, parse
 from tests.flows.setup.runs import NOT_NOW, Run, refusing
 from tests.flows.setup.test_runner import USER1, USER2, USER3
 from tests.hsm.approvers import approved, key_of, public_pem, signed
@@ -136,7 +137,8 @@ def test_script_creates_all_users_first_and_confirms_the_key_and_its_test_signat
     progress = runner.run()
     assert isinstance(progress.stop, stops.FinishedStop)
     assert progress.facts.rehearsed.approvers == ("user2", "user3")
-    assert f"operation {token.digest.hex()[:8]} signed" in str(rehearse(progress.facts).proven)
+    operation_id = digests(parse(token))[0].hex()[:8]
+    assert f"operation {operation_id} signed" in str(rehearse(progress.facts).proven)
     assert [bool(str(note)) for note in progress.notes] == [True]
     assert runner.pause().stop == runner.look().stop == progress.stop
 
