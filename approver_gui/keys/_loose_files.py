@@ -14,6 +14,7 @@ from pathlib import PurePath
 from string import hexdigits, whitespace
 from typing import TYPE_CHECKING
 
+from approver_gui.files import DESCRIPTOR_FOLDERS
 from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.json_text import strict_json
 from approver_gui.incoming.text import (
@@ -44,7 +45,6 @@ _USUAL_WORDS = (
 )
 _ADDITIONS = re.compile(rf"(?:(?:^|[ _-]+)(?:{_USUAL_WORDS})| ?\(\d+\))+$")
 _SIGNER = re.compile(r"\.(\w+)\.sig(?:ned)?(?:\.|$)")  # as in request.ann.sig.b64
-_DESCRIPTOR = re.compile(r"/dev/stdin|/(?:dev|proc/\w+)/fd/\d+")
 _COMMA_AT_END = re.compile(r",(?=\s*(?:[]}]|\Z))")
 # certutil -encode, which Windows offers instead of base64, labels any data as a certificate.
 _ARMOUR = re.compile(r"-----(?:BEGIN|END) [A-Z ]+-----")
@@ -62,7 +62,7 @@ class LooseSignature:
 
 def name_in(file: str) -> str:
     """Return the user name in a file name such as ``ann.pub``, or "" if it is unclear."""
-    if _DESCRIPTOR.fullmatch(file):
+    if str(PurePath(file).parent) in DESCRIPTOR_FOLDERS:
         return ""
     file_name = PurePath(file).name.lower()
     names = [name for part in file_name.split(".") if (name := _ADDITIONS.sub("", part))]

@@ -345,3 +345,10 @@ def test_pipe_found_in_folder_is_not_read(custodian):
     os.mkfifo("pipe.sig.bin")
     ended = merge(custodian, "*.sig.bin", "ann.pub", "ben.pub")
     assert (ended.code, "not a regular file" in ended.out) == (DONE, True)
+
+
+@pytest.mark.linux_only("needs /dev/fd")
+def test_open_files_are_not_taken_as_neighbours_of_piped_token(custodian):
+    with piped(a_file(TOKEN).decode()) as token, Path(put("notes", b"other")).open("rb"):
+        ended = custodian.run("inspect", f"/dev/fd/{token}")
+    assert (ended.code, "same folder" in ended.out) == (DONE, False)

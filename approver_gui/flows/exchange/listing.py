@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from approver_gui.files import TEMPORARY_SUFFIX
+from approver_gui.files import DESCRIPTOR_FOLDERS, TEMPORARY_SUFFIX
 from approver_gui.flows.exchange.operation_names import folder_id
 
 MAX_NAMES = 20_000  # maximum number of folder entries examined
@@ -57,6 +57,8 @@ class FolderListing:
 
 def list_folder(folder: Path, most: int = MAX_NAMES) -> FolderListing:
     """List up to ``most`` entries of a folder without following links. Never raises."""
+    if str(folder) in DESCRIPTOR_FOLDERS:
+        return FolderListing(folder)
     files, folders, links, ignored = (list[_Entry]() for _kind in range(4))
     try:
         with os.scandir(folder) as entries:
