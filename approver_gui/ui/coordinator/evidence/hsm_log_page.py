@@ -291,6 +291,10 @@ RowFilter = tuple[str, frozenset[MatchKind]]
 CompareLogs = Callable[[ProgressCallback, IsCancelled], LogBesideJournal | None]
 
 
+def _clean_result() -> str:
+    return tr("The audit log and the journal agree for the period that both cover.")
+
+
 class TimelinePage(QWidget):
     """A page that opens audit logs and compares them with the journal.
 
@@ -397,12 +401,14 @@ class TimelinePage(QWidget):
         self._end()
         self.beside = comparison
         message = tr("Reading was stopped, so no rows are shown")
-        if comparison:
+        if comparison and comparison.is_clean:
+            message = _clean_result()
+        elif comparison:
             message = tr("{count} rows compared with the journal").format(
                 count=len(comparison.timeline)
             )
-        self.said.emit(message)
         self._render()
+        self.said.emit(message)
 
     def _fail(self, error: ApproverError) -> None:
         self._end()
@@ -455,8 +461,7 @@ class TimelinePage(QWidget):
         self._render_buttons()
         self._render_progress()
         if comparison and comparison.is_clean:
-            result = tr("The audit log and the journal agree for the period that both cover.")
-            self.notes.tell(notes(comparison), "note", result)
+            self.notes.tell(notes(comparison), "note", _clean_result())
         else:
             self.notes.tell(notes(comparison), "doubt" if comparison else "note", "")
         self.details.setVisible(comparison is not None)

@@ -97,8 +97,10 @@ def test_matching_audit_log_and_journal_events_share_a_row(filled):
 
 
 def test_clean_log_gives_its_result_first_and_clock_figures_on_request(coordinator_ui, page):
-    open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
+    with coordinator_ui.bot.waitSignal(page.said) as announced:
+        open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
     result, limit = told(page.notes).splitlines()
+    assert announced.args == [result]
     assert result.startswith(AGREE)
     assert limit.startswith("CloudHSM does not log signing operations")
     assert "5.0 s" not in told(page)
