@@ -47,6 +47,7 @@ from tests.ui.approver.requests import (
 )
 from tests.ui.onlooker import BaseDriver, type_twice
 from tests.ui.payload.test_content_view import iban
+from tests.ui.practice.learner import Learner
 from tests.ui.stage import Stage, key_dialogs
 
 Scene = tuple[str, QWidget]
@@ -147,14 +148,27 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
 def every_practice_scene(
     bot: QtBot, folder: Path, size: tuple[int, int], *, is_alone: bool
 ) -> Iterator[Scene]:
-    """Yield the practice windows with the first sample."""
+    """Yield the practice windows at each step of the first lesson, then with a sample."""
     practice = PracticeWindows(
-        folder, Settings(), lambda: datetime.now(UTC), lambda: Airgap(()), is_alone=is_alone
+        folder,
+        Settings(),
+        lambda: datetime.now(UTC),
+        lambda: Airgap(()),
+        is_alone=is_alone,
+        has_first_lesson=True,
     )
     try:
         yield "practice: preparing", practice.splash
         bot.waitUntil(lambda: practice.guide is not None, timeout=60_000)
         page = practice.guide.approver.controller.approve
+        bot.waitUntil(page.review.isVisible, timeout=60_000)
+        learner = Learner(bot, practice.first_lesson)
+        learner.window.resize(*size)
+        while not isinstance(learner.window, PracticeEndDialog):
+            yield f"first lesson: click {learner.clicks + 1}", learner.window
+            learner.advance()
+        yield "first lesson: end", learner.window
+        learner.window.samples[0].click()
         bot.waitUntil(page.review.isVisible, timeout=60_000)
         for window in practice.windows:
             window.resize(*size)

@@ -35,6 +35,7 @@ from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.flows.exchange.operation_names import receipt_name, token_name
 from approver_gui.flows.files import read_file
+from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.practice.samples import SampleFile
 from approver_gui.flows.practice.session import (
     COLLEAGUE,
@@ -240,9 +241,9 @@ class ClusterPracticeSession(PracticeSession):
     def offer(self, index: int) -> None:
         if self._sheet is None:
             # Until now there was no policy, so that the first lesson's bare approvals count.
-            self.logged_in()
-            self._cluster.setup.require_sheets()
-            self.flow.reload_roster()
+            if not has_rules(self.logged_in().roster):  # The user may have created one.
+                self._cluster.setup.require_sheets()
+                self.flow.reload_roster()
             super()._record_history()
         if (ceremony := self.ceremony) and ceremony.is_live:
             self.flow.forget(ceremony.id)

@@ -47,20 +47,20 @@ class LessonEndDialog(PracticeEndDialog):
     sample_chosen = Signal(int)
 
     def __init__(self, session: PracticeSession, parent: QWidget) -> None:
-        super().__init__(omissions(session), parent)
+        title = tr("Optional: see what will be signed")
+        panel = Panel("read", title)
+        super().__init__(omissions(session), parent, [panel])
         self.samples = [
             button(translate(sample.reason), partial(self._choose, index), role="link")
             for index, sample in enumerate(session.samples)
         ]
-        title = tr("Optional: see what will be signed")
         text = tr(
             "A token never names the file. These samples add a review of it, and two of them"
             " have been tampered with."
         )
-        panel, links = Panel("read", title), (hbox(link, None) for link in self.samples)
+        links = (hbox(link, None) for link in self.samples)
         labels = Label(title, role="strong", wrap=True), Label(text, wrap=True)
         vbox(panel, *labels, *links, spacing=2, margin=12)
-        self.put_above(panel)
 
     def _choose(self, index: int) -> None:
         self.reject()

@@ -103,7 +103,9 @@ class PracticeEndDialog(TaskDialog):
 
     has_badge, enter_acts = False, True
 
-    def __init__(self, left_out: str, parent: QWidget | None) -> None:
+    def __init__(
+        self, left_out: str, parent: QWidget | None, more: Sequence[QWidget] = ()
+    ) -> None:
         super().__init__(tr("After practice: your next step"), tr("End practice"), parent)
         approver = tr(
             "Create your key. Open Approver GUI outside practice, choose 'Create a key', and"
@@ -117,6 +119,7 @@ class PracticeEndDialog(TaskDialog):
         self.put_above(
             MessagePanel("next", tr("If you approve requests"), approver),
             MessagePanel("next", tr("If you coordinate"), coordinator),
+            *more,
         )
         deleted = tr("The practice keys and files will be deleted.")
         self.note(f"{deleted} {left_out}".strip())

@@ -36,7 +36,7 @@ class Learner:
         return [widget for widget in self.window.findChildren(kind) if widget.isVisible()]
 
     def text(self) -> str:
-        return "\n".join(label.text() for label in self.visible(QLabel))
+        return "\n".join(label.text() for label in self.visible(QLabel)).replace("\u200b", "")
 
     def main_buttons(self) -> list[QPushButton]:
         buttons = self.visible(QPushButton)
@@ -57,3 +57,15 @@ class Learner:
         for label in labels:
             self.expect(label)
             self.click(*self.main_buttons())
+
+    def advance(self) -> None:
+        """Click the main button in any language, and wait for the next step or a dialog."""
+        stage, was_in_dialog = self.guide.stage, bool(QApplication.activeModalWidget())
+        self.wait(self.main_buttons)
+        self.click(*self.main_buttons())
+        self.wait(
+            lambda: (
+                self.guide.stage is not stage
+                or (QApplication.activeModalWidget() and not was_in_dialog)
+            )
+        )

@@ -403,6 +403,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QMainWindow
 from approver_gui import dependencies, launcher, no_network
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.settings import AppFolders
+from approver_gui.ui.practice.first_lesson import FirstLessonGuide
 
 if sys.argv[1] == "1":
     for missing_on_windows in ("pexpect", "ptyprocess", "Crypto", "jeepney", "secretstorage"):
@@ -411,6 +412,9 @@ if sys.argv[1] == "1":
 def shown(window):
     def close():
         if not isinstance(window.controller.approve.state, TokenOpened):
+            return
+        if window.controller.approve.state.enclosed is None:
+            QTimer.singleShot(0, window.findChild(FirstLessonGuide).banners[window].skip.click)
             return
         windows = [w for w in QApplication.topLevelWidgets() if isinstance(w, QMainWindow)]
         notes = " ".join(label.text() for label in window.findChildren(QLabel))
