@@ -33,7 +33,7 @@ from approver_gui.tokens.statements import (
     requester_statements,
     statement_offsets,
 )
-from approver_gui.ui.controls.blocks import ComparisonPhrase, TimeLeft
+from approver_gui.ui.controls.blocks import CaptionedValue, ComparisonPhrase, TimeLeft
 from approver_gui.ui.controls.layouts import TurningRow, clear, grid, hbox, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import Panel
@@ -140,7 +140,7 @@ class DecodedToken(Panel):
         if self._is_large and isinstance(token, ServiceToken):
             offsets = statement_offsets(token)
             title = _data_title(token, offsets)
-            byte_rows = [_byte_labels(token.approval_data, field) for field in offsets]
+            byte_rows = [_field_bytes(token.approval_data, field) for field in offsets]
         digest_note = _digest_origin(token) if self._is_large else ""
         self._title.show_text(title)
         self._digest_note.tell(digest_note)
@@ -150,10 +150,10 @@ class DecodedToken(Panel):
         self._note.tell(note)
         clear(self._facts)
         role = "question" if self._is_large and not isinstance(token, PolicyToken) else ""
-        self._facts.setColumnStretch(3, 1 if byte_rows else 0)
+        self._facts.setColumnStretch(2, 1 if byte_rows else 0)
         for row, (label, value) in enumerate(facts):
             cells = Label(capitalised(label), role="muted"), Label(value, role=role, wrap=True)
-            for column, cell in enumerate((*cells, *(byte_rows[row] if byte_rows else ()))):
+            for column, cell in enumerate((*cells, *byte_rows[row : row + 1])):
                 self._facts.addWidget(cell, row, column, top)
                 cell.show()
 
@@ -170,15 +170,17 @@ def _data_title(token: ServiceToken, offsets: Sequence[range]) -> str:
     return title
 
 
-def _byte_labels(approval_data: bytes, offsets: range) -> tuple[Label, Label]:
-    """Return labels for a field's position and bytes. Only a name's padding is shortened."""
+def _field_bytes(approval_data: bytes, offsets: range) -> CaptionedValue:
+    """Return a view of a field's position and bytes. Only a name's padding is shortened."""
     field, padding = approval_data[offsets.start : offsets.stop], ""
     if len(field) > _BYTES_PER_LINE and field.endswith(b"\0\0"):
         field, padding = field.rstrip(b"\0") + b"\0", "\u2026"
     starts = range(0, len(field), _BYTES_PER_LINE)
     lines = "\n".join(field[start : start + _BYTES_PER_LINE].hex(" ") for start in starts)
     position = tr("bytes {range}").format(range=f"{offsets[0]}\u2013{offsets[-1]}")
-    return Label(position, role="muted"), Label(lines + padding, fixed=True, wrap=True)
+    view = CaptionedValue(position, lines + padding)
+    view.value.setProperty("fixed", True)
+    return view
 
 
 def _digest_origin(token: Token) -> str:

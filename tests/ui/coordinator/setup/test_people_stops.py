@@ -194,6 +194,14 @@ def test_reply_is_found_if_drive_returns_under_another_mount_point(visiting):
 
 
 @pytest.mark.long
+def test_start_of_the_token_is_shown_for_approvers_without_a_sheet(approving):
+    token = approving.stop.token
+    assert len(token.start) == 24
+    assert f'"{token.start}' in token.saved.path.read_text("utf-8")
+    assert token.start in told(approving.view.phrase)
+
+
+@pytest.mark.long
 def test_approvals_of_expired_token_are_not_shown(approving):
     approving.approve("user2")
     assert "Approved" in told(approving.view)
