@@ -20,6 +20,11 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
+from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.asymmetric.padding import PKCS1v15
+from cryptography.hazmat.primitives.asymmetric.utils import Prehashed
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from PySide6.QtGui import QImage, QImageWriter
 from PySide6.QtWidgets import (
     QAbstractButton,
@@ -38,13 +43,14 @@ from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
 from approver_gui.flows.practice.samples import SAMPLES, SampleFile
-from approver_gui.flows.practice.session import REQUESTER, PracticeStage
+from approver_gui.flows.practice.session import REQUESTER, PracticeStage, simulated_token
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.payloads.formats import Purpose
 from approver_gui.settings import AppFolders, Settings
 from approver_gui.signing.approval import Decision
+from approver_gui.tokens.codec import digests, parse
 from approver_gui.tokens.voters import CRYPTO_USER
 from approver_gui.translations import resources
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
@@ -68,6 +74,8 @@ LANGUAGES = ("en", "de")
 DEFAULT_SIZE = (1120, 700)
 GUIDE_WIDTH = 1100
 GUIDE_HEIGHTS = {
+    "token": 650,
+    "combine": 650,
     "new-key": 0,
     "inbox": 690,
     "review": 690,
@@ -223,6 +231,34 @@ def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
     steps = camera.driver.dialog(window, NewKeyStepsDialog)
     camera.take("new-key", steps)
     steps.close()
+    dispose(window)
+
+
+def show_bare_token(
+    camera: Camera, session: ClusterPracticeSession, settings: Settings
+) -> None:
+    """Show a token without a sheet, then combine two signatures made as OpenSSL makes them."""
+    places = AppFolders.under(session.folder / "plain")
+    journal = Journal(places.journal_file, _now)
+    context = ApproverContext(
+        places=places, settings=settings, store=session.user.store, journal=journal, clock=_now
+    )
+    window, controller = _open_approver(context, journal)
+    (folder := session.folder / "mail").mkdir()
+    (token := folder / "token.json").write_bytes(simulated_token(0x220D, _now()))
+    (digest,) = digests(parse(token.read_bytes()))
+    window.open_files([token])
+    camera.driver.wait(lambda: isinstance(controller.approve.state, TokenOpened), "the token")
+    camera.take("token", window)
+    for name in ("alex", "robin"):
+        key = rsa.generate_private_key(65537, 2048)
+        public = key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
+        (folder / f"{name}.pub").write_bytes(public)
+        (folder / f"{name}.sig").write_bytes(key.sign(digest, PKCS1v15(), Prehashed(SHA256())))
+    page = controller.at_combine()
+    page.add_files([token, *sorted(folder.glob("*.sig")), *sorted(folder.glob("*.pub"))])
+    camera.driver.wait(page.save.isEnabled, "the combined signatures")
+    camera.take("combine", window)
     dispose(window)
 
 
@@ -397,6 +433,7 @@ def show_ceremony(camera: Camera, folder: Path, settings: Settings) -> None:
     try:
         for _step in session.prepare():
             QApplication.processEvents()
+        show_bare_token(camera, session, settings)
         tour = CeremonyTour(camera, session, settings)
         try:
             tour.review()
