@@ -100,7 +100,7 @@ def combine(user, files, out, save="Save"):
     user.click("Combine signatures")
     user.click_and_choose("Add files", *files)
     user.click_and_choose(save, out)
-    user.read(f"^--approval .*{out.name}$")
+    user.read(f"^--approval .*{out.name}\\s+The file works only in the cloudhsm-cli session")
 
 
 def test_only_one_approver_uses_the_program(team, new_computer):
