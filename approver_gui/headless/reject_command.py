@@ -16,6 +16,7 @@ from approver_gui.headless.token_output import (
     show_operation,
     show_question,
     show_rows,
+    show_token_start,
 )
 from approver_gui.keys.store import KeyStore
 from approver_gui.signing.checks import is_hsm_name
@@ -104,5 +105,6 @@ def _show_subject(terminal: Terminal, opened: TokenOpened) -> None:
     show_question(terminal, opened.token, opened.related)
     terminal.show()
     show_comparison_words(terminal, opened.comparison_digest)
+    show_token_start(terminal, opened.token, opened.related)
     terminal.show()
     terminal.flush()

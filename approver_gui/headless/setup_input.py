@@ -31,6 +31,7 @@ from approver_gui.flows.setup.registration import (
     Registration,
     verified_pair,
 )
+from approver_gui.flows.setup.stops import OpenToken
 from approver_gui.headless import merge_command
 from approver_gui.headless.passphrases import ask_new_secret, ask_secret
 from approver_gui.headless.terminal import (
@@ -38,6 +39,7 @@ from approver_gui.headless.terminal import (
     read_rest,
     refuse_terminal,
 )
+from approver_gui.headless.token_output import bare_comparison
 from approver_gui.journal import Journal
 from approver_gui.keys.passphrase import require_usable
 from approver_gui.keys.store import KeyStore
@@ -168,19 +170,23 @@ class SignerCoordinator:
         self._opened: set[str] = set()
         # path and SHA-256 of the pending token's files
         self._written: list[tuple[Path, bytes]] = []
-        self._digests: tuple[bytes, ...] = ()  # digests of the pending token
+        self._words = self._token_start = ""  # what the pending token's signers compare
 
     @contextmanager
-    def handed_out(self, waiting: WaitingToken) -> Iterator[Path]:
+    def handed_out(
+        self, waiting: WaitingToken, shown: OpenToken | None = None
+    ) -> Iterator[Path]:
         """Write a token to the shared folder and yield its path.
 
         On an error, the token is cancelled and its files are removed, unless the outcome is
         unknown. A policy change is kept if only its approvals are missing, for the next run.
+        ``shown`` supplies the comparison words, which cover any sheet.
         """
         with writing(self._plan.registrations):
             make_public_folder(self._plan.registrations)
         handed = waiting.hand_out(self._plan.registrations)
-        self._digests = (handed.digest, *handed.others)
+        digest = shown.digest if shown else combined_digest((handed.digest, *handed.others))
+        self._words, self._token_start = first_words(digest), shown.start if shown else ""
         self._written = [] if handed.was_there else [(handed.path, handed.file_digest)]
         self._written += ((path, hashlib.sha256(it).digest()) for path, it in handed.beside)
         is_policy_change = is_policy(read_file(handed.path, MAX_FILE_BYTES))
@@ -264,9 +270,10 @@ class SignerCoordinator:
             if not is_announced:
                 waiting = f"Waiting for {safe_text(whom)} until {utc(until)}"
                 self._terminal.remark(f"{waiting}: {safe_text(str(self._plan.registrations))}")
-                if self._digests:
-                    words = first_words(combined_digest(self._digests))
-                    self._terminal.remark(f"  Compare before signing: {words}")
+                if self._words:
+                    self._terminal.remark(f"  Compare before signing: {self._words}")
+                if self._token_start:
+                    self._terminal.remark(f"  {bare_comparison(self._token_start)}")
                 is_announced = True
             self._signing_means.pause(LOOK_S)
         return True

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for ``cluster setup`` on an uninitialised embedded cluster."""
 
+import json
 import os
 import shutil
 import signal
@@ -16,6 +17,7 @@ from approver_gui.cluster.port import (
     Description,
     HsmOfCluster,
 )
+from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_connection import Embedded, host
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
@@ -28,7 +30,7 @@ from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.requests import Activate, CreateUser, RegisterQuorumKey
 from approver_gui.settings import AppFolders
 from approver_gui.signing.key_file import Secret
-from approver_gui.text import to_pgp_words
+from approver_gui.text import say, to_pgp_words
 from approver_gui.tokens.codec import digests, parse
 from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed_by
 from tests.flows.cluster_harness import after, before, unknown
@@ -179,6 +181,29 @@ def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path)
     assert verified.json["receipts"] > 0
     site.edit_plan(("admins = 2\n", DECLINED))
     assert "User management requires no approvals" not in site.run_bare("--dry-run").out
+
+
+@pytest.mark.long
+def test_setup_shows_the_words_and_token_start_that_approvers_see(tmp_path):
+    site, seen = NearSite(tmp_path), []
+    site.give_keys(*site.everybody)
+    site.write_plan(without="rehearse = true\n")
+    assert site.run().code == DONE
+
+    def inspect_and_stop(*_seconds):
+        (sheet,) = site.registrations.glob("*.sheet.json")
+        token = sheet.with_name(sheet.name.replace(".sheet", ""))
+        shown = Console(tmp_path / "approver").run("inspect", token, "--json").json
+        seen.extend((shown["comparison_words"], json.loads(token.read_bytes())["token"][:24]))
+        raise RefusedError(say("Stopped"), say("The test has seen enough."), say("Go on."))
+
+    site.signers.clear()
+    site.write_plan()
+    site.pauses = inspect_and_stop
+    ended = site.run()
+    words, start = seen
+    assert f"Compare before signing: {words}" in ended.err
+    assert f'"token" instead: {start}' in ended.err
 
 
 def test_manual_setup_shows_the_aws_command_and_resumes_once_given_the_certificate(site):
