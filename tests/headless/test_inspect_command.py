@@ -176,7 +176,7 @@ def test_output_separates_signed_decoded_and_unverified_data(console):
     signed, read, claimed, checks = map(output.index, headings)
     assert output.startswith("Allow one change to the HSM users?\n")
     assert output.index("Comparison words: standard filament") < signed
-    assert output.index('compare the start of "token" instead:\n  0l2LZkmA') < signed
+    assert "compare the start" not in output  # Scripts get the released output.
     assert signed < output.index("d25d 8b66 4980 1d9c") < read
     assert read < output.index("admin", read) < output.index("2023-02-11T02:01:02Z") < claimed
     assert claimed < output.index("Approvals       none") < checks

@@ -119,7 +119,6 @@ def test_key_file_is_never_called_the_registered_key(custodian):
 
     report, caveat = ended.out.strip().rsplit("\n", 1)
     assert "matches ann.pub" in report
-    assert json.loads(Path("token.json").read_bytes())["token"][:24] in report
     assert "registered" not in report
     assert caveat.startswith("Only the cluster can check")
 
