@@ -2,13 +2,16 @@
 """Tests for ``inspect``: text and JSON output, without writing any file."""
 
 import hashlib
+import io
 import json
 
 import pytest
 
+from approver_gui.headless.terminal import Terminal
+from approver_gui.headless.token_output import show_token_start
 from approver_gui.signing.token_file import MAX_HSMS
 from approver_gui.text import to_pgp_words
-from approver_gui.tokens.codec import digests
+from approver_gui.tokens.codec import digests, parse
 from tests.builders import (
     DATA,
     a_file,
@@ -168,6 +171,16 @@ def test_inspect_writes_nothing_even_if_keys_folder_is_broken(console):
     before = everything_below(console.home)
     assert console.run("inspect", DATA / "mfa-login.json").code == DONE
     assert everything_below(console.home) == before
+
+
+def test_start_of_a_bare_token_is_shown_on_a_terminal():
+    class Screen(io.StringIO):
+        def isatty(self):
+            return True
+
+    screen, token = Screen(), parse((DATA / "user-service.unsigned.json").read_bytes())
+    show_token_start(Terminal(screen, io.StringIO(), input, input), token, None)
+    assert 'compare the start of "token" instead:\n  0l2LZkmA' in screen.getvalue()
 
 
 def test_output_separates_signed_decoded_and_unverified_data(console):
