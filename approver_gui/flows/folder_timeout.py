@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A time limit for access to a drive or network share that has stopped responding.
+
+A blocked system call cannot be interrupted. The job therefore runs in a daemon thread, which
+the caller can abandon and which does not delay the exit of the process.
+"""
+
+import sys
+import time
+from collections.abc import Callable
+from concurrent.futures import Future
+from contextlib import suppress
+from pathlib import Path
+from threading import Thread, get_ident
+from typing import Generic, TypeVar
+
+from approver_gui.errors import FileAccessError
+from approver_gui.text import say
+
+T = TypeVar("T")
+TIMEOUT_S = 3.0
+_STEP_S = 0.1
+_ABANDONED: dict[Thread, Path] = {}
+
+
+class SilentFolderError(FileAccessError):
+    """A folder does not respond. Its content is unknown, so it must not count as empty."""
+
+    def __init__(self, folder: Path) -> None:
+        super().__init__(
+            say("A folder is not responding"),
+            say("{folder} is not responding.").put(folder=str(folder)),
+            say("Check the drive or the network connection, or use another folder."),
+        )
+        self.folder = folder
+
+
+class _FolderThread(Thread, Generic[T]):
+    def __init__(self, job: Callable[[], T]) -> None:
+        super().__init__(name="folder", daemon=True)
+        self.outcome: Future[T] = Future()
+        self._job, self._calls = job, 0
+        self._cpu_clock: int | None = None
+
+    def run(self) -> None:
+        if sys.platform == "linux":
+            self._cpu_clock = time.pthread_getcpuclockid(get_ident())
+        else:
+            sys.setprofile(self._count_call)
+        try:
+            self.outcome.set_result(self._job())
+        except BaseException as error:  # noqa: BLE001 - raised again in the caller's thread
+            self.outcome.set_exception(error)
+
+    def _count_call(self, *_event: object) -> None:
+        self._calls += 1
+
+    def progress(self) -> int:
+        """Return a number that stays the same only while the thread is blocked."""
+        if sys.platform == "linux" and self._cpu_clock is not None:
+            with suppress(OSError):  # the thread has ended
+                return time.clock_gettime_ns(self._cpu_clock)
+        return self._calls
+
+
+def silent_folder_of(path: Path) -> Path | None:
+    """Return the folder at or above ``path`` that is known not to respond. Never blocks."""
+    for thread, folder in _ABANDONED.copy().items():
+        if not thread.is_alive():
+            _ABANDONED.pop(thread, None)
+        elif path.absolute().is_relative_to(folder):
+            return folder
+    return None
+
+
+def in_folder(folder: Path, job: Callable[[], T], timeout_s: float = TIMEOUT_S) -> T:
+    """Run a job that accesses ``folder``, and return its result or raise its exception.
+
+    The job may take any time while it makes progress. Raises SilentFolderError if it is blocked
+    for ``timeout_s``. Until that job ends, calls for the folder or anything in it fail at once.
+
+    An abandoned job continues when the folder responds. It should therefore return its results
+    rather than change shared state, and must not hold a lock or wait for anything else.
+    """
+    if silent := silent_folder_of(folder):
+        raise SilentFolderError(silent)
+    thread = _FolderThread(job)
+    thread.start()
+    # Count steps instead of time, so that a suspended or overloaded computer is not a timeout.
+    progress, blocked_steps = -1, 0
+    while thread.is_alive():
+        before, progress = progress, thread.progress()
+        blocked_steps = blocked_steps + 1 if progress == before else 0
+        if blocked_steps * _STEP_S >= timeout_s:
+            _ABANDONED[thread] = folder.absolute()
+            raise SilentFolderError(folder)
+        thread.join(_STEP_S)
+    return thread.outcome.result()
