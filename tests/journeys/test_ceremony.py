@@ -12,8 +12,11 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QMessageBox
 
-from approver_gui.flows.approving.flow import NoToken, TokenSaved, TokenSigned
+from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.flow import NoToken, PendingSignature, TokenSaved, TokenSigned
 from approver_gui.keys.store import Protection
+from approver_gui.signing.approval import Decision
+from approver_gui.signing.messages import Secret
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
 from tests.builders import NOW, a_registration_token, a_service_token, an_approval
@@ -113,6 +116,53 @@ def test_key_locks_after_two_idle_minutes(approver):
     assert approver.context.approving.unlocked is None
     assert approver.window.key.accessibleName() == "Key user1: locked"
     approver.tick(minutes=5)  # the idle timer has stopped
+
+
+def test_input_after_sleep_locks_the_key(approver):
+    _keep_unlocked(approver)
+    approver.clock.move(hours=14)
+    QTest.keyClick(approver.window, Qt.Key.Key_Shift)
+    approver.settle()
+    assert approver.context.approving.unlocked is None
+
+
+def test_sleep_while_unlocking_counts_as_idle_time(approver):
+    approver.context.approving.unlock("user1", Secret(PASSPHRASE))
+    approver.clock.move(hours=14)
+    approver.context.look_at_lock()
+    approver.tick(seconds=1)
+    assert approver.context.approving.unlocked is None
+
+
+@pytest.mark.parametrize("action", ["approve", "batch", "reject"])
+def test_idle_key_needs_its_passphrase_even_before_the_next_tick(approver, action):
+    _keep_unlocked(approver)
+    flow, opened = approver.context.approving, approver.open()
+    decision = Decision("user1", "user1", "admin")
+
+    def sign(secret):
+        if action == "approve":
+            flow.approve(opened, decision, secret, keep_unlocked=True)
+        elif action == "reject":
+            flow.record_rejection(
+                opened,
+                "Not ordered",
+                "user1",
+                username="user1",
+                passphrase=secret,
+                must_sign=True,
+            )
+        else:
+            (result,) = flow.approve_all(
+                [PendingSignature(opened, decision)], secret, keep_unlocked=True
+            )
+            if isinstance(result, RefusedError):
+                raise result
+
+    approver.clock.move(minutes=2)
+    with pytest.raises(RefusedError, match="The key is locked"):
+        sign(None)
+    sign(Secret(PASSPHRASE))
 
 
 def test_key_locks_on_request_and_when_window_closes(approver):
