@@ -262,7 +262,7 @@ class _InstallationCommand:
                 lambda: self.context.open_hsm(connection),
                 lambda name: terminal.remark(f"Locked {safe_text(name)}."),
             )
-        except FileAccessError as error:  # its hint says that nothing was changed
+        except FileAccessError as error:  # its hint does not say how to resume
             raise FileAccessError(error.title, error.detail, RESUME) from error
         except HsmOutcomeUnknownError as error:  # its hint forbids repeating the command
             hint = say("When all HSMs are reachable, run the same command again to continue.")

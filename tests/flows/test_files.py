@@ -105,7 +105,7 @@ def test_os_errors_on_write_are_explained_and_leave_no_file(
 ):
     fail(monkeypatch, function, number)
     for write in (write_file, write_private_file):
-        with refused(f"^Cannot write the file: .*({message}).* Nothing was changed"):
+        with refused(f"^Cannot write the file: .*({message})(?!.*Nothing was changed)"):
             write(path, b"content")
     assert list(path.parent.iterdir()) == []
 

@@ -136,7 +136,7 @@ def test_write_error_changes_nothing(tmp_path, dice):
         (new, "restore", file, "--recovery-code-fd", 0),
     ):
         ended = child("--home", home.folder, "backup", *argv, data=CODE.reveal(), **limited)
-        assert (ended.code, "Nothing was changed" in ended.err) == (FILE, True), ended.err
+        assert (ended.code, "Cannot write the file" in ended.err) == (FILE, True), ended.err
     assert "size limit" in ended.err
     assert files_in(tmp_path) == before
 

@@ -254,7 +254,7 @@ def recognise(
                 cluster=marks.cluster_id or say("not reported"),
                 hsms=tuple(sorted(marks.hsms)) or say("not listed"),
             ),
-            say("Nothing was changed. Check which cluster cloudhsm-cli is configured for."),
+            say("Check which cluster cloudhsm-cli is configured for."),
         )
     if expected is None:
         return matches[0] if matches else None
@@ -312,7 +312,7 @@ def other_cluster_error(
         say("Connected to a different cluster"),
         Sentence("{first} {second}").put(first=detail, second=why) if why else detail,
         say(
-            "Nothing was changed. Check which cluster cloudhsm-cli is configured for. If the"
+            "Check which cluster cloudhsm-cli is configured for. If the"
             " change is intended, confirm it on the connection page and connect again."
         ),
     )

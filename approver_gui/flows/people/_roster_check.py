@@ -39,7 +39,7 @@ class RosterCheck:
                 say("The roster is outdated"),
                 self.stops[0],
                 say(
-                    "Nothing was changed. To remove a user from the policy, use leaving in a"
+                    "To remove a user from the policy, use leaving in a"
                     " plan, or roster policy change --without USER. The window offers it too."
                 ),
             )

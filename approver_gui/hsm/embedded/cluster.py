@@ -412,7 +412,7 @@ class Cluster:
         except OSError as error:
             raise FileAccessError(
                 say("Cannot store sessions"),
-                say("Cannot use {path}: {reason}. Nothing was changed.").put(
+                say("Cannot use {path}: {reason}.").put(
                     path=str(error.filename), reason=str(error.strerror)
                 ),
                 _file_advice(error),
