@@ -16,6 +16,7 @@ from approver_gui.keys.passphrase import (
     Level,
     Strength,
     guessability_problem,
+    invisible_character_problem,
     strength,
 )
 from approver_gui.keys.sealed import MAX_NAME_CHARACTERS
@@ -162,6 +163,13 @@ class ProtectionField(QWidget):
         self._on_changed()
 
 
+def pasting_problem(*fields: SecretField) -> str:
+    """Return a message if a field for a new secret has an invisible character, otherwise ""."""
+    problem = invisible_character_problem("".join(field.text() for field in fields))
+    advice = tr("Clear the fields and type it instead.")
+    return f"{translate(problem)} {advice}" if problem else ""
+
+
 class NewPasswordField(QWidget):
     """Two fields for entering and confirming a new secret, with a strength meter.
 
@@ -208,6 +216,7 @@ class NewPasswordField(QWidget):
         hint = self.advice(estimate) if typed else self.rule
         if self.again.text() and not typed.startswith(self.again.text()):
             hint = self.differing
+        hint = pasting_problem(self.first, self.again) or hint
         self._advice.show_text(hint)
         self._bar.setAccessibleDescription(hint)
 
@@ -245,6 +254,8 @@ class NewPassphraseField(NewPasswordField):
     def lacks(self) -> str:
         """Return the validation error, or "" if the passphrase is valid or empty."""
         typed = self.first.text()
+        if problem := pasting_problem(self.first, self.again):
+            return problem
         if len(typed) < MIN_CHARACTERS:
             return self.rule if typed else ""
         if fault := self._fault():

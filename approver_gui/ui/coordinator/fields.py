@@ -16,7 +16,7 @@ from approver_gui.tokens.findings import count_by_kind
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import DropArea, Panel
-from approver_gui.ui.controls.password_fields import NewPasswordField
+from approver_gui.ui.controls.password_fields import NewPasswordField, pasting_problem
 from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (
@@ -46,6 +46,8 @@ class NewHsmPasswordField(NewPasswordField):
         typed = self.first.text()
         if not typed:
             return tr("Enter the new password.")
+        if problem := pasting_problem(self.first, self.again):
+            return problem
         if fault := password_fault(Secret(typed)):
             return translate(fault)
         return "" if typed == self.again.text() else tr("Enter the same password again.")

@@ -33,6 +33,7 @@ from approver_gui.ui.controls.layouts import (
 )
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import DropArea, MessageBar, MessagePanel
+from approver_gui.ui.controls.password_fields import pasting_problem
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button, button_words
 from approver_gui.ui.controls.worker import Timer
@@ -196,6 +197,8 @@ class OwnPasswordFields(QWidget):
             return tr("Enter the password for {user}.").format(user=self._user)
         if not repeated:
             return ""
+        if problem := pasting_problem(*self.fields):
+            return problem
         password = first.secret()
         fault = password_fault(password)
         password.wipe()
