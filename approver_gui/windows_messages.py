@@ -77,10 +77,6 @@ ON_WINDOWS: Mapping[str, Sentence] = {
     "The keyring's secret is damaged": say("The secret in Credential Manager is damaged"),
     "The keyring does not store secrets": say("Credential Manager does not store secrets"),
     (
-        "The key's secret could not be deleted from the keyring, but it no longer unlocks"
-        " anything. {why}"
-    ): say("A secret that no longer unlocks any key remains in Credential Manager. {why}"),
-    (
         "Older copies of the key file can still be unlocked with the old passphrase, because"
         " their secret could not be deleted from the keyring. {why}"
     ): say(

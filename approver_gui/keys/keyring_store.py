@@ -8,20 +8,23 @@ thread, which is abandoned after a timeout.
 
 import base64
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import Future, wait
-from contextlib import suppress
-from typing import TypeVar
+from contextlib import closing, contextmanager, suppress
+from typing import TYPE_CHECKING, TypeVar
 
 from keyring import core
 from keyring.backend import KeyringBackend, get_all_keyring
-from keyring.backends import fail, null
+from keyring.backends import SecretService, fail, null
 from keyring.backends.chainer import ChainerBackend
 from keyring.errors import KeyringError, KeyringLocked, NoKeyringError, PasswordDeleteError
 
 from approver_gui.errors import KeyStoreError
 from approver_gui.keys.store import KeyringAbsentError
 from approver_gui.text import Sentence, say
+
+if TYPE_CHECKING:
+    from secretstorage import Item
 
 SERVICE = "approver-gui"
 ANSWER_LIMIT_S = 90.0  # allows time to type the keyring's own password
@@ -79,17 +82,54 @@ class KeyringStore:
         backend = self._backends[0]
         _ask(lambda: backend.set_password(SERVICE, account, text), self._limit_s)
 
-    def remove(self, account: str) -> None:
-        _ask(lambda: self._forget(account), self._limit_s)
+    def remove(self, account: str) -> bool:
+        return _ask(lambda: self._forget(account), self._limit_s)
 
     def _stored(self, account: str) -> str | None:
+        with self._items(account) as items:
+            for item in items:
+                return item.get_secret().decode()
         answers = (backend.get_password(SERVICE, account) for backend in self._backends)
         return next((stored for stored in answers if stored is not None), None)
 
-    def _forget(self, account: str) -> None:
+    def _forget(self, account: str) -> bool:
+        is_removed = False
+        with self._items(account) as items:
+            for item in items:
+                item.delete()
+                is_removed = True
         for backend in self._backends:
+            if is_removed and isinstance(backend, SecretService.Keyring):
+                continue  # Do not ask the user to unlock an unrelated default keyring.
             if backend.get_password(SERVICE, account) is not None:
                 backend.delete_password(SERVICE, account)
+                is_removed = True
+        return is_removed
+
+    @contextmanager
+    def _items(self, account: str) -> Iterator[Iterator["Item"]]:
+        """Yield an account's items in all Secret Service keyrings, unlocking each in turn.
+
+        The ``keyring`` library searches only the default keyring, which the user can change.
+        """
+        services = [it for it in self._backends if isinstance(it, SecretService.Keyring)]
+        if not services:
+            yield iter(())
+            return
+        import secretstorage  # installed with ``keyring``, but only on Linux
+
+        names = services[0].schemes[services[0].scheme]
+        query = {names["service"]: SERVICE, names["username"]: account}
+        with closing(secretstorage.dbus_init()) as connection:
+            items = secretstorage.search_items(connection, query)
+            yield map(_unlocked, sorted(items, key=lambda item: item.is_locked()))
+
+
+def _unlocked(item: "Item") -> "Item":
+    if item.is_locked():
+        item.unlock()
+    item.ensure_not_locked()
+    return item
 
 
 def open_keyring_store(answer_limit_s: float = ANSWER_LIMIT_S) -> KeyringStore:

@@ -158,7 +158,7 @@ def test_new_ca_is_protected_by_keyring_and_passphrase(console):
     assert len(console.box.secrets) == 1
     console.box.is_broken = True
     gone = console.run("authority", "delete", "ours", "--confirm", "ours")
-    assert (gone.code, "no longer unlocks anything" in gone.err) == (DONE, True)
+    assert (gone.code, "secret was not removed" in gone.err) == (DONE, True)
 
 
 def test_ca_creation_fails_before_prompting_if_country_is_invalid_or_keyring_missing(console):

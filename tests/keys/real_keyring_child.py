@@ -65,6 +65,15 @@ def unlock_collection() -> None:
         assert not secretstorage.get_default_collection(connection).is_locked()
 
 
+def set_default(name: str) -> None:
+    root = "/org/freedesktop/secrets"
+    service = DBusAddress(root, "org.freedesktop.secrets", "org.freedesktop.Secret.Service")
+    call = new_method_call(service, "SetAlias", "so", ("default", f"{root}/collection/{name}"))
+    with closing(secretstorage.dbus_init()) as connection:
+        connection.send_and_get_reply(call, timeout=20)
+        assert not list(secretstorage.get_default_collection(connection).get_all_items())
+
+
 def kill_daemon() -> None:
     os.kill(daemon_pid(), signal.SIGKILL)
     with closing(secretstorage.dbus_init()) as connection:
@@ -119,7 +128,13 @@ def main(folder: Path) -> None:
     create("no bus")
     os.environ["DBUS_SESSION_BUS_ADDRESS"] = bus
     sign("bus again")
+    set_default("session")
+    sign("other default")
+    copy = (key_file := folder / "user1.key.json").read_bytes()
     report["delete"] = outcome(lambda: str(store.delete("user1")))
+    key_file.write_bytes(copy)
+    sign("deleted")
+    report["delete again"] = outcome(lambda: str(store.delete("user1")))
     print(json.dumps(report))  # noqa: T201
     kill_daemon()
 

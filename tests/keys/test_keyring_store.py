@@ -237,7 +237,9 @@ def test_real_keyring_works_and_gives_errors_if_it_is_locked_killed_or_frozen(tm
     assert report["create, at first"]["said"] == "Protection.KEYRING"
     signed = {step for step, result in report.items() if result["said"] is True}
     works = ("at first", "unlocked again", "killed with the key held", "started again")
-    assert signed == {f"sign, {when}" for when in (*works, "thawed", "bus again")}
+    assert signed == {
+        f"sign, {when}" for when in (*works, "thawed", "bus again", "other default")
+    }
     for step, message in (
         ("sign, locked", "The keyring is locked"),
         ("create, locked", "The keyring is locked"),
@@ -250,6 +252,7 @@ def test_real_keyring_works_and_gives_errors_if_it_is_locked_killed_or_frozen(tm
         assert message in report[step]["error"], step
     assert report["keys, killed"]["said"] == ["user1"]
     assert report["delete"] == {"said": "None", "error": None}
+    assert "The secret was not found" in report["delete again"]["said"]
 
 
 def test_keyring_is_unavailable_without_session_bus(monkeypatch):

@@ -467,7 +467,7 @@ def test_keyring_failure_does_not_count_as_a_failed_unlock_attempt(tmp_path):
         store.unlock("user1", secret()).close()
     assert len(opened) == 6  # once initially, and again after each failure
     keyring.is_broken = True
-    assert "no longer unlocks any" in str(store.delete("user1"))
+    assert "secret was not removed" in str(store.delete("user1"))
     assert store.cards() == ()
 
 

@@ -293,7 +293,7 @@ def test_keyring_is_opened_again_for_its_name(tmp_path, clock):
 def test_delete_warns_if_the_keyring_secret_remains(store, keyring):
     keyring.is_broken = True
     warning = str(store.delete("ann"))  # Windows has its own wording.
-    assert "no longer unlocks any" in warning
+    assert "secret was not removed" in warning
     assert warning.endswith(". It is.")
 
 
