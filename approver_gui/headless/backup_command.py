@@ -2,14 +2,15 @@
 """The ``backup`` command, which creates, verifies and restores backups of the records."""
 
 from argparse import Namespace
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import nullcontext
 from datetime import datetime
+from pathlib import Path
 
 from approver_gui.errors import FileAccessError, UsageError
-from approver_gui.flows.approving.key_management import last_backups
 from approver_gui.flows.backup import _with_keys, archive
 from approver_gui.flows.backup.creating import create_backup, is_on_home_drive
+from approver_gui.flows.backup.key_coverage import KeyCoverage, KeyGap
 from approver_gui.flows.backup.restoring import _NewerRecordsError, restore_backup
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.headless import passphrases
@@ -51,6 +52,8 @@ def run(
         else:
             terminal.show(f"The backup of {utc(backup.made_at)} is complete and readable.")
             _show_omissions(terminal, backup)
+        coverage = KeyCoverage(places, Journal(places.journal_file, clock))
+        _check_keys(terminal, coverage, arguments.file.absolute().parent, opened.key)
     if backup.holds:
         return ExitCode.DONE
     terminal.warn(archive.BROKEN_JOURNAL)
@@ -133,14 +136,45 @@ def _create(
         )
     if is_new and getattr(arguments, "recovery_code_fd", None) is not None:
         terminal.remark("This backup has a new recovery code. --recovery-code-fd was not read.")
-    if arguments.new_code and backup.holds:
-        for other in sorted(last_backups(journal).keys() - {name}):
-            terminal.remark(
-                f"The backup of key {safe_text(other)} still needs its earlier code."
-            )
+    _check_keys(terminal, KeyCoverage(places, journal), folder.absolute())
     if is_on_home_drive(places, folder):
         terminal.remark("The backup is on the same drive as the records. Copy it to another.")
     return backup
+
+
+def _check_keys(
+    terminal: Terminal, coverage: KeyCoverage, folder: Path, verified_key: bytes = b""
+) -> None:
+    """Name the keys that a folder cannot restore, and for ``verify`` every key file in it."""
+    try:
+        if verified_key:
+            _show_key_files(terminal, folder)
+        show_gaps(terminal, coverage.gaps(folder, verified_key))
+    except FileAccessError as error:
+        terminal.remark(f"The key files were not checked. {error.detail}")
+
+
+def _show_key_files(terminal: Terminal, folder: Path) -> None:
+    readable = {backup.path for backup in _with_keys.find_backups(folder).keys}
+    for path in sorted({*readable, *folder.glob("[!.]*.key-backup.json")}):
+        name = safe_text(path.name)
+        if path in readable:
+            terminal.remark(
+                f"The key file {name} is well formed. Not checked: whether the recovery code"
+                " and your passphrase decrypt it."
+            )
+        else:
+            terminal.warn(f"The key file {name} is damaged or unreadable.")
+    if not readable:
+        terminal.remark("Only the records were checked. Their folder has no usable key file.")
+
+
+def show_gaps(terminal: Terminal, gaps: Mapping[str, KeyGap]) -> None:
+    for name, gap in gaps.items():
+        terminal.remark(
+            f"{' '.join(map(str, gap.sentences))}\n  To include the key: approver-gui backup"
+            f" create --out FOLDER --with-key {name}"
+        )
 
 
 def _show_omissions(terminal: Terminal, backup: archive.RecordsBackup) -> None:

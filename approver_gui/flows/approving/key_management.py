@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Management of the user's keys, with a journal entry before and after each action."""
 
+import hashlib
 import re
 from collections.abc import Callable, Collection, Mapping
 from contextlib import AbstractContextManager, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum, auto
+from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import (
@@ -67,6 +69,12 @@ class GivenBackup:
     name: str
     fingerprint: bytes
     made_at: datetime  # when the key was generated, in UTC
+    sha256: str = field(default="", compare=False)  # see backup_digest
+
+
+def backup_digest(content: bytes) -> str:
+    """Identify a key's backup file in the journal, whatever its name and line endings."""
+    return hashlib.sha256(content.replace(b"\r\n", b"\n").rstrip() + b"\n").hexdigest()
 
 
 def inspect_key(path: Path) -> GivenKey:
@@ -80,7 +88,8 @@ def inspect_key(path: Path) -> GivenKey:
 def inspect_backup(path: Path, purpose: KeyPurpose = APPROVER) -> GivenBackup:
     """Read the metadata of a key backup without decrypting it."""
     try:
-        header = read_backup(files.read_file(path, MAX_KEY_FILE_BYTES), purpose).header
+        untrusted = files.read_file(path, MAX_KEY_FILE_BYTES)
+        header = read_backup(untrusted, purpose).header
     except (FileAccessError, KeyStoreError) as error:
         if path.is_file() and next(files.read_in_pieces(path, len(MAGIC)), b"") == MAGIC:
             raise type(error)(
@@ -89,7 +98,8 @@ def inspect_backup(path: Path, purpose: KeyPurpose = APPROVER) -> GivenBackup:
                 say("Restore it with approver-gui backup restore."),
             ) from error
         raise
-    return GivenBackup(path, header.name, header.public.fingerprint(), header.made_at)
+    fingerprint = header.public.fingerprint()
+    return GivenBackup(path, header.name, fingerprint, header.made_at, backup_digest(untrusted))
 
 
 def _inspect_own_key(path: Path) -> GivenKey | GivenBackup | None:
@@ -112,6 +122,10 @@ def _other_backup(path: Path) -> Path | None:
 
 
 _BEGUN, _FAILED = (act_of(Task.BACKUP, it) for it in (TaskOutcome.BEGUN, TaskOutcome.FAILED))
+_OPEN_CHANGES: dict[str, int] = {
+    act_of(Task.PASSPHRASE_CHANGE, TaskOutcome.BEGUN): 1,
+    act_of(Task.PASSPHRASE_CHANGE, TaskOutcome.FAILED): -1,
+}
 _OF_RECORDS = (Act.RECORDS_BACKED_UP, Act.RECORDS_RESTORED)
 _NEW_KEY = (Act.KEY_CREATED, Act.KEY_IMPORTED, Act.KEY_DELETED)
 _ACTS = (*_NEW_KEY, Act.KEY_BACKED_UP, Act.KEY_RESTORED, Act.PASSPHRASE_CHANGED)
@@ -125,6 +139,7 @@ class LastBackup:
     was_used: bool = False  # whether the key was restored from this backup
     opens_as_now: bool = True  # whether it has the current passphrase and recovery code
     _has_earlier_code: bool = False
+    is_uncertain: bool = False  # whether only an interrupted passphrase change outdates it
 
     @property
     def words(self) -> Sentence:
@@ -137,41 +152,90 @@ class LastBackup:
             return message
         if self._has_earlier_code:
             return say("{backup}, with an earlier recovery code").put(backup=message)
+        if self.is_uncertain:
+            return say("{backup}, before an interrupted change of passphrase").put(
+                backup=message
+            )
         return say("{backup}, with an earlier passphrase").put(backup=message)
 
 
-def last_backups(journal: Journal) -> Mapping[str, LastBackup]:
-    """Return the last backup of every key that has one, by the key's name.
+@dataclass(slots=True)
+class RecordedBackup:
+    """The journal's facts about one backup file of a key."""
+
+    entry: Entry
+    code_id: str = ""  # of the records' code; empty if the file has its own
+    records_file: str = ""  # the backup of records that was written with it
+    has_earlier_code: bool = False
+    has_earlier_passphrase: bool = False
+    open_changes: int = 0  # later passphrase changes that began and did not fail
+
+    def summary(self) -> LastBackup:
+        is_outdated = self.has_earlier_code or self.has_earlier_passphrase
+        return LastBackup(
+            self.entry.at,
+            self.entry.act == Act.KEY_RESTORED,
+            not is_outdated and self.open_changes <= 0,
+            self.has_earlier_code,
+            not is_outdated and self.open_changes > 0,
+        )
+
+
+def recorded_backups(journal: Journal) -> dict[str, list[RecordedBackup]]:
+    """Return each key's backups, oldest first, by the key's name.
 
     Records that were saved with a key end before that backup's last entry. If they are
     restored, the time in the backup's first entry identifies it.
     """
-    backups: dict[str, LastBackup] = {}
-    begun: dict[str, Entry] = {}
-    code_id = ""
-    for entry in journal.find(*_ACTS, *_OF_RECORDS, _BEGUN, _FAILED):
-        name = str(entry.facts.get("key"))
+    backups: dict[str, list[RecordedBackup]] = {}
+    begun: dict[str, Entry] = {}  # only backups together with the records
+    code_id = records_file = ""
+    for entry in journal.find(*_ACTS, *_OF_RECORDS, *_OPEN_CHANGES, _BEGUN, _FAILED):
+        known = backups.setdefault(name := str(entry.facts.get("key")), [])
         if entry.act in _OF_RECORDS:
             earlier, code_id = code_id, entry.text("fingerprint") or code_id
-            for key, last in backups.items() if earlier not in ("", code_id) else ():
-                backups[key] = replace(last, opens_as_now=False, _has_earlier_code=True)
+            records_file = entry.text("file")
+            for backup in chain(*backups.values()) if earlier not in ("", code_id) else ():
+                backup.has_earlier_code = True
             for key, start in begun.items() if entry.act == Act.RECORDS_RESTORED else ():
                 if start.text("made_at") == entry.text("made_at"):
-                    backups[key] = LastBackup(start.at)
-            begun.clear()
-        elif entry.act == _BEGUN:
+                    backups[key].append(RecordedBackup(start, code_id))
+        elif entry.act == _BEGUN and entry.text("made_at"):
             begun[name] = entry
-        elif entry.act == _FAILED:
+        elif entry.act in (_BEGUN, _FAILED):
             begun.pop(name, None)
         elif entry.act in _NEW_KEY:
-            backups.pop(name, None)
-        elif entry.act != Act.PASSPHRASE_CHANGED:
-            backups[name] = LastBackup(entry.at, was_used=entry.act == Act.KEY_RESTORED)
-        elif name in backups:
-            backups[name] = replace(backups[name], opens_as_now=False)
+            known.clear()
+        elif entry.act == Act.KEY_BACKED_UP:
+            known.append(
+                RecordedBackup(entry, code_id if begun.pop(name, None) else "", records_file)
+            )
+        elif entry.act == Act.KEY_RESTORED:
+            known.append(_restored(entry, known, code_id))
+        else:
+            for backup in known:
+                backup.open_changes += _OPEN_CHANGES.get(entry.act, 0)
+                backup.has_earlier_passphrase |= entry.act == Act.PASSPHRASE_CHANGED
     return backups
 
 
+def _restored(entry: Entry, known: list[RecordedBackup], code_id: str) -> RecordedBackup:
+    """Describe a restored file, which keeps its code and sets the key's passphrase."""
+    for backup in reversed(known):
+        if backup.entry.text("sha256") in ("", entry.text("sha256")):
+            return RecordedBackup(entry, backup.code_id)
+    return RecordedBackup(entry, code_id)
+
+
+def last_backups(journal: Journal) -> Mapping[str, LastBackup]:
+    """Return the last backup of every key that has one, by the key's name."""
+    return {name: it[-1].summary() for name, it in recorded_backups(journal).items() if it}
+
+
+INTERRUPTED_CHANGE = say(
+    "A change of passphrase was interrupted, so the backup of key {key} may need the earlier"
+    " passphrase."
+)
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9._-]+")
 _ROOM_FOR_NUMBER = 4
 
@@ -280,6 +344,7 @@ class KeyManager:
     def __init__(self, store: KeyStore, journal: Journal) -> None:
         self._store = store
         self._journal = journal
+        self._unconfirmed: dict[Path, str] = {}  # the digests of written backups
 
     def inventory(self) -> KeyList:
         return self._store.inventory()
@@ -323,6 +388,8 @@ class KeyManager:
                         "The current recovery code does not open the backup of {key}. Back up"
                         " the key again, unless you still have the earlier code."
                     ).put(key=name)
+                if last and last.is_uncertain:
+                    return INTERRUPTED_CHANGE.put(key=name)
                 if last and not last.opens_as_now:
                     return say(
                         "The current passphrase does not open the backup of {key}. Back up the"
@@ -439,11 +506,13 @@ class KeyManager:
             backup = self._store.backup(name, passphrase)
             files.write_private_file(path, backup.data)
             show_or_discard(show_code, backup.code, path)
+        self._unconfirmed[path] = backup_digest(backup.data)
         return backup.code
 
     def confirm_backup(self, name: str, path: Path) -> None:
         """Record a backup in the journal once its recovery code is written down."""
-        record_backup(self._journal, Act.KEY_BACKED_UP, path, key=name)
+        digest = self._unconfirmed.pop(path, "")
+        record_backup(self._journal, Act.KEY_BACKED_UP, path, key=name, sha256=digest)
 
     def discard_backup(self, name: str, path: Path) -> None:
         """Delete a backup whose recovery code was not written down, as it is unusable."""
@@ -479,7 +548,7 @@ class KeyManager:
                     " restore this key's other backup: {path}"
                 ).put(path=str(other))
                 raise WrongPassphraseError(error.title, error.detail, hint) from error
-        return self._done(Act.KEY_RESTORED, key_info)
+        return self._done(Act.KEY_RESTORED, key_info, sha256=backup_digest(untrusted))
 
     def delete(self, name: str, typed_name: str) -> Sentence | None:
         """Permanently delete a key if the user has typed its name to confirm."""
@@ -497,10 +566,10 @@ class KeyManager:
         self._done(Act.KEY_DELETED, key_info)
         return remark
 
-    def _done(self, event: Act, key_info: KeyInfo) -> KeyInfo:
+    def _done(self, event: Act, key_info: KeyInfo, **facts: Fact) -> KeyInfo:
         finger, protection = key_info.fingerprint.hex(), key_info.protection.value
         self._journal.record(
-            event, key=key_info.name, fingerprint=finger, protection=protection
+            event, key=key_info.name, fingerprint=finger, protection=protection, **facts
         )
         return key_info
 

@@ -9,7 +9,9 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
+from typing import Any
 
 from approver_gui.errors import (
     ApproverError,
@@ -23,6 +25,7 @@ from approver_gui.flows.approving.key_management import (
     MAX_KEY_FILE_BYTES,
     GivenBackup,
     KeyManager,
+    backup_digest,
     inspect_backup,
     journalled_task,
     proposed_name,
@@ -102,16 +105,19 @@ def back_up_with_keys(
     is_new_code: bool,
     remember: bool = False,
     show: Callable[[CompleteBackup], None] = lambda _backup: None,
+    access: Callable[[Path, Callable[[], Any]], Any] = lambda _folder, job: job(),
 ) -> CompleteBackup:
     """Write the records, and each key named in ``passphrases``, to a folder.
 
     An error before ``show`` has returned leaves no file, and does not replace the saved code.
-    A broken journal does not prevent the backup, but may be unable to record it.
+    A broken journal does not prevent the backup, but may be unable to record it. ``access``
+    runs each job that uses the folder, so that a window can limit its time.
     """
-    require_backup_folder(places, folder)
+    access(folder, partial(require_backup_folder, places, folder))
     if not is_new_code:
         require_current_code(places, code)
     key_files: dict[str, Path] = {}
+    digests: dict[str, str] = {}
     made_at, journalled = f"{now.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}", []
     with ExitStack() as tasks, ExitStack() as undo:
         for name, passphrase in passphrases.items():
@@ -123,9 +129,9 @@ def back_up_with_keys(
                 if JournalCheck(journal.path).first_break() is None:
                     raise
             content = _encrypted(store, name, passphrase, code)
-            key_files[name] = files.free_name(folder.absolute(), name, ".key-backup.json")
-            files.write_private_file(key_files[name], content)
-            undo.callback(_remove, key_files[name])
+            digests[name] = backup_digest(content)
+            key_files[name] = access(folder, partial(_write_key, folder, name, content))
+            undo.callback(access, folder, partial(_remove, key_files[name]))
 
         def show_all(records: RecordsBackup) -> None:
             if not is_new_code:  # Another process may have changed it before the lock was held.
@@ -134,11 +140,12 @@ def back_up_with_keys(
             undo.pop_all()
 
         new_code = code if is_new_code else None
-        records = create_backup(
-            places, journal, now, folder, new_code, remember=remember, show=show_all
-        )
+        write = partial(create_backup, places, journal, now, folder, new_code)
+        records = access(folder, partial(write, remember=remember, show=show_all))
     for name in journalled:
-        journal.record(Act.KEY_BACKED_UP, key=name, file=str(key_files[name]))
+        journal.record(
+            Act.KEY_BACKED_UP, key=name, file=str(key_files[name]), sha256=digests[name]
+        )
     return CompleteBackup(records, key_files)
 
 
@@ -147,6 +154,12 @@ def _encrypted(store: KeyStore, name: str, passphrase: Secret, code: Secret) -> 
         return store.backup(name, passphrase, code).data
     except WrongPassphraseError as error:
         raise KeyPassphraseError(name, error.title, error.detail, error.hint) from error
+
+
+def _write_key(folder: Path, name: str, content: bytes) -> Path:
+    path = files.free_name(folder.absolute(), name, ".key-backup.json")
+    files.write_private_file(path, content)
+    return path
 
 
 def _remove(path: Path) -> None:

@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import BinaryIO
+from typing import BinaryIO, TypeVar
 
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError
 from approver_gui.files import open_regular, write_atomically
@@ -29,6 +29,7 @@ from approver_gui.flows.backup.archive import (
 from approver_gui.flows.backup.contents import JOURNAL, local_files
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.files import changing, free_name, unreadable, writing
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, silent_folder_of
 from approver_gui.journal import Act, Journal, JournalCheck, find_noted
 from approver_gui.journal.entry import NO_SEAL
 from approver_gui.journal.search import blocks_from_the_end
@@ -39,6 +40,8 @@ from approver_gui.settings import AppFolders, load
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 
+T = TypeVar("T")
+_WRITE_TIMEOUT_S = 20.0  # A healthy USB drive can block for seconds while it flushes.
 _NEVER = datetime.min.replace(tzinfo=UTC)  # the time of a journal that is only read
 SEAL = re.compile(rb'"seal":"([0-9a-f]{64})"}')
 _NOT_SET_UP = (
@@ -84,6 +87,8 @@ def create_backup(
         backup, length = _write(places, journal, now, folder.absolute(), key)
         try:
             deque(decrypted(backup.file, key), 0)
+            if silent := silent_folder_of(folder):  # The caller has already reported a failure.
+                raise SilentFolderError(silent)  # noqa: TRY301
             show(backup)
             config = _noting(replace(config, key=key.hex()), places, backup, _is_automatic)
             if remember:
@@ -106,6 +111,18 @@ def create_backup(
                 with suppress(OSError, ApproverError):  # The next backup tries again.
                     _save(_pruned(config, journal), places, is_new_code=False)
     return backup
+
+
+def require_response(place: Path) -> None:
+    """Raise SilentFolderError if a folder or file does not respond. Ignores other errors."""
+    with suppress(OSError):
+        in_folder(place, lambda: [*place.iterdir()] if place.is_dir() else place.stat())
+
+
+def write_with_timeout(folder: Path, write: Callable[[], T]) -> T:
+    """Write to a folder, or raise SilentFolderError. The write may then still end later."""
+    require_response(folder)
+    return in_folder(folder, write, _WRITE_TIMEOUT_S)
 
 
 def _save(config: BackupConfig, places: AppFolders, *, is_new_code: bool) -> None:

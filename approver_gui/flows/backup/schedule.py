@@ -4,10 +4,12 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.backup.status import backup_status
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence
@@ -65,15 +67,24 @@ class BackupSchedule:
     def _back_up(self, folder: Path, seal: str, *, is_closing: bool) -> None:
         from approver_gui.flows.backup import archive, creating  # noqa: PLC0415  # slow to load
 
-        if why := creating._why_unavailable(self._places, folder):  # noqa: SLF001
+        try:
+            why = in_folder(folder, lambda: creating._why_unavailable(self._places, folder))  # noqa: SLF001
+        except SilentFolderError as error:
+            why = (error.detail, error.hint)
+        if why:
             self._attempt, self._failure = None, why
             return
         delay = timedelta(0) if is_closing else _RETRY_DELAY
         if self._attempt == (seal, folder) and not self._has_passed(delay, self._attempted_at):
             return
         self._attempt, self._attempted_at = (seal, folder), self._clock()
+        write = partial(
+            creating.back_up_automatically, self._places, self._journal, self._clock()
+        )
         try:
-            backup = creating.back_up_automatically(self._places, self._journal, self._clock())
+            backup = creating.write_with_timeout(folder, write)
+        except SilentFolderError as error:
+            self._attempt, self._failure = None, (error.detail, error.hint)
         except ApproverError as error:
             self._failure = (error.detail, error.hint)
         else:

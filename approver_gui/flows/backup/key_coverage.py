@@ -1,0 +1,145 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Which of this computer's keys a backup folder can restore.
+
+A key's backup does not reveal its recovery code or passphrase. The folder therefore decides
+which files exist, and the journal only describes the files that are found there.
+"""
+
+import os
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+from pathlib import Path, PureWindowsPath
+
+from approver_gui.errors import FileAccessError, JournalError, KeyStoreError
+from approver_gui.flows.approving.key_management import (
+    INTERRUPTED_CHANGE,
+    GivenBackup,
+    RecordedBackup,
+    recorded_backups,
+)
+from approver_gui.flows.backup._code_id import code_id
+from approver_gui.flows.backup._with_keys import BackupFolder, find_backups
+from approver_gui.flows.backup.creating import is_backup_folder_available
+from approver_gui.flows.backup.status import BackupConfig
+from approver_gui.flows.folder_timeout import in_folder
+from approver_gui.journal import Act, Journal
+from approver_gui.keys.store import KeyStore, Protection, no_keyring
+from approver_gui.settings import AppFolders
+from approver_gui.text import Sentence, say
+
+_OWN_CODE = say(
+    "The backup of key {key} has its own recovery code. You need two codes until you back up"
+    " the key together with the records."
+)
+_PASSPHRASE = say("{folder} has key {key} only with an earlier passphrase.")
+_CODE = say("In {folder}, key {key} still needs its earlier code.")
+_OTHER_CODE = say("In {folder}, key {key} needs another recovery code than this backup.")
+_UNKNOWN = say(
+    "The file of key {key} in {folder} matches no recorded backup. It may be damaged, or need"
+    " another recovery code or passphrase."
+)
+_MISSING = say("{folder} has no readable backup of key {key}.")
+_BEST_FIRST = (None, _OWN_CODE, INTERRUPTED_CHANGE, _UNKNOWN, _PASSPHRASE, _CODE, _OTHER_CODE)
+
+
+@dataclass(frozen=True, slots=True)
+class KeyGap:
+    """Why a folder, the records' code and the current passphrase may not restore a key."""
+
+    sentences: tuple[Sentence, ...]
+    needs_backup: bool = True  # False if the key only has its own recovery code
+
+
+class KeyCoverage:
+    """This computer's keys, except smart card keys, and their recorded backups."""
+
+    def __init__(self, places: AppFolders, journal: Journal) -> None:
+        self._places, self._journal = places, journal
+        self._config = config = BackupConfig.load(places)
+        self._code_id = code_id(bytes.fromhex(config.key)) if config.key else ""
+        self.keys: dict[str, bytes] = {}  # the fingerprints, by name
+        self._recorded: dict[str, list[RecordedBackup]] = {}
+        with suppress(JournalError, KeyStoreError):  # Neither may prevent a backup of records.
+            keys = KeyStore(places.keys_folder, no_keyring, datetime.now).cards()
+            self.keys = {
+                it.name: it.fingerprint for it in keys if it.protection is not Protection.CARD
+            }
+            self._recorded = recorded_backups(journal) if self.keys else {}
+
+    def gaps(self, folder: Path, records_key: bytes = b"") -> dict[str, KeyGap]:
+        """Return the keys that a folder lacks, or has only with another code or passphrase.
+
+        ``records_key`` replaces the current code's. Raises FileAccessError if the folder is
+        unreadable or does not respond.
+        """
+        if not self.keys:
+            return {}
+        content, gaps = in_folder(folder, lambda: find_backups(folder)), {}
+        code = code_id(records_key) if records_key else self._code_id
+        for name, fingerprint in self.keys.items():
+            problems = [
+                self._problem(self._record_of(name, file, content), code)
+                for file in content.keys
+                if file.fingerprint == fingerprint
+            ]
+            if problem := min(problems, key=_BEST_FIRST.index, default=_MISSING):
+                texts = [problem, *[_OWN_CODE] * (not problems and self._has_own_code(name))]
+                sentences = tuple(text.put(key=name, folder=str(folder)) for text in texts)
+                gaps[name] = KeyGap(sentences, problem is not _OWN_CODE)
+        return gaps
+
+    def gaps_of_backup_drive(self) -> dict[str, KeyGap]:
+        """Check the folder of the records' backups. A disconnected drive is not a gap."""
+        with suppress(FileAccessError, JournalError):
+            if self.keys and self._config.key and (folder := self._connected_folder()):
+                return self.gaps(folder)
+        names = filter(self._has_own_code, self.keys)
+        return {name: KeyGap((_OWN_CODE.put(key=name),), needs_backup=False) for name in names}
+
+    def _connected_folder(self) -> Path | None:
+        if self._config.folder:
+            folder = Path(self._config.folder)
+            is_connected = in_folder(folder, lambda: is_backup_folder_available(self._places))
+            return folder if is_connected else None
+        for entry in self._journal.find_latest_first(Act.RECORDS_BACKED_UP):
+            file = Path(entry.text("file"))
+            return (
+                file.parent if in_folder(file.parent, partial(os.path.lexists, file)) else None
+            )
+        return None
+
+    def _has_own_code(self, name: str) -> bool:
+        known = self._recorded.get(name)
+        return bool(self._code_id and known and not any(it.code_id for it in known))
+
+    def _record_of(
+        self, name: str, file: GivenBackup, content: BackupFolder
+    ) -> RecordedBackup | None:
+        known = self._recorded.get(name, [])
+        if same := [it for it in known if it.entry.text("sha256") == file.sha256]:
+            return same[-1]
+        # Without a digest, the file's name and the records next to it identify a backup.
+        known = [it for it in known if not it.entry.text("sha256")]
+        named = [it for it in known if _name(it.entry.text("file")) == file.path.name]
+        records = {path.name for path in content.records}
+        together = [it for it in named if it.code_id and _name(it.records_file) in records]
+        restored = [it for it in known if not it.entry.text("file")]
+        return next(iter(together[-1:] or restored[-1:] or named), None)
+
+    def _problem(self, backup: RecordedBackup | None, code: str) -> Sentence | None:
+        if backup is None:
+            return _UNKNOWN
+        if backup.code_id != code if backup.code_id else backup.has_earlier_code:
+            return _CODE if code == self._code_id else _OTHER_CODE
+        if backup.has_earlier_passphrase:
+            return _PASSPHRASE
+        if backup.open_changes > 0:
+            return INTERRUPTED_CHANGE
+        return None if backup.code_id else _OWN_CODE
+
+
+def _name(path: str) -> str:
+    """Return the file name in a path that was recorded on any operating system."""
+    return PureWindowsPath(path).name
