@@ -226,3 +226,13 @@ def test_smart_card_key_is_refused(create, keyed, tmp_path):
     result = create("--with-key", "card")
     assert (result.code == DONE, "never leaves its smart card" in result.err) == (False, True)
     assert not list((tmp_path / "drive").iterdir())
+
+
+def test_verify_and_keys_list_report_a_damaged_key_file(create, keyed, new):
+    made = with_key(create, "--json").json
+    arguments = (new, "verify", made["file"], made["recovery_code"])
+    assert "well formed. Not checked:" in with_code(*arguments).err
+    assert not keyed.run("keys", "list").err
+    Path(made["key_file"]).write_bytes(b"{")
+    assert "mine.key-backup.json is damaged" in with_code(*arguments).err
+    assert "no readable backup of key mine" in keyed.run("keys", "list").err

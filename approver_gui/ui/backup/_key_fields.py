@@ -17,6 +17,11 @@ class KeyFields:
         dialog.form.setRowVisible(self.passphrase, is_checked)
         self.box.toggled.connect(lambda on: dialog.form.setRowVisible(self.passphrase, on))
         self.box.toggled.connect(lambda _on: dialog.refresh())
+        self.was_clicked = False
+        self.box.clicked.connect(self._on_click)
+
+    def _on_click(self) -> None:
+        self.was_clicked = True
 
     @property
     def is_checked(self) -> bool:

@@ -19,6 +19,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.backup.schedule import BackupOutlook, BackupSchedule
 from approver_gui.flows.backup.status import BackupStatus, backup_status
+from approver_gui.flows.folder_timeout import in_folder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence, local_time, say
@@ -76,6 +77,8 @@ class BackupBanner(QWidget):
         self._reported: set[str] = set()  # the omissions that the banner has shown
         self._worker = Worker(self)  # A backup must not delay the pages' own work.
         self._worker.crashed.connect(self._on_crash)
+        self._dialog_worker = Worker(self)
+        self._dialog_worker.crashed.connect(controller.explain_crash)
         back_up = button(tr("Back up records..."), self.back_up)
         self._panel = MessagePanel("doubt", acts=(back_up, button(tr("Later"), self._dismiss)))
         vbox(self, self._panel, margin=(24, 8, 24, 8))
@@ -170,13 +173,18 @@ class BackupBanner(QWidget):
     ) -> None:
         """Open the backup dialog. If ``key`` is backed up, ``then`` receives its file."""
         from approver_gui.flows.backup._with_keys import keys_to_offer
+        from approver_gui.flows.backup.key_coverage import KeyCoverage
         from approver_gui.ui.backup.dialogs import RecordsBackupDialog
 
         context, store = self._context, self._keys.store
 
-        def look() -> tuple[BackupStatus, dict[str, bool]]:
+        def look() -> tuple[BackupStatus, dict[str, bool], KeyCoverage]:
             keys = keys_to_offer(store, self._journal, key) if store else {}
-            return backup_status(context.places), keys
+            return (
+                backup_status(context.places),
+                keys,
+                KeyCoverage(context.places, self._journal),
+            )
 
         def made(backup: "CompleteBackup") -> None:
             message = tr("Records backed up to {path}").format(path=backup.records.file)
@@ -190,8 +198,8 @@ class BackupBanner(QWidget):
             if key in backup.key_files:
                 then(backup.key_files[key])
 
-        def ask(found: tuple[BackupStatus, dict[str, bool]]) -> None:
-            (status, keys), owner = found, parent or self._controller.window
+        def ask(found: tuple[BackupStatus, dict[str, bool], KeyCoverage]) -> None:
+            (status, keys, coverage), owner = found, parent or self._controller.window
             dialog = RecordsBackupDialog(
                 context,
                 self._journal,
@@ -201,6 +209,8 @@ class BackupBanner(QWidget):
                 store=store,
                 keys=keys,
                 keeps_folder=bool(key),
+                coverage=coverage,
+                worker=self._dialog_worker,
             )
             dialog.made.connect(made)
             dialog.open()
@@ -208,7 +218,7 @@ class BackupBanner(QWidget):
         context.worker.run(look, ask, self._controller.report)
 
     def _restore(self, given: Path | None) -> None:
-        from approver_gui.flows.backup._with_keys import BackupFolder, find_backups
+        from approver_gui.flows.backup._with_keys import find_backups
         from approver_gui.flows.backup.archive import is_records_backup
 
         parent = QApplication.activeModalWidget() or self._controller.window
@@ -218,43 +228,41 @@ class BackupBanner(QWidget):
             path = given or ask_file(parent, tr("Choose a backup"))
         if path is None:
             return
-        if not path.is_dir() and (path.suffix == ".backup" or is_records_backup(path)):
-            self._restore_records(path, parent)
-            return
 
-        def look() -> BackupFolder:
+        def look() -> Callable[[], object]:
+            """Read the drive, and return the next step for the window's thread."""
             if path.is_dir():
-                return find_backups(path)
+                return partial(self._restore_folder, path, parent, find_backups(path))
+            if path.suffix == ".backup" or is_records_backup(path):
+                return partial(self._restore_records, path, parent)
             # Only a new computer needs the records that were backed up with a key.
             keys, places = self._keys, self._context.places
             if keys.store and keys.is_needed() and not backup_status(places).has_code:
                 with suppress(FileAccessError):
-                    return find_backups(path.parent)
-            return BackupFolder((), ())
+                    found = find_backups(path.parent)
+                    if found.records and any(backup.path == path for backup in found.keys):
+                        return partial(self._restore_records, path.parent, parent, path)
+            return partial(keys.start, path)
 
-        route = partial(self._restore_from, path, parent)
-        self._context.worker.run(look, route, self._controller.report)
+        def proceed(step: Callable[[], object]) -> None:
+            step()
 
-    def _restore_from(self, path: Path, parent: QWidget, found: "BackupFolder") -> None:
-        """Restore a folder, or a key's backup together with the records next to it."""
+        self._dialog_worker.run(lambda: in_folder(path, look), proceed, self._controller.report)
+
+    def _restore_folder(self, folder: Path, parent: QWidget, found: "BackupFolder") -> None:
         from approver_gui.flows.backup._with_keys import no_backup_error
 
-        key_files = [backup.path for backup in found.keys]
-        if path.is_dir() and found.records:
-            self._restore_records(path, parent)
-        elif path in key_files and found.records:
-            self._restore_records(path.parent, parent, path)
-        elif not path.is_dir():
-            self._keys.start(path)
-        elif key_files:
-            self._restore_key(key_files[0] if len(key_files) == 1 else path)
+        if found.records:
+            self._restore_records(folder, parent)
+        elif found.keys:
+            self._restore_key(folder, found.keys[0].path if len(found.keys) == 1 else None)
         else:
-            self._controller.report(no_backup_error(path))
+            self._controller.report(no_backup_error(folder))
 
-    def _restore_key(self, path: Path) -> None:
+    def _restore_key(self, folder: Path, key_file: Path | None) -> None:
         """Restore only a key, from a file or from one that the user chooses in a folder."""
         window, title = self._controller.window, tr("Choose a key backup")
-        for file in (ask_files(window, title, path) if path.is_dir() else [path])[:1]:
+        for file in [key_file] if key_file else ask_files(window, title, folder)[:1]:
             self._keys.start(file)
 
     def _restore_records(
@@ -275,7 +283,7 @@ class BackupBanner(QWidget):
             keyring=keys.keyring,
             key_file=key_file,
         )
-        dialog.only_key_asked.connect(lambda folder: self._restore_key(key_file or folder))
+        dialog.only_key_asked.connect(lambda folder: self._restore_key(folder, key_file))
 
         def restart(_result: int) -> None:
             if dialog.restored or os.path.lexists(context.places.restore_marker):

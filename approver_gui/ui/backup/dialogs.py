@@ -3,6 +3,7 @@
 
 import os
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 from pathlib import Path
@@ -10,7 +11,7 @@ from pathlib import Path
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from approver_gui.errors import ApproverError, WrongPassphraseError
+from approver_gui.errors import ApproverError, FileAccessError, WrongPassphraseError
 from approver_gui.flows.approving.key_management import GivenBackup
 from approver_gui.flows.backup._with_keys import (
     CompleteBackup,
@@ -26,16 +27,20 @@ from approver_gui.flows.backup.creating import (
     create_backup,
     is_backup_folder_available,
     is_on_home_drive,
+    require_response,
+    write_with_timeout,
 )
+from approver_gui.flows.backup.key_coverage import KeyCoverage, KeyGap
 from approver_gui.flows.backup.restoring import RestoredRecords, _NewerRecordsError
 from approver_gui.flows.backup.status import BackupStatus
 from approver_gui.flows.files import is_live
+from approver_gui.flows.folder_timeout import in_folder
 from approver_gui.journal import Journal
 from approver_gui.keys.sealed import new_recovery_code
 from approver_gui.keys.store import KeyStore
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
-from approver_gui.text import local_time
+from approver_gui.text import Sentence, local_time
 from approver_gui.ui.backup._key_fields import KeyFields
 from approver_gui.ui.controls._keyring_status import KeyringStatus
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_folder
@@ -68,11 +73,39 @@ def _ask_again(error: ApproverError, keys: Sequence[KeyFields], code: QLineEdit)
         code.setFocus()
 
 
+@dataclass(frozen=True, slots=True)
+class _FolderState:
+    folder: Path | None = None
+    is_on_home_drive: bool = False
+    is_other_drive: bool = False  # at the path for automatic backups
+    gaps: Mapping[str, KeyGap] | None = None  # None if the folder was not read
+    error: Sentence | None = None
+
+
+def _inspect_folder(
+    places: AppFolders, coverage: KeyCoverage, folder: Path, remembered: Path | None
+) -> _FolderState:
+    try:
+        require_response(folder)
+        state = _FolderState(
+            folder, in_folder(folder, lambda: is_on_home_drive(places, folder))
+        )
+        if not in_folder(folder, partial(os.path.isdir, folder)):
+            return state
+        is_own = folder != remembered or in_folder(
+            folder, lambda: is_backup_folder_available(places)
+        )
+        return replace(state, is_other_drive=not is_own, gaps=coverage.gaps(folder))
+    except FileAccessError as error:
+        return _FolderState(folder, error=error.detail)
+
+
 class RecordsBackupDialog(TaskDialog):
     """The dialog that makes a backup, and chooses the folder and code for later ones.
 
     ``keys`` maps each key in ``store`` that can be included to whether it is preselected.
     With ``keeps_folder``, only a new code moves the automatic backups, to the key it opens.
+    Otherwise, the keys that the folder lacks are selected too. ``worker`` reads the drives.
     """
 
     made = Signal(object)  # CompleteBackup
@@ -89,12 +122,16 @@ class RecordsBackupDialog(TaskDialog):
         store: KeyStore | None = None,
         keys: Mapping[str, bool] | None = None,
         keeps_folder: bool = False,
+        coverage: KeyCoverage | None = None,
+        worker: Worker | None = None,
     ) -> None:
         super().__init__(tr("Back up your records"), tr("Back up now"), parent)
         self._store, self._kept = store, status.folder if keeps_folder else None
         self._context, self._journal, self._drives = context, journal, drives
         self._chosen, self._is_made = status.folder, False
         self._remembered, self._connected = status.folder, list[Path]()
+        self._coverage = coverage or KeyCoverage(context.places, journal)
+        self._worker, self._state = worker or context.worker, _FolderState()
         self._made_at, self._intro = status.made_at, Label(wrap=True)
         self.put_above(self._intro)
         self.folder = ComboBox(tr("Backup folder"))
@@ -133,9 +170,16 @@ class RecordsBackupDialog(TaskDialog):
             key.passphrase.setFocus()
         self.finished.connect(lambda _result: self._code.wipe())
         self.folder.currentTextChanged.connect(lambda _text: self._on_folder())
-        self._list_folders()
-        self._timer = Timer(self, _POLL_MS, self._list_folders)
+        self._timer = Timer(self, _POLL_MS, self._poll)
         self._timer.start()
+        self._is_watching = True
+        self._list_folders([])
+        self._worker.run(drives, self._list_folders, ignore)
+
+    def done(self, result: int) -> None:
+        """Close the dialog and ignore the result of a check that is still running."""
+        self._is_watching = False
+        super().done(result)
 
     def _included(self) -> list[KeyFields]:
         return [key for key in self.keys if key.is_checked]
@@ -168,9 +212,7 @@ class RecordsBackupDialog(TaskDialog):
             text = text.format(folder=self._kept)
         if has_key and is_new:
             text += " " + tr("To restore a key, you also need its passphrase.")
-        left_out = ", ".join(key.name for key in self.keys if is_new and not key.is_checked)
-        warning = tr("The new recovery code will not restore key {keys}.")
-        self._left_out.tell(warning.format(keys=left_out) if left_out else "")
+        self._left_out.tell(self._key_warning())
         if self._made_at:
             text += " " + tr("Last backup: {when}").format(when=local_time(self._made_at))
         self.setWindowTitle(title)
@@ -181,36 +223,76 @@ class RecordsBackupDialog(TaskDialog):
         self.form.setRowVisible(self.code, has_key and not is_new)
         self.refresh()
 
-    def _list_folders(self) -> None:
+    def _key_warning(self) -> str:
+        """Name the keys that this backup's folder and code will not restore."""
+        names = sorted(self._coverage.keys.keys() - {key.name for key in self._included()})
+        gaps = self._state.gaps or {}
+        texts = [translate(it) for name in names if name in gaps for it in gaps[name].sentences]
+        if names and self.renew.isChecked():
+            text = tr("The new recovery code will not restore key {keys}.")
+            texts = [text.format(keys=", ".join(names))]
+        if texts and self._store is None:
+            texts.append(tr("Afterwards, back up the key in the approver's window."))
+        return " ".join(texts)
+
+    def _poll(self) -> None:
+        if self._is_watching and not self._worker.is_busy:
+            self._worker.run(self._drives, self._list_folders, ignore)
+            self._check_folder()  # The same path may now be another drive.
+
+    def _list_folders(self, drives: Sequence[Path]) -> None:
+        if not self._is_watching:
+            return
         # A backup on the drive with the keys would be lost with them, so that drive is last.
-        drives = sorted(self._drives(), key=self._context.places.keys_folder.is_relative_to)
-        folders = dict.fromkeys(filter(None, (self._chosen, *drives)))
+        self._connected = sorted(drives, key=self._context.places.keys_folder.is_relative_to)
+        folders = dict.fromkeys(filter(None, (self._chosen, *self._connected)))
         self.folder.offer([(folder, str(folder)) for folder in folders])
-        if drives != self._connected:  # The same path may now be another drive.
-            self._connected = drives
-            self._on_folder()
 
     def _browse(self) -> None:
-        if folder := ask_folder(self, tr("Backup folder"), self._chosen):
+        # The file dialog reads its first folder in the window's thread.
+        start = None if self._state.gaps is None else self._state.folder
+        if folder := ask_folder(self, tr("Backup folder"), start):
             self._chosen = folder
-            self._list_folders()
+            self._list_folders(self._connected)
             self.folder.choose(folder)
 
     def _on_folder(self) -> None:
-        folder = self.folder.thing()
-        warning = tr(
-            "This folder is on the same drive as your records, so both would be lost together."
-            " Choose another drive if you can."
-        )
-        is_same = isinstance(folder, Path) and is_on_home_drive(self._context.places, folder)
-        warning = warning if is_same else ""
-        is_remembered = folder == self._remembered and os.path.isdir(str(folder))  # noqa: PTH112
-        if is_remembered and not is_backup_folder_available(self._context.places):
+        self._state = _FolderState()
+        self._same_drive.tell("")
+        self._render()
+        self._check_folder()
+
+    def _check_folder(self) -> None:
+        if isinstance(folder := self.folder.thing(), Path):
+            inspect = partial(
+                _inspect_folder, self._context.places, self._coverage, folder, self._remembered
+            )
+            self._worker.run(inspect, self._show_folder, ignore)
+
+    def _show_folder(self, state: _FolderState) -> None:
+        if (
+            not self._is_watching
+            or self._working
+            or state == self._state
+            or state.folder != self.folder.thing()
+        ):
+            return
+        self._state, gaps = state, state.gaps or {}
+        warning = translate(state.error)
+        if state.is_on_home_drive:
+            warning = tr(
+                "This folder is on the same drive as your records, so both would be lost"
+                " together. Choose another drive if you can."
+            )
+        if state.is_other_drive:
             warning += " " + tr(
                 "Your earlier backups are not in this folder. If you continue, automatic"
                 " backups go to this drive instead."
             )
         self._same_drive.tell(warning.strip())
+        for key in () if self._kept else self.keys:
+            if key.name in gaps and gaps[key.name].needs_backup and not key.was_clicked:
+                key.box.setChecked(True)
         self._render()
 
     def lacks(self) -> str:
@@ -218,6 +300,8 @@ class RecordsBackupDialog(TaskDialog):
             return tr("Insert a USB drive, or choose a folder.")
         if not self.folder.count():
             return tr("Insert a USB drive. It will appear in the list.")
+        if self._state.folder is None:
+            return tr("Checking the folder...")
         return self._recovery.lacks() if self.renew.isChecked() else ""
 
     def is_complete(self) -> bool:
@@ -236,7 +320,8 @@ class RecordsBackupDialog(TaskDialog):
         def write() -> CompleteBackup:
             if store is None or not passphrases:
                 new_code = self._code if is_new else None
-                return CompleteBackup(create_backup(*target, new_code, remember=remember))
+                create = partial(create_backup, *target, new_code, remember=remember)
+                return CompleteBackup(write_with_timeout(folder, create))
             code = self._code if is_new else typed
             return back_up_with_keys(
                 *target,
@@ -245,9 +330,11 @@ class RecordsBackupDialog(TaskDialog):
                 code=code,
                 is_new_code=is_new,
                 remember=remember,
+                access=write_with_timeout,
             )
 
-        context.worker.run(write, self._on_made, self.fail, (typed, *passphrases.values()))
+        worker = context.worker if passphrases else self._worker  # One thread uses the keys.
+        worker.run(write, self._on_made, self.fail, (typed, *passphrases.values()))
 
     def fail(self, error: ApproverError) -> None:
         super().fail(error)
@@ -260,7 +347,7 @@ class RecordsBackupDialog(TaskDialog):
     def _on_made(self, complete: CompleteBackup) -> None:
         """Close the dialog, unless the backup is incomplete or its journal is broken."""
         self._is_made, self.unsaved_fields, backup = True, (), complete.records
-        self._timer.stop()
+        self._is_watching = False
         self.made.emit(complete)
         template = tr("Not included, so back it up separately: {path}")
         notes = [template.format(path=path) for path in backup.not_included]
@@ -357,11 +444,12 @@ class RestoreRecordsDialog(TaskDialog):
         if self._store and self._searched != self.file.text():
             self._searched = self.file.text()
             place, store, chosen = Path(self._searched), self._store, self._key_file
-            self._worker.run(
-                lambda: (missing_keys(place, store), preselected_keys(place, chosen)),
-                lambda result: self._show_keys(*result),
-                ignore,
-            )
+
+            def search() -> tuple[Sequence[Sequence[GivenBackup]], set[bytes]]:
+                wanted = in_folder(place, lambda: preselected_keys(place, chosen))
+                return missing_keys(place, store), wanted
+
+            self._worker.run(search, lambda result: self._show_keys(*result), ignore)
 
     def done(self, result: int) -> None:
         """Close the dialog and ignore the result of a search that is still running."""
@@ -415,15 +503,14 @@ class RestoreRecordsDialog(TaskDialog):
             for key, backups in self._keys
             if key.is_checked and self._store and self.protection
         ]
-        restore = partial(
-            restore_with_keys,
-            self._places,
-            self._clock,
-            path,
-            code,
-            keys,
-            set_aside=self._sets_aside,
-        )
+        set_aside = self._sets_aside
+
+        def restore() -> RestoredRecords:
+            require_response(path)
+            return restore_with_keys(
+                self._places, self._clock, path, code, keys, set_aside=set_aside
+            )
+
         secrets = (code, *(key.passphrase for key in keys))
         self._worker.run(restore, self._on_restored, self.fail, secrets)
 

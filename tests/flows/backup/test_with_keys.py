@@ -18,7 +18,8 @@ from approver_gui.flows.backup._with_keys import (
 )
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.creating import back_up_automatically
-from approver_gui.journal import Act
+from approver_gui.flows.backup.key_coverage import KeyCoverage
+from approver_gui.journal import Act, Task, TaskOutcome, act_of
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, error_of, files_in
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, QUICK, secret
@@ -270,3 +271,71 @@ def test_keys_are_backed_up_if_the_last_line_of_the_journal_is_damaged(keyed, ne
     key_manager, protection = KeyManager(store_of(new), new.journal), Protection.PASSPHRASE_ONLY
     key_info = key_manager.restore(backup.key_files["ann"], secret(), CODE, None, protection)
     assert key_info == store_of(keyed).card("ann")
+
+
+def gaps_of(home, folder=None):
+    coverage = KeyCoverage(home.places, home.journal)
+    gaps = coverage.gaps(folder) if folder else coverage.gaps_of_backup_drive()
+    return {name: " ".join(map(str, gap.sentences)) for name, gap in gaps.items()}
+
+
+@pytest.mark.parametrize("change", ["code", "passphrase"])
+def test_earlier_drive_is_outdated_although_its_files_have_the_same_names(keyed, change):
+    back_up(keyed)
+    earlier = keyed.drive.rename(keyed.drive.with_name("earlier"))
+    keyed.drive.mkdir()
+    if change == "passphrase":
+        keyed.journal.record(Act.PASSPHRASE_CHANGED, key="ann")
+    back_up(keyed, OTHER_CODE if change == "code" else CODE)
+    assert gaps_of(keyed) == {}
+    assert f"earlier {change}" in gaps_of(keyed, earlier)["ann"]
+
+
+def test_renamed_key_file_counts_but_an_altered_one_does_not(keyed):
+    ann, bob = back_up(keyed).key_files.values()
+    ann.rename(ann.with_name("copy.json"))
+    bob.write_bytes(bob.read_bytes().replace(b'"bob"', b'"bod"'))
+    assert gaps_of(keyed).keys() == {"bob"}
+
+
+@pytest.mark.parametrize("remember", [False, True])
+def test_unplugged_or_unrelated_drive_is_not_a_gap(keyed, remember):
+    back_up(keyed, remember=remember)
+    keyed.drive.rename(keyed.drive.with_name("away"))
+    assert gaps_of(keyed) == {}
+    keyed.drive.mkdir()
+    assert gaps_of(keyed) == {}
+
+
+def test_restored_keys_have_no_gap(keyed, new):
+    back_up(keyed)
+    restore(new)
+    assert gaps_of(new, new.drive) == {}
+
+
+def test_key_backup_of_an_earlier_version_needs_two_codes(keyed):
+    (file := keyed.drive / "a.json").write_bytes(store_of(keyed).backup("ann", secret()).data)
+    keyed.journal.record(Act.KEY_BACKED_UP, key="ann", file=str(file))
+    assert gaps_of(keyed) == {}
+    keyed.back_up()
+    assert "two codes" in gaps_of(keyed)["ann"]
+    back_up(keyed)
+    assert gaps_of(keyed) == {}
+
+
+@pytest.mark.parametrize("was_killed", [False, True])
+def test_killed_passphrase_change_outdates_the_backup_but_a_refused_one_does_not(
+    keyed, was_killed
+):
+    back_up(keyed)
+    if was_killed:
+        keyed.journal.record(act_of(Task.PASSPHRASE_CHANGE, TaskOutcome.BEGUN), key="ann")
+    key_manager = KeyManager(store_of(keyed), keyed.journal)
+    with pytest.raises(WrongPassphraseError):
+        key_manager.change_passphrase("ann", secret(OTHER_PASSPHRASE), secret())
+    texts = (
+        gaps_of(keyed),
+        last_backups(keyed.journal)["ann"].words,
+        key_manager.deletion_warning("ann"),
+    )
+    assert {"interrupted" in str(text) for text in texts} == {was_killed}

@@ -6,6 +6,7 @@ import subprocess
 import sys
 from contextlib import closing
 from pathlib import Path
+from threading import Event
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QLineEdit, QMessageBox
@@ -14,6 +15,7 @@ from approver_gui.errors import WrongPassphraseError
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.creating import create_backup
 from approver_gui.flows.backup.status import backup_status
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, silent_folder_of
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.sealed import new_recovery_code
 from approver_gui.keys.smart_cards import SmartCardKey
@@ -21,7 +23,7 @@ from approver_gui.keys.store import Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.backup.banner import repeat_restore
-from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
+from approver_gui.ui.backup.dialogs import RecordsBackupDialog, RestoreRecordsDialog
 from tests.flows.backup.homes import NOW
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_key, secret
 from tests.ui.backup.steps import back_up, banner_of, restore, user_of, with_backups, write_down
@@ -145,7 +147,10 @@ def test_other_drive_at_the_same_path_is_used_only_after_it_was_chosen(computer)
     assert not computer.backups
     computer.user.click("Back up records")
     assert "automatic backups go to this drive instead" in computer.user.text
+    computer.user.type("Passphrase", PASSPHRASE)
+    computer.user.type("Current recovery code", computer.code)
     computer.user.click("Back up now")
+    assert (computer.folder / "user1.key-backup.json").exists()
     computer.decide()
     computer.wait(minutes=1)
     assert (len(computer.backups), banner_of(computer.stage).isVisible()) == (2, False)
@@ -394,6 +399,43 @@ def test_backing_up_a_key_again_asks_for_the_code_and_the_passphrase(computer):
     user.type("Passphrase", PASSPHRASE, enter=True)
     code, protection = Secret(computer.code), Protection.KEYRING
     computer.stage.store.restore(key_file.read_bytes(), secret(), code, "copy", protection)
+
+
+def test_key_that_the_folder_lacks_is_named_in_the_dialog_and_on_the_keys_tab(computer):
+    (computer.folder / "user1.key-backup.json").unlink()
+    computer.user.choose_from_menu("Back up")
+    computer.user.click("Include key")
+    computer.user.read("no readable backup of key user1")
+    computer.user.click("Back up now")
+    computer.stage.turn_to(1)
+    computer.user.read("no readable backup of key user1")
+    assert "Backed up" not in computer.user.text
+
+
+def test_coordinators_dialog_names_the_key_that_a_new_code_will_not_restore(computer):
+    stage, status = computer.stage, backup_status(computer.stage.places)
+    RecordsBackupDialog(stage.context, stage.book, status, tuple, stage.window).open()
+    stage.settle()
+    assert "key user1" not in computer.user.text
+    computer.user.click("Use a new recovery code")
+    computer.user.read("will not restore key user1. Afterwards")
+
+
+def test_silent_folder_is_named_and_used_when_it_responds(computer, qtbot, request):
+    request.addfinalizer((responds := Event()).set)
+    with pytest.raises(SilentFolderError):
+        in_folder(computer.folder, responds.wait, 0.1)
+    computer.decide()
+    computer.wait(minutes=1)
+    computer.user.read("backup failed.* is not responding")
+    computer.user.click("Back up records")
+    computer.user.click("Back up now")
+    computer.user.read("A folder is not responding")
+    computer.user.click("Cancel")
+    responds.set()
+    qtbot.waitUntil(lambda: silent_folder_of(computer.folder) is None)
+    computer.wait(seconds=3)
+    assert len(computer.backups) == 2
 
 
 def test_new_code_includes_the_key(computer):
