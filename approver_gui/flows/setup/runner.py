@@ -301,7 +301,14 @@ class SetupRunner(ClusterStage):
         return self.look()
 
     def note_input(self) -> None:
-        """Restart the time after which secrets are wiped."""
+        """Restart the time after which secrets are wiped, unless it has already run out."""
+        if not self._secrets.is_idle:
+            self._secrets.note_input()
+
+    def prepare_answer(self) -> None:
+        """Wipe the passwords whose time ran out since the last poll, and restart the time."""
+        if self._secrets.is_idle:
+            self._secrets.keep_only()
         self._secrets.note_input()
 
     def abort(self) -> None:

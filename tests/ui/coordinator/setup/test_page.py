@@ -138,6 +138,17 @@ def test_passwords_are_wiped_after_15_minutes_without_input(visiting):
     assert typed_secrets(visiting) == []
 
 
+@pytest.mark.parametrize("answers", [False, True])
+def test_input_just_after_sleep_does_not_keep_the_passwords(visiting, answers):
+    controller = visiting.page.controller
+    visiting.clock.move(hours=14)
+    controller.note_input()
+    if answers:
+        controller.answer(lambda runner: runner.begin_visit(Secret("walnut ferry 11")))
+    visiting.poll()
+    assert "admin" not in controller.progress.passwords_held
+
+
 def test_leaving_tab_clears_typed_password(visiting):
     visiting.type_password()
     visiting.page.window().controller.turn_to(CEREMONY)
