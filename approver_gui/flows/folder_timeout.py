@@ -5,21 +5,23 @@ A blocked system call cannot be interrupted. The job therefore runs in a daemon 
 the caller can abandon and which does not delay the exit of the process.
 """
 
+import shutil
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Generator
 from concurrent.futures import Future
 from contextlib import suppress
 from pathlib import Path
-from threading import Thread, get_ident
-from typing import Generic, TypeVar
+from threading import Thread, current_thread, get_ident, main_thread
+from typing import Generic, TypeVar, cast
 
 from approver_gui.errors import FileAccessError
 from approver_gui.text import say
 
+S = TypeVar("S")
 T = TypeVar("T")
 TIMEOUT_S = 3.0
-_STEP_S = 0.1
+_STEP_S, _QUICK_S = 0.1, 0.3
 _ABANDONED: dict[Thread, Path] = {}
 
 
@@ -96,3 +98,41 @@ def in_folder(folder: Path, job: Callable[[], T], timeout_s: float = TIMEOUT_S) 
             raise SilentFolderError(folder)
         thread.join(_STEP_S)
     return thread.outcome.result()
+
+
+def time_limited(folder: Path, job: Callable[[], T], timeout_s: float = TIMEOUT_S) -> T:
+    """Use :func:`in_folder` in a window's worker. A command waits, and can be interrupted."""
+    if current_thread() is main_thread() or isinstance(current_thread(), _FolderThread):
+        return job()
+    return in_folder(folder, job, timeout_s)
+
+
+def time_limited_steps(folder: Path, steps: Generator[S, None, T]) -> Generator[S, None, T]:
+    """Run each step of a generator with :func:`time_limited`."""
+    try:
+        while True:
+            yield time_limited(folder, lambda: next(steps))
+    except StopIteration as end:
+        return cast("T", end.value)
+
+
+def ask_quickly(folder: Path, question: Callable[[], T], default: T) -> T:
+    """Return a result that the window's thread can do without, or ``default`` if it is late."""
+    try:
+        # A name inside the folder is used, so that a slow folder stays available to other jobs.
+        return in_folder(folder / "*", question, _QUICK_S)
+    except (SilentFolderError, OSError):
+        return default
+
+
+def contact(folder: Path) -> bool:
+    """Block until a folder's file system responds, even with an error, and return True."""
+    with suppress(OSError, ValueError):
+        folder.stat()
+        shutil.disk_usage(folder)  # A share cannot answer this from its cache.
+    return True
+
+
+def require_response(folder: Path) -> None:
+    """In a window's worker, raise SilentFolderError if a folder does not respond."""
+    time_limited(folder, lambda: contact(folder))

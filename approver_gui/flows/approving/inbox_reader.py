@@ -18,6 +18,7 @@ from approver_gui.flows.approving.own_rejections import (
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.replies import ReplyStore
 from approver_gui.flows.approving.request_list import ListedRequest, latest_scans
+from approver_gui.flows.folder_timeout import SilentFolderError
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.text import say
@@ -56,15 +57,16 @@ class InboxReader:
             self._scanner = InboxScanner()
         return self._scanner
 
-    def _scan(self, places: Sequence[Path]) -> Iterator[bool]:
+    def scan(self, places: Sequence[Path], *, is_idle: bool = False) -> Iterator[bool]:
         """Run the scanner, unless there has never been a folder to read."""
         if self._scanner or places or latest_scans(self._received):
-            yield from self.scanner.scan(places, self._received)
+            scan = self.scanner.poll if is_idle else self.scanner.scan
+            yield from scan(places, self._received)
 
     def refresh(self, places: Sequence[Path]) -> Inbox:
         """Run all steps once for the connected drives and folders, and return the result."""
         self.forget_failures()
-        for _is_changed in self._scan(places):
+        for _is_changed in self.scan(places):
             pass
         inbox = self.build()
         if inbox.rejections:
@@ -102,7 +104,7 @@ class InboxReader:
     def record_rejections(self, found: Sequence[tuple[Path, "RejectionFile"]]) -> None:
         """Record the approver's own rejections. If that fails, opening a file reports it."""
         self._tried.update(found)
-        with suppress(JournalError):
+        with suppress(JournalError, SilentFolderError):
             recognise_rejections(found, self._journal, self._keys)
 
     def unchecked(self, inbox: Inbox) -> list[ReceiptOnDrive]:

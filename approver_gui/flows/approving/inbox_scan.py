@@ -9,9 +9,10 @@ later scan. Everything that cannot be listed is reported. Nothing is written.
 
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import islice
 from pathlib import Path
 
@@ -28,7 +29,8 @@ from approver_gui.flows.approving.token_queue import MAX_OPERATION_FOLDERS
 from approver_gui.flows.exchange.listing import FolderListing, list_folder
 from approver_gui.flows.exchange.operation_names import folder_id, labelled_id
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState, scan_folder
-from approver_gui.flows.files import portable_file_name, read_file
+from approver_gui.flows.files import mount_table, portable_file_name, read_file
+from approver_gui.flows.folder_timeout import SilentFolderError, time_limited
 from approver_gui.signing.token_file import (
     MAX_FILE_BYTES,
     LoginToken,
@@ -48,6 +50,8 @@ FOLDERS_PER_SCAN = 25
 
 A folder whose time has changed is always read, but FAT drives do not always update that time.
 """
+MAX_SKIPPED_SCANS = 20  # by an idle window; this is about half a minute
+_WATCHED_FOLDERS = 3  # the newest ones, whose files an idle window compares at every poll
 _MAX_OTHER_FOLDERS = _MAX_OTHER_NAMES = 200  # limits on looking for unlisted folders
 _MAX_SAMPLES = 3  # the number of nested operation folders examined in each of them
 _NAME_MARKS = ("token", "key-usage", "registration", ".request.", ".sheet.", ".receipt.")
@@ -57,6 +61,7 @@ _NESTED = say(
     "The operations in the folder {name} are not listed. Move their folders to the top level,"
     " or choose it as the folder."
 )
+_SILENT = say("{folder} is not responding. Check the drive or the network connection.")
 _UNREADABLE = say("{file} is not listed. {title}. {detail}")
 
 
@@ -86,7 +91,9 @@ class InboxScanner:
     def __init__(self) -> None:
         self._folders: dict[Path, _ScannedFolder] = {}
         self._problems: tuple[Sentence, ...] = ()
-        self._turn = 0
+        self._turn = self._skipped = 0
+        self._watched: dict[Path, list[Path]] = {}  # by place
+        self._stamps: object = None  # from before the latest poll that left nothing to read
 
     @property
     def files(self) -> InboxFiles:
@@ -99,6 +106,19 @@ class InboxScanner:
             tuple(item for part in parts for item in part.rejections),
         )
 
+    def poll(self, places: Sequence[Path], received: Path) -> Iterator[bool]:
+        """Like :meth:`scan`, but rarely scan while names and times are unchanged."""
+        stamps = {}
+        for place in (*places, received):
+            with suppress(SilentFolderError):  # The scan reports it.
+                folders = (place, *self._watched.get(place, ()))
+                stamps[place] = time_limited(place, partial(_entry_stamps, folders))
+        self._skipped += 1
+        if stamps != self._stamps or self._skipped > MAX_SKIPPED_SCANS:
+            yield from self.scan(places, received)
+            if not any(folder.watch.unread for folder in self._folders.values()):
+                self._stamps = stamps
+
     def scan(self, places: Sequence[Path], received: Path) -> Iterator[bool]:
         """Scan the places and the latest QR code scans, newest folders first.
 
@@ -106,10 +126,16 @@ class InboxScanner:
         """
         scans = latest_scans(received)
         always, older, problems = [*places, *scans], dict[Path, int](), list[Sentence]()
+        self._stamps, self._skipped, self._watched = None, 0, {}
         for place in places:
-            listing = list_folder(place)
-            folders = listing.operation_folders()
-            problems += (*_unlisted_folders(listing, places), *_zipped_folders(listing))
+            try:
+                folders, unlisted = time_limited(place, partial(_list_place, place, places))
+            except SilentFolderError as error:
+                always.remove(place)
+                problems.append(_SILENT.put(folder=str(error.folder)))
+                continue
+            problems += unlisted
+            self._watched[place] = [path for path, _time in folders[:_WATCHED_FOLDERS]]
             always += (path for path, _time in folders[:FOLDERS_PER_SCAN])
             older.update(folders[FOLDERS_PER_SCAN:MAX_OPERATION_FOLDERS])
             if len(folders) > MAX_OPERATION_FOLDERS:
@@ -143,15 +169,19 @@ class InboxScanner:
                 yield from self._read(path, changed_ns, is_place=False)
 
     def _read(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
-        yield from self._read_folder(path, changed_ns, is_place=is_place)
-        if path.name in self._folders[path].inner:
-            yield from self._read_folder(path / path.name, -1, is_place=False)
+        with suppress(SilentFolderError):  # The next scan reports its place.
+            yield from self._read_folder(path, changed_ns, is_place=is_place)
+            if path.name in self._folders[path].inner:
+                yield from self._read_folder(path / path.name, -1, is_place=False)
 
     def _read_folder(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
         folder = self._folders.setdefault(path, _ScannedFolder(FolderContent(path)))
         before = folder.watch
         # ``told`` is cleared so that a file is reported again if it is removed and restored.
-        watch, fresh, _is_there = scan_folder(replace(before, told=()), read_all=True)
+        (watch, fresh, _is_there), listing = time_limited(
+            path if is_place else path.parent,
+            lambda: (scan_folder(replace(before, told=()), read_all=True), list_folder(path)),
+        )
         stamps = {**{name: seen.stamp for name, seen in watch.seen.items()}, **watch.oversized}
         parsed = {n: item for n, item in folder.parsed.items() if stamps.get(n) == item[0]}
         is_changed = bool(fresh or watch.troubles) or len(parsed) != len(folder.parsed)
@@ -163,7 +193,6 @@ class InboxScanner:
         for name, stamp in watch.oversized.items():
             if name not in parsed and name.lower().endswith(".json"):
                 parsed[name], is_changed = (stamp, _large_file(path / name, stamp)), True
-        listing = list_folder(path)
         links = _link_names(listing)
         inner = () if is_place else tuple(filter(folder_id, _subfolders(listing)))
         is_changed |= (links, inner) != (folder.links, folder.inner)
@@ -173,6 +202,30 @@ class InboxScanner:
         if is_changed := is_changed or watch.state is not before.state:
             folder.files = _listing(folder, is_place=is_place)
         yield is_changed
+
+
+def _entry_stamps(folders: Sequence[Path]) -> list[object]:
+    """Return a value that changes if a file or an operation's folder in the folders does."""
+    stamps: list[object] = []
+    for listing in map(list_folder, folders):
+        stamps += (str(listing.error), [it.name for it in listing.folders + listing.links])
+        # Any other folder may be the mount point of a share.
+        for entry in listing.files + [it for it in listing.folders if folder_id(it.name)]:
+            try:
+                status = entry.stat(follow_symlinks=False)
+            except OSError:
+                continue  # It was removed after it was listed.
+            stamps.append((entry.name, status.st_size, status.st_mtime_ns, status.st_ctime_ns))
+    return stamps
+
+
+def _list_place(
+    place: Path, places: Sequence[Path]
+) -> tuple[list[tuple[Path, int]], list[Sentence]]:
+    """Return a place's operation folders, and messages about those that cannot be listed."""
+    listing = list_folder(place)
+    unlisted = _unlisted_folders(listing, {*places, *mount_table()})
+    return listing.operation_folders(), [*unlisted, *_zipped_folders(listing)]
 
 
 def _link_names(listing: FolderListing) -> tuple[str, ...]:
@@ -200,10 +253,10 @@ def _zipped_folders(listing: FolderListing) -> Iterator[Sentence]:
             yield message.put(name=name)
 
 
-def _unlisted_folders(top: FolderListing, places: Sequence[Path]) -> Iterator[Sentence]:
+def _unlisted_folders(top: FolderListing, places: Collection[Path]) -> Iterator[Sentence]:
     """Yield a message for each folder with operations that are renamed or nested too deeply.
 
-    The search is breadth-first, limited, and reads only names.
+    The search is breadth-first, limited, and reads only names. It does not enter ``places``.
     """
     place, others = top.folder, [name for name in _subfolders(top) if not folder_id(name)]
     folders = [place / name for name in others[:_MAX_OTHER_FOLDERS]]
@@ -292,6 +345,8 @@ def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
         untrusted = read_file(
             path, receipt_file.MAX_FILE_BYTES if is_receipt else MAX_FILE_BYTES
         )
+    except SilentFolderError:
+        raise
     except ApproverError as error:
         return error
     return _receipt(path, untrusted, stamp)

@@ -11,7 +11,7 @@ that is recognised ever removes one.
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext, suppress
-from functools import cached_property
+from functools import cached_property, partial
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -28,6 +28,7 @@ from approver_gui.flows.approving.reviews import rejected_facts, retract
 from approver_gui.flows.approving.sheet import RelatedFiles
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.exchange.operation_names import drive_folder, labelled_id
+from approver_gui.flows.folder_timeout import time_limited
 from approver_gui.journal import Act, Entry, Fact, Journal, TaskAct
 from approver_gui.journal.summaries import S
 from approver_gui.text import utc
@@ -96,7 +97,9 @@ def recognise_rejections(
     for path, file in unrecorded_rejections(found, records_of(journal), keys):
         rejection = file.rejection
         facts: dict[str, Fact] = {"digests": (rejection.token.hex(),)}
-        operation = rejected_operation(path, rejection.token)
+        operation = time_limited(
+            path.parent, partial(rejected_operation, path, rejection.token)
+        )
         if opened and not operation:
             operation = rejected_operation(opened, rejection.token, by_id=False)
         if operation:

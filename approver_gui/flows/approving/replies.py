@@ -19,6 +19,7 @@ from approver_gui.files import PRIVATE, make_private_folder, read_limited
 from approver_gui.flows.approving.record import InboxReminder, records_of
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import names_in, read_file, write_file
+from approver_gui.flows.folder_timeout import SilentFolderError, require_response, time_limited
 from approver_gui.incoming import records
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.store import UnlockedKey
@@ -87,6 +88,10 @@ class _StoredReply:
     files: tuple[_ReplyFile, ...]
 
 
+def _real_folder(file: Path) -> str:
+    return time_limited(file.parent, lambda: os.path.realpath(file.parent))
+
+
 class ReplyStore:
     """The stored replies next to a journal. A reply is identified by its decision's entry.
 
@@ -110,10 +115,14 @@ class ReplyStore:
         the approver chose for the reply.
         """
         path = origin[0].absolute()
+        is_for_origin = out is None or out.absolute().parent == path.parent
+        if out and not is_for_origin:
+            with suppress(SilentFolderError):
+                is_for_origin = _real_folder(out) == _real_folder(path)
         reply = _StoredReply(
             os.fsencode(path),
             origin[1],
-            out is None or os.path.realpath(out.parent) == os.path.realpath(path.parent),
+            is_for_origin,
             tuple(_ReplyFile(os.fsencode(name), data) for name, data in files),
         )
         try:
@@ -149,6 +158,7 @@ class ReplyStore:
 
     def save(self, decision: Entry, folder: Path) -> Path:
         """Save a reply in a folder and return its last file's path. Raises ApproverError."""
+        require_response(folder)
         path, data = folder, b""
         for name, data in self.files(decision).items():
             stem, dot, ending = name.partition(".")

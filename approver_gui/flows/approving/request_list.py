@@ -30,6 +30,7 @@ from approver_gui.flows.approving.token_queue import (
 )
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
+from approver_gui.flows.folder_timeout import require_response
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict, is_hsm_name, read_entries
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
@@ -223,6 +224,8 @@ def list_chosen(
     Raises RefusedError if there are none, or more than fit in the queue. A transaction counts
     as one file.
     """
+    for path in chosen[:MAX_CHOSEN]:
+        require_response(path)
     places = with_batch_folders(chosen)
     if len(places) > MAX_CHOSEN:
         raise too_many_files(len(places))

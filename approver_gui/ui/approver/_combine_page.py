@@ -33,6 +33,7 @@ from approver_gui.flows._combining import (
 )
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.files import free_name
+from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS
@@ -330,7 +331,10 @@ class CombinePage(FileDropPage):
         original, result = arrange(state.files)[0], state.result
         name = "token.approved.json"
         if original and original.path:
-            name = str(free_name(original.path.parent, original.path.stem, ".approved.json"))
+            propose = partial(
+                free_name, original.path.parent, original.path.stem, ".approved.json"
+            )
+            name = str(ask_quickly(original.path.parent, propose, Path(name)))
         if not (path := ask_new_file(self, tr("Save the combined file"), name)):
             return
 

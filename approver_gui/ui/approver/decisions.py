@@ -149,7 +149,7 @@ class DecisionSteps:
         self._asked = ApproveDialog(
             opened=opened,
             keys=self.own_keys(),
-            propose=lambda username: self._flow.propose_path(opened, username),
+            propose=lambda username: self._flow.propose_path(opened, username, may_wait=False),
             approve=self._approve,
             parent=self._parent,
             ticked=self._page.review.ticked,
@@ -345,7 +345,9 @@ class DecisionSteps:
             if folder := ask_folder(self._parent, tr("Choose a folder for the signed files")):
                 self._save(self.results, folder=folder)
             return
-        name = str(self._flow.propose_path(signed.opened, signed.decision.username))
+        name = str(
+            self._flow.propose_path(signed.opened, signed.decision.username, may_wait=False)
+        )
         if path := ask_new_file(self._parent, tr("Save the signed file"), name):
             self._save([signed], path)
 

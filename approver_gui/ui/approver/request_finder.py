@@ -15,6 +15,7 @@ from approver_gui.flows.approving.inbox import Inbox
 from approver_gui.flows.approving.request_list import ListedRequest
 from approver_gui.flows.approving.stored_payloads import unrecorded_files
 from approver_gui.flows.files import KEYS_ON_STICK, drive_name
+from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.worker import BackgroundSearch, Failed, Timer, Worker
 
@@ -135,10 +136,8 @@ class RequestFinder(QObject):
         if self._reader:
             self._reader.forget_failures()
         for drive in connected:
-            with suppress(OSError):  # The drive is failing or belongs to another account.
-                if (drive / KEYS_ON_STICK).is_dir():
-                    continue
-            self.drives[drive] = drive_name(drive)
+            if not ask_quickly(drive, (drive / KEYS_ON_STICK).is_dir, default=False):
+                self.drives[drive] = drive_name(drive)
         self.search(is_requested=False)
 
     def poll(self) -> None:
@@ -181,7 +180,7 @@ class RequestFinder(QObject):
             if is_stale:
                 yield build(reader)
             has_news, start, due_s = False, time.monotonic(), PARTIAL_S
-            for is_changed in reader._scan(places):  # noqa: SLF001
+            for is_changed in reader.scan(places, is_idle=not is_stale):
                 has_news |= is_changed
                 yield None
                 if has_news and time.monotonic() - start > due_s:

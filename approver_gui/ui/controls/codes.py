@@ -34,7 +34,7 @@ from PySide6.QtGui import (
     QPixmap,
     QResizeEvent,
 )
-from PySide6.QtWidgets import QFileDialog, QWidget
+from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes import parcel, pictures
 from approver_gui.codes.pictures import (
@@ -57,7 +57,7 @@ from approver_gui.flows.approving.code_exchange import (
 from approver_gui.flows.files import write_file
 from approver_gui.system import IS_LINUX
 from approver_gui.text import say
-from approver_gui.ui.controls.dialogs import TaskDialog, ask_new_file
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_new_file, last_folder
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, clear, reading_order, vbox, widget_of
 from approver_gui.ui.controls.page_stack import maximum_window_size, scaled
@@ -405,7 +405,7 @@ class ReadCodeDialog(TaskDialog):
     def act(self) -> None:
         self.go_on()
         kinds = tr("Images (*.png *.jpg *.jpeg *.bmp *.webp);;All files (*)")
-        names, _kind = QFileDialog.getOpenFileNames(self, tr("Open an image"), "", kinds)
+        names = ask_files(self, tr("Open an image"), last_folder(), kinds)
         self.open_pictures([*map(Path, names)])
 
     def open_pictures(self, paths: Sequence[Path]) -> None:

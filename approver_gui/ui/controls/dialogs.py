@@ -14,6 +14,7 @@ from PySide6.QtGui import QCloseEvent, QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
+from approver_gui.flows.folder_timeout import ask_quickly, contact
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel, badge_of_window
 from approver_gui.ui.controls.help_links import add_help_key
@@ -418,25 +419,45 @@ class SecretField(QLineEdit):
 # --- File choosers (they return no path if cancelled) ---
 
 
+_last_folder: list[Path] = []
+
+
+def last_folder() -> Path | None:
+    """Return the folder of the file that was last chosen, or None."""
+    return next(iter(_last_folder), None)
+
+
+def _remember(name: str) -> Path:
+    _last_folder[:] = [Path(name).parent]
+    return Path(name)
+
+
+def _start_folder(folder: Path | None) -> Path:
+    """Return the folder if it responds, otherwise the home folder."""
+    if folder and ask_quickly(folder, lambda: contact(folder), default=False):
+        return folder
+    return Path.home()
+
+
 def ask_file(
     parent: QWidget, title: str, kinds: str = "", *, beside_last: bool = False
 ) -> Path | None:
     """Ask for a file, starting in the home folder or the folder last used."""
-    folder = "" if beside_last else str(Path.home())
+    folder = str(_start_folder(last_folder() if beside_last else None))
     chosen, _kind = QtWidgets.QFileDialog.getOpenFileName(parent, title, folder, kinds)
-    return Path(chosen) if chosen else None
+    return _remember(chosen) if chosen else None
 
 
 def ask_files(
     parent: QWidget, title: str, folder: Path | None = None, kinds: str = ""
 ) -> list[Path]:
-    start = str(folder or Path.home())
+    start = str(_start_folder(folder))
     chosen, _kind = QtWidgets.QFileDialog.getOpenFileNames(parent, title, start, kinds)
-    return [Path(name) for name in chosen]
+    return [_remember(name) for name in chosen]
 
 
 def ask_folder(parent: QWidget, title: str, folder: Path | None = None) -> Path | None:
-    start = str(folder or Path.home())
+    start = str(_start_folder(folder))
     chosen = QtWidgets.QFileDialog.getExistingDirectory(parent, title, start)
     return Path(chosen) if chosen else None
 
@@ -444,5 +465,7 @@ def ask_folder(parent: QWidget, title: str, folder: Path | None = None) -> Path 
 def ask_new_file(parent: QWidget, title: str, name: str) -> Path | None:
     """Ask where to save a new file. A relative ``name`` starts in the home folder."""
     ask, keep = QtWidgets.QFileDialog, QtWidgets.QFileDialog.Option.DontConfirmOverwrite
-    chosen, _kind = ask.getSaveFileName(parent, title, str(Path.home() / name), options=keep)
-    return Path(chosen) if chosen else None
+    path = Path.home() / name
+    start = str(_start_folder(path.parent) / path.name)
+    chosen, _kind = ask.getSaveFileName(parent, title, start, options=keep)
+    return _remember(chosen) if chosen else None

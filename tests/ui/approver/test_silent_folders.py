@@ -1,0 +1,82 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The approver's window with folders that do not respond or do not change."""
+
+import os
+
+import pytest
+
+from approver_gui.flows.approving.flow import TokenSigned
+from approver_gui.flows.approving.inbox_scan import MAX_SKIPPED_SCANS, InboxScanner
+from approver_gui.flows.files import media
+from approver_gui.flows.folder_timeout import SilentFolderError
+from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.approver.requests import poll, send_operation
+
+
+@pytest.mark.linux_only("Linux lists what is mounted in a file")
+def test_only_disks_are_offered_and_no_mount_is_accessed(tmp_path, silence):
+    disks = ["btrfs /dev/mapper/luks", "exfat /dev/sdb1", "fuseblk /dev/sdc1"]
+    others = ["nfs4 nas:/a", "cifs //nas/a", "fuse.sshfs nas:", "fuse /dev/fuse", "tmpfs none"]
+    places = {kind: tmp_path / "ann" / kind.split()[0] for kind in disks + others}
+    for place in places.values():
+        place.mkdir(parents=True)
+        silence(place)
+    lines = (f"2 1 0:9 / {place} rw - {kind} rw\n" for kind, place in places.items())
+    (mounts := tmp_path / "mountinfo").write_text("".join(lines))
+    roots = tmp_path, tmp_path / "ann" / "nfs4"
+    assert media(roots[:1], mounts=mounts) == tuple(map(places.get, disks))
+    assert media((tmp_path / "ann",), mounts=mounts) == tuple(map(places.get, disks))
+    assert media(roots[1:], mounts=mounts) == ()
+
+
+@pytest.mark.long
+def test_silent_folder_is_named_while_other_files_are_signed(approver, tmp_path, silence):
+    (share := tmp_path / "share").mkdir()
+    page = approver.page
+    page.use_folder(share)
+    poll(approver)
+    silence(share)
+    send_operation(approver, "march")
+    approver.drives += (share, approver.stick)
+    poll(approver)
+    assert f"{share} is not responding" in str(page.finder.inbox.problems[0])
+    approver.take(share / "token.json")
+    assert isinstance(page.error, SilentFolderError)
+    approver.click(page.blank.requests.rows[0].open)
+    approver.approve()
+    silence.end()
+    poll(approver)
+    assert not page.finder.inbox.problems
+
+
+@pytest.mark.long
+def test_reply_is_stored_until_its_folder_responds(approver, silence):
+    folder = approver.open().path.parent
+    silence(folder)
+    dialog = approver.ask_to_approve()
+    dialog.unseen.setChecked(True)
+    dialog.passphrase.setText(PASSPHRASE)
+    approver.click(dialog.primary)
+    assert isinstance(approver.page.state, TokenSigned)
+    assert "is not responding" in str(approver.page.error)
+    silence.end()
+    poll(approver)
+    assert len(list(folder.glob("*.signed.json"))) == 1
+
+
+def test_idle_polls_scan_rarely_but_notice_a_file_in_an_old_folder(tmp_path):
+    folders = [tmp_path / f"key-usage-pay-{number:08x}" for number in range(60)]
+    for number, folder in enumerate(folders):
+        folder.mkdir()
+        os.utime(folder, (10**9 + number,) * 2)
+    scanner = InboxScanner()
+
+    def scans() -> bool:
+        return bool(list(scanner.poll([tmp_path], tmp_path / "received")))
+
+    for _first in range(2):
+        scans()
+    assert sum(scans() for _poll in range(MAX_SKIPPED_SCANS + 1)) == 1
+    (folders[0] / "token.json").write_text("{}")
+    assert scans()
+    assert scanner.files.problems
