@@ -120,13 +120,14 @@ class KeyCoverage:
         known = self._recorded.get(name, [])
         if same := [it for it in known if it.entry.text("sha256") == file.sha256]:
             return same[-1]
+        restored = [it for it in known if not it.entry.text("file")][-1:]
+        restored = [it for it in restored if not it.entry.text("sha256")]
         # Without a digest, the file's name and the records next to it identify a backup.
         known = [it for it in known if not it.entry.text("sha256")]
         named = [it for it in known if _name(it.entry.text("file")) == file.path.name]
         records = {path.name for path in content.records}
         together = [it for it in named if it.code_id and _name(it.records_file) in records]
-        restored = [it for it in known if not it.entry.text("file")]
-        return next(iter(together[-1:] or restored[-1:] or named), None)
+        return next(iter(together[-1:] or restored or named), None)
 
     def _problem(self, backup: RecordedBackup | None, code: str) -> Sentence | None:
         if backup is None:
