@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExec
 from approver_gui.flows.ceremony.checks import cautions, needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.execution_steps import is_vetoed
-from approver_gui.flows.ceremony.final_check import FinalReader, unreadable_words
+from approver_gui.flows.ceremony.final_check import FinalReader, silent_words, unreadable_words
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
@@ -29,6 +29,7 @@ from approver_gui.flows.exchange.watched_folder import (
     WatchedFolder,
 )
 from approver_gui.flows.files import media
+from approver_gui.flows.folder_timeout import in_folder
 from approver_gui.headless import merge_command
 from approver_gui.headless.execute_result import objection_lines
 from approver_gui.headless.passphrases import ask_secret
@@ -99,7 +100,9 @@ class ApprovalSession:
         self._reported: set[RejectionFile] = set()
         self._warnings: set[str] = set()  # those of the final check that were reported
         given = (arguments.watch, getattr(arguments, "request", None), arguments.out_token)
-        folders = [p.absolute() if p.is_dir() else p.absolute().parent for p in given if p]
+        folders = [
+            p.absolute() if in_folder(p, p.is_dir) else p.absolute().parent for p in given if p
+        ]
         self._reader = FinalReader(
             None, watched=folders[:1], nearby=folders[1:], drives=office.drives
         )
@@ -148,7 +151,8 @@ class ApprovalSession:
         context, folders = self._context, RecentFolders(self._context.journal)
         if folders.scan((), context.drives(), context.clock()):
             folders.record(lambda: roster)
-        for warning in map(str, map(unreadable_words, folders.damaged)):
+        unread = *map(unreadable_words, folders.damaged), *map(silent_words, folders.silent)
+        for warning in map(str, unread):
             self._warnings.add(warning)
             self._terminal.warn(warning)
         late = {it.words(): it for it in late_rejections(context.journal) if not it.closed}

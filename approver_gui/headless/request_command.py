@@ -25,7 +25,7 @@ from approver_gui.flows.ceremony.executor_rejections import (
     not_delivered,
     undelivered,
 )
-from approver_gui.flows.ceremony.final_check import FinalReader, unreadable_words
+from approver_gui.flows.ceremony.final_check import FinalReader, silent_words, unreadable_words
 from approver_gui.flows.ceremony.objections import rejection_words
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
@@ -264,6 +264,8 @@ def _with_rejections(
         unverified = [file for file in own if not attributed(file, users)]
     for file_path in unreadable:
         terminal.warn(unreadable_words(file_path))
+    for folder in reader.silent:
+        terminal.warn(silent_words(folder))
     for file in unverified:
         terminal.warn(unverified_words(file, unverified_cause(roster.members)))
     return requests

@@ -9,8 +9,10 @@ the execution's outcome is unknown.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, ClassVar
 
@@ -24,6 +26,7 @@ from approver_gui.flows.ceremony.final_check import (
 from approver_gui.flows.ceremony.record import CoordinatorRecord, RecordedRejection, index_of
 from approver_gui.flows.ceremony.rejection_store import RejectionOutcome, RejectionStore
 from approver_gui.flows.exchange.places import reply_places
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
@@ -38,6 +41,7 @@ LATE_ADVICE = say("Do not use the result until you have talked to this approver.
 MAX_REASON_CHARACTERS = 500
 RECENT_PERIOD, RECENT_EXECUTIONS = timedelta(days=30), 200
 """The age and number of the executions whose folders are still read."""
+_WATCHED_EXECUTIONS = 3  # A change in their folders is noticed at once.
 _STEPS = (
     *(Act.EXECUTION_BEGUN, Act.EXECUTION_DONE, Act.EXECUTION_REFUSED),
     *(Act.EXECUTION_UNKNOWN, Act.EXECUTION_UNPROVEN, Act.OUTCOME_SETTLED),
@@ -194,6 +198,14 @@ def close_late_rejections(journal: Journal, late: Iterable[LateRejection], reaso
             )
 
 
+def _modification_times(folders: Iterable[Path]) -> list[float]:
+    times = []
+    for folder in folders:
+        with suppress(OSError, ValueError):
+            times.append(folder.stat().st_mtime)
+    return times
+
+
 class RecentFolders:
     """Reads the places of recently executed operations, as the final check does.
 
@@ -209,6 +221,33 @@ class RecentFolders:
         self._unchecked: list[RejectionFile] = []
         self._lasting: list[Path] = []  # damaged in two scans, so not just being written
         self.damaged: list[Path] = []  # the files that may be a rejection
+        self.silent: tuple[Path, ...] = ()  # the folders that did not respond
+        self._fingerprint: object = None
+
+    def poll(
+        self, roots: Sequence[Path], drives: Sequence[Path], now: datetime, *, is_due: bool
+    ) -> bool:
+        """Call :meth:`scan` if it is due or there is a sign of change, and return its result.
+
+        Only the journal, the roots, the drives and the latest executions' folders are compared,
+        so the cost does not depend on the number of operations.
+        """
+        index, executions = index_of(self._journal), self._journal.summary(ExecutionEntries)
+        folders: dict[Path, list[Path]] = {root: [root] for root in (*roots, *drives)}
+        for name in [*executions.entries][-_WATCHED_EXECUTIONS:]:
+            folder = index.folder_of(index.operation_id_of(name))
+            if folder and folder.parent in folders:
+                folders[folder.parent].append(folder)
+        times: dict[Path, list[float]] = {}
+        for root, paths in folders.items():
+            with suppress(SilentFolderError):  # The scan reports it.
+                times[root] = in_folder(root, partial(_modification_times, paths))
+        fingerprint = executions.count, folders, times
+        if is_due or fingerprint != self._fingerprint or self.damaged != self._lasting:
+            self._fingerprint = None  # A failed scan is repeated.
+            self.scan(roots, drives, now)
+            self._fingerprint = fingerprint
+        return not self._recorded.issuperset(self._unchecked)
 
     def scan(self, roots: Sequence[Path], drives: Sequence[Path], now: datetime) -> bool:
         """Read the places, and return whether there are rejections for :meth:`record`."""
@@ -231,6 +270,7 @@ class RecentFolders:
             {op_id: index.destinations(op_id) for op_id in ids}, roots, drives
         )
         files, damaged = self._reader[1]._read(places, ()) if ids else ((), ())  # noqa: SLF001
+        self.silent = self._reader[1].silent if ids else places.silent
         self._lasting = [path for path in damaged if path in self.damaged]
         self.damaged = [path for path in damaged if str(unreadable_words(path)) not in passed]
         self._found |= {file for file, _listing in files}

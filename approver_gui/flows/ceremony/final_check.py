@@ -8,6 +8,7 @@ reports the following, and ``CoordinateFlow.execute`` acts on the same result:
 - files that may be a rejection, because they are named like one and cannot be read
 - rejections of this operation that the roster cannot verify
 - destinations that are not connected and from which no reply was read
+- folders that do not respond
 - the stops of a transaction
 """
 
@@ -16,6 +17,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from pathlib import Path
 from typing import Protocol
 
@@ -33,9 +35,15 @@ from approver_gui.flows.ceremony.rejection_store import (
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
 from approver_gui.flows.exchange.operation_names import folder_id
-from approver_gui.flows.exchange.places import Destination, ReplyPlaces, reply_places
-from approver_gui.flows.exchange.watched_folder import FolderContent, scan_folder
+from approver_gui.flows.exchange.places import (
+    Destination,
+    ReplyPlaces,
+    is_available,
+    reply_places,
+)
+from approver_gui.flows.exchange.watched_folder import FolderContent, scan_with_timeout
 from approver_gui.flows.files import drive_name, read_file
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.journal import Fact
 from approver_gui.keys._rejection_signers import as_typed, unverified_cause, unverified_words
@@ -82,6 +90,7 @@ class FinalFindings:
     unreadable: tuple[Path, ...] = ()  # the files that may be a rejection
     absent: tuple[Destination, ...] = ()
     unverified: tuple[RejectionFile, ...] = ()
+    silent: tuple[Path, ...] = ()  # the folders that did not respond
     _cause: Sentence = field(default=unverified_cause(()), kw_only=True, compare=False)
 
     @property
@@ -95,8 +104,10 @@ class FinalFindings:
         transactions = dict.fromkeys(transaction_of(c.operation) for c in self.ceremonies)
         findings = (f for it in transactions if it for f in it.review.findings)
         stops = [finding.words for finding in findings if finding.verdict is Verdict.STOP]
+        named = {destination.root for destination in self.absent}
         return (
             *map(unreadable_words, self.unreadable),
+            *(silent_words(folder) for folder in self.silent if folder not in named),
             *(unverified_words(file, self._cause) for file in self.unverified),
             *(absent.put(drive=drive_name(d.root), time=d.copied_at) for d in self.absent),
             *(say("The transaction has a stop: {why}").put(why=s) for s in stops[:MAX_NAMED]),
@@ -129,6 +140,7 @@ class FinalFindings:
         files += tuple(
             unverified_words(it, self._cause) for it in self.unverified[:_MAX_DAMAGED]
         )
+        files += tuple(map(silent_words, self.silent[:_MAX_DAMAGED]))
         return {"findings": tuple(map(str, files))} if files else {}
 
     def require_acknowledged(self, acknowledged: Acknowledgement | None) -> None:
@@ -175,6 +187,7 @@ class FinalReader:
         self._other_files: set[tuple[str, int, int, int]] = set()  # path and status
         self._recorded: set[RejectionFile] = set()
         self._unverified: list[RejectionFile] = []  # those in the scopes that were last read
+        self.silent: tuple[Path, ...] = ()  # the folders that the last reading had to skip
 
     def read(self, flow: _Session) -> None:
         """Check all active ceremonies. Raises RefusedError if there is an obstacle."""
@@ -190,7 +203,9 @@ class FinalReader:
         if self._is_importing:
             error = _unread_error(say("Files are still being added."))
             return FinalFindings(tuple(ceremonies), error)
-        self._watches = [scan_folder(watch, read_all=True).watch for watch in self._watches]
+        self._watches = [
+            scan_with_timeout(watch, read_all=True).watch for watch in self._watches
+        ]
         unread = next(filter(None, map(unread_error, (*self._watches, *scanned))), None)
         sheets = [ceremony.sheet.sheet for ceremony in ceremonies if ceremony.sheet]
         places = self._places(flow.rejections, sheets)
@@ -219,6 +234,7 @@ class FinalReader:
             unreadable,
             tuple(absent.values()),
             unverified,
+            self.silent,
             _cause=unverified_cause(state.roster.members),
         )
 
@@ -298,26 +314,43 @@ class FinalReader:
     def _read(
         self, places: ReplyPlaces, scopes: Sequence[RejectionScope]
     ) -> tuple[list[tuple[RejectionFile, FolderListing]], tuple[Path, ...]]:
-        rejections, unreadable, complete = [], list[Path](), places.folders
-        for folder in (*complete, *places.other_folders()):
-            listing = list_folder(folder)
-            files, damaged = self._rejections_in(listing, is_complete=folder in complete)
-            rejections += [(file, listing) for file in files]
+        rejections, unreadable = list[tuple[RejectionFile, FolderListing]](), list[Path]()
+        complete, others = dict.fromkeys(places.folders), dict.fromkeys(places.other_folders())
+        silent = [*places.silent, *(root for root in places.roots if root in others)]
+        for folder in complete | others:
             # Elsewhere, a damaged file is probably about an unrelated operation.
-            is_near = folder.parent in self._watched and not folder_id(folder.name)
-            if damaged and (folder in complete or is_near or any(_statements(listing, scopes))):
+            is_near = not folder_id(folder.name) and folder.parent in self._watched
+            is_complete, listed = folder in complete, list[FolderListing]()
+            try:
+                job = partial(self._read_folder, folder, listed, is_complete=is_complete)
+                files, damaged = in_folder(folder, job)
+            except SilentFolderError as error:
+                # If the parent is silent too, this makes its other folders fail at once.
+                is_available(folder.parent)
+                silent.append(error.folder)
+                files, damaged = [], sorted(_named_like_rejection(listed[0])) if listed else []
+                is_near = True  # Its sheets cannot be read either.
+            rejections += [(file, listed[0]) for file in files]
+            if damaged and (is_complete or is_near or any(_statements(listed[0], scopes))):
                 unreadable += damaged
+        self.silent = tuple(dict.fromkeys(silent))
         return rejections, tuple(unreadable)
+
+    def _read_folder(
+        self, folder: Path, listed: list[FolderListing], *, is_complete: bool
+    ) -> tuple[list[RejectionFile], list[Path]]:
+        """Read a folder. Its listing is added to ``listed`` first, in case a file blocks."""
+        listed.append(list_folder(folder))
+        return self._rejections_in(listed[0], is_complete=is_complete)
 
     def _rejections_in(
         self, listing: FolderListing, *, is_complete: bool
     ) -> tuple[list[RejectionFile], list[Path]]:
         """Return a folder's rejections, and the files that may be one but cannot be read."""
-        entries = (*listing.files, *listing.ignored, *listing.links)
-        paths = {Path(entry) for entry in entries if is_named_like_rejection(entry.name)}
+        paths = _named_like_rejection(listing)
         for entry in listing.files if is_complete else ():
             with suppress(OSError):  # It was removed after it was listed.
-                if Path(entry) not in paths and self._is_renamed_rejection(entry):
+                if self._is_renamed_rejection(entry):
                     paths.add(Path(entry))
         files, damaged = {}, []
         for path in sorted(paths):
@@ -337,6 +370,11 @@ class FinalReader:
                 return True
             self._other_files.add(key)
         return False
+
+
+def _named_like_rejection(listing: FolderListing) -> set[Path]:
+    entries = (*listing.files, *listing.ignored, *listing.links)
+    return {Path(entry) for entry in entries if is_named_like_rejection(entry.name)}
 
 
 def _is_leftover(name: str, complete: Iterable[str]) -> bool:
@@ -376,6 +414,11 @@ def _has_reply(ceremony: Ceremony, names: Collection[str]) -> bool:
 def unreadable_words(path: Path) -> Sentence:
     message = say("{files} may be a rejection, but the file is damaged or incomplete.")
     return message.put(files=str(path))
+
+
+def silent_words(folder: Path) -> Sentence:
+    message = say("{folder} is not responding and was not read. It may contain a rejection.")
+    return message.put(folder=str(folder))
 
 
 def late_rejection_error(message: Sentence) -> RefusedError:

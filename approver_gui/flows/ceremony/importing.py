@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
@@ -26,7 +27,9 @@ from approver_gui.flows.ceremony.returned_files import AddedReply, ReturnedFile,
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
 from approver_gui.flows.ceremony.sheets import answer_files, answered
 from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange.places import require_response
 from approver_gui.flows.files import read_file
+from approver_gui.flows.folder_timeout import in_folder
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
@@ -70,14 +73,16 @@ def import_files(
     for asked, file, is_found in portion:
         if not isinstance(file, Path):
             files.append(ReturnedFile(*file, asked, is_found))
-        elif file.is_dir():
-            more += [FileToImport(asked, path, is_found=True) for path in candidate_files(file)]
+            continue
+        try:
+            content = in_folder(file, partial(_read_chosen, file))
+        except FileAccessError as error:
+            notices[asked].append(error_event(file.name, error, now))
+            continue
+        if isinstance(content, bytes):
+            files.append(ReturnedFile(file.name, content, asked, is_found))
         else:
-            try:
-                data = read_file(file, MAX_FILE_BYTES)
-                files.append(ReturnedFile(file.name, data, asked, is_found))
-            except FileAccessError as error:
-                notices[asked].append(error_event(file.name, error, now))
+            more += [FileToImport(asked, path, is_found=True) for path in content]
     delivery = add_returned(flow, files, reviews)
     if replies is not None:
         replies += delivery.replies
@@ -101,6 +106,11 @@ def import_files(
     return news, more
 
 
+def _read_chosen(path: Path) -> bytes | list[Path]:
+    """Return a file's content, or the candidates in a folder."""
+    return [*candidate_files(path)] if path.is_dir() else read_file(path, MAX_FILE_BYTES)
+
+
 def _request_ids(flow: CoordinateFlow, reviews: ReviewRequests | None) -> Collection[str]:
     """Return the IDs under which the open requests and their batches are listed."""
     requests = reviews.open_requests(flow.require_login().face).requests if reviews else ()
@@ -111,6 +121,7 @@ def add_late_rejections(flow: CoordinateFlow, files: Sequence[Path | File]) -> l
     """Record the rejections among files that were added while no ceremony was selected."""
     contents = [file for file in files if isinstance(file, tuple)]
     for chosen in (file for file in files[:MAX_FILES] if isinstance(file, Path)):
+        require_response(chosen)
         for path in candidate_files(chosen) if chosen.is_dir() else [chosen]:
             with suppress(FileAccessError):
                 contents.append((path.name, read_file(path, MAX_FILE_BYTES)))

@@ -11,6 +11,7 @@ import os
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from hashlib import sha256
 from pathlib import Path, PurePosixPath
 
@@ -45,8 +46,10 @@ from approver_gui.flows.exchange.places import (
     is_available,
     mark_destination,
     reply_places,
+    require_response,
 )
 from approver_gui.flows.files import write_file, writing
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.flows.receipts.receipt_file import dump, parse
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import service_of
@@ -115,6 +118,7 @@ def write_receipts(
     receipts: Sequence[WaitingReceipt], folder: Path, journal: Journal
 ) -> WrittenFiles:
     """Write receipts to their operation's folder, which must exist."""
+    require_response(folder)
     written = []
     for receipt in receipts:
         data, name = receipt.data, receipt_name(receipt.operation_id, receipt.part)
@@ -190,6 +194,7 @@ def _make_folder(
     earlier = next(filter(None, map(index_of(journal).folder_of, ids)), None)
     name = earlier.name if earlier else folder_name(service, subject, ids[0])
     root = drive_folder(root)
+    require_response(root)
     folder = next(iter(folders_named(root, {folder_id(name)})), root / name)
     with writing(folder):
         if not is_available(root):
@@ -250,13 +255,19 @@ def find_folders(
     destinations = {op_id: index.destinations(op_id) for op_id in related}
     places = reply_places(destinations, [root] if root else [], drives)
     last = {op_id: folder for op_id in ids if (folder := index.folder_of(op_id))}
+    own = {op_id: places.own[op_id] for op_id in ids if op_id in places.own}
+    names: dict[Path, set[str]] = {}
+    for folder in dict.fromkeys(f for paths in own.values() for f in paths if f in places.ids):
+        with suppress(SilentFolderError):  # The watcher reports it.
+            listing = in_folder(folder, partial(list_folder, folder))
+            names[folder] = {entry.name for entry in listing.files}
     present = {
-        op_id: tuple(folder for folder in places.own[op_id] if folder in places.ids)
-        for op_id in ids
-        if op_id in places.own
+        op_id: folders
+        for op_id, paths in own.items()
+        if (folders := tuple(folder for folder in paths if folder in names))
     }
-    folders = dict.fromkeys(folder for own in present.values() for folder in own)
-    names = {folder: {entry.name for entry in list_folder(folder).files} for folder in folders}
-    if root and root not in places.roots:  # It may be connected under another mount point.
-        root = next((f.parent for f in folders if any(map(f.is_relative_to, drives))), None)
+    if root and any(map(root.is_relative_to, places.silent)):
+        root = None  # It has not moved, so no drive may replace it as the stored choice.
+    elif root and root not in places.roots:  # It may be connected under another mount point.
+        root = next((f.parent for f in names if any(map(f.is_relative_to, drives))), None)
     return FoundFolders(root, present, last, destinations, places, names)

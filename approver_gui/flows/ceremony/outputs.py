@@ -4,6 +4,7 @@
 import os
 from collections.abc import Iterable
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from tempfile import mkstemp
 
@@ -13,7 +14,9 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.signatures import OutputForm, payload_name
 from approver_gui.flows.ceremony.transactions import transaction_of
+from approver_gui.flows.exchange.places import require_response
 from approver_gui.flows.files import writing
+from approver_gui.flows.folder_timeout import in_folder
 
 RESULT_BYTES = 32 * 1024
 """The space for one signature and its receipt, with a margin for the drive's block size."""
@@ -40,8 +43,9 @@ def require_room(path: Path, size: int = RESULT_BYTES) -> None:
     Writes and removes a trial file, because permissions do not reveal a full or locked drive.
     For a file, its name and that of its receipt are checked too. Raises FileAccessError.
     """
-    is_folder = os.path.isdir(path)  # noqa: PTH112 - Path.is_dir raises for a long name
+    is_folder = in_folder(path, partial(os.path.isdir, path))  # Path.is_dir can raise.
     folder = path if is_folder else path.parent
+    require_response(folder)
     receipt = f"{payload_name(path.name) or path.name}{ENDING}"
     for file in () if is_folder else (path, folder / receipt):
         with writing(file), suppress(FileNotFoundError):

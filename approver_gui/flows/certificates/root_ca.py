@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from enum import Enum
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -34,6 +35,7 @@ from approver_gui.flows.files import (
     write_file,
     writing,
 )
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.journal import Journal
 from approver_gui.keys.pem import public_der
 from approver_gui.pki.alternative_names import DNS, IP, NAME_TYPES, split_names
@@ -210,6 +212,10 @@ def open_drafts(store: RequestStore, state: CoordinateState, now: datetime) -> l
 
 def read_folder(folder: Path, drafts: Sequence[FileSource], now: datetime) -> CaFolder:
     """Read a CA's folder. Raises RefusedError or FileAccessError."""
+    return in_folder(folder, partial(_read_folder, folder, drafts, now))
+
+
+def _read_folder(folder: Path, drafts: Sequence[FileSource], now: datetime) -> CaFolder:
     root, (key, crl_url) = find_root(folder), _defaults(folder)
     if root is None:
         names = tuple(draft.name for draft in drafts if _has_draft(folder, draft.data))
@@ -287,7 +293,9 @@ def _defaults(folder: Path) -> tuple[str, str]:
 
 def key_reference_in(folder: Path) -> str:
     """Return the key reference of a CA's latest order, or "" if there is none."""
-    return _defaults(folder)[0]
+    with suppress(SilentFolderError):  # The Certificates tab reports it.
+        return in_folder(folder, partial(_defaults, folder))[0]
+    return ""
 
 
 def remembered_key(ca: CaFolder, cluster_state: ClusterState) -> KeyName | None:
@@ -567,7 +575,7 @@ def _folder_for(artefact: bytes, draft: bytes | None, folders: Sequence[Path]) -
     signers = []
     for folder in folders:
         with suppress(FileAccessError, RefusedError):  # the outcome then shows it as unsaved
-            root = find_root(folder)
+            root = in_folder(folder, partial(find_root, folder))
             is_signer = root is not None and root.has_signed(artefact)
             if (root is None or is_signer) and _has_draft(folder, draft):
                 return folder

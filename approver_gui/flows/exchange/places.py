@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError
@@ -20,6 +21,7 @@ from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.exchange.operation_names import drive_folder, folder_id
 from approver_gui.flows.exchange.watched_folder import FolderContent
 from approver_gui.flows.files import ROOTS, read_file, write_file
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 
 _MARKER = ".destination"
 _MARKER_BYTES = 8
@@ -76,8 +78,19 @@ def destination_facts(folder: Path) -> dict[str, str]:
     return {"destination": marker} if marker else {}
 
 
+def require_response(folder: Path) -> None:
+    """Raise SilentFolderError if a folder does not respond. It need not exist."""
+    in_folder(folder, partial(list_folder, folder, 1))
+
+
 def is_available(root: Path, mount_roots: Collection[Path] = ROOTS) -> bool:
-    """Return whether a folder exists and is not the empty mount point of a removed drive."""
+    """Return whether a folder responds and is not the empty mount point of a removed drive."""
+    with suppress(SilentFolderError):
+        return in_folder(root, partial(_is_connected, root, mount_roots))
+    return False
+
+
+def _is_connected(root: Path, mount_roots: Collection[Path] = ROOTS) -> bool:
     listing = list_folder(root, 1)
     is_empty = listing.is_empty and not listing.is_crowded
     is_unmounted = is_empty and root.parent in mount_roots and not os.path.ismount(root)
@@ -92,6 +105,7 @@ class ReplyPlaces:
     # the operations' folders in the roots, by operation ID; only IDs that have a folder
     own: Mapping[str, tuple[Path, ...]] = field(default_factory=dict)
     ids: Mapping[Path, str] = field(default_factory=dict)  # the destination in each folder
+    silent: tuple[Path, ...] = ()  # the roots that did not respond, which are not in ``roots``
 
     @property
     def folders(self) -> tuple[Path, ...]:
@@ -102,11 +116,16 @@ class ReplyPlaces:
     def other_folders(self) -> Iterator[Path]:
         """Yield the folders in which only the files named like a rejection are read.
 
-        These are the roots' other subfolders, such as those of other operations.
+        These are the roots' other subfolders, such as those of other operations. A root that
+        has stopped responding is yielded instead of its subfolders.
         """
         known = set(self.folders)
         for root in self.roots:
-            listing = list_folder(root)
+            try:
+                listing = in_folder(root, partial(list_folder, root))
+            except SilentFolderError:
+                yield root
+                continue
             names = sorted(entry.name for entry in (*listing.folders, *listing.links))
             others = [name for name in names if not folder_id(name)][:_MOST_SUBFOLDERS]
             inner = (root / name for name in (*filter(folder_id, names), *others))
@@ -150,22 +169,39 @@ def reply_places(
         for drive in drives
         for start in range(len(root.parts), 0, -1)
     ]
-    roots = tuple(filter(is_available, dict.fromkeys((*known, *drives, *moved))))
     labels = {
         op_id: {op_id, *(folder_id(folder.name) for folder in folders)} - {""}
         for op_id, folders in copies.items()
     }
     wanted = set[str]().union(*labels.values())
-    found = [folder for root in roots for folder in folders_named(root, wanted)]
-    ids = {folder: destination_id(folder) for folder in (*roots, *found)}
-    # Windows extracts NAME.zip as NAME/NAME, and approvers reply in the inner folder.
-    found += [inner for folder in found if _is_folder(inner := folder / folder.name)]
+    roots, silent, ids = list[Path](), list[Path](), dict[Path, str]()
+    found: dict[str, list[Path]] = {}  # by the ID in their name
+    for root in dict.fromkeys((*known, *drives, *moved)):
+        try:
+            root_ids, folders = in_folder(root, partial(_search_root, root, wanted))
+        except SilentFolderError as error:
+            silent.append(error.folder)
+            continue
+        roots += [root] if root_ids else []
+        ids |= root_ids
+        for folder in folders:
+            found.setdefault(folder_id(folder.name), []).append(folder)
     own = {
-        op_id: folders
+        op_id: paths
         for op_id, names in labels.items()
-        if (folders := tuple(folder for folder in found if folder_id(folder.name) in names))
+        if (paths := tuple(folder for name in sorted(names) for folder in found.get(name, ())))
     }
-    return ReplyPlaces(roots, own, ids)
+    return ReplyPlaces(tuple(roots), own, ids, tuple(dict.fromkeys(silent)))
+
+
+def _search_root(root: Path, wanted: Collection[str]) -> tuple[dict[Path, str], list[Path]]:
+    """Return the destination IDs and wanted folders in a root; none if it is not connected."""
+    if not _is_connected(root):
+        return {}, []
+    found = folders_named(root, wanted)
+    ids = {folder: destination_id(folder) for folder in (root, *found)}
+    # Windows extracts NAME.zip as NAME/NAME, and approvers reply in the inner folder.
+    return ids, found + [inner for folder in found if _is_folder(inner := folder / folder.name)]
 
 
 def folders_named(root: Path, ids: Collection[str]) -> list[Path]:

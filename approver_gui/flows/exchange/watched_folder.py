@@ -18,8 +18,8 @@
 5. Hidden, temporary, non-regular, oversized and irrelevant files are ignored. Links are not
    followed. Nothing in the folder is ever changed.
 
-6. An unreadable file is reported once and retried. A missing folder is reported as a status,
-   not as an error, and the scan state of its files is reset.
+6. An unreadable file is reported once and retried. A missing or silent folder is reported as a
+   status, not as an error, and the scan state of its files is reset.
 
 7. Before an execution, a complete scan reads all remaining files at once. Files that are still
    incomplete afterwards are listed as unread, and stay listed if the folder disappears.
@@ -32,6 +32,7 @@ from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from enum import Enum
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
@@ -40,6 +41,7 @@ from approver_gui.errors import FileAccessError
 from approver_gui.files import NO_LINK, open_regular
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
 from approver_gui.flows.files import unreadable
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.incoming.pem import is_key_like
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
@@ -80,6 +82,7 @@ class FolderState(Enum):
         " for access"
     )
     GONE = say("{folder} is not available; watching resumes when it is available again")
+    SILENT = say("{folder} is not responding; watching resumes when it responds again")
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,6 +114,7 @@ class FolderContent:
     # names of the files that may be replies, and have been neither read nor reported
     unread: tuple[str, ...] = ()
     oversized: Mapping[str, _Stamp] = field(default_factory=dict)  # ignored files, by name
+    is_silent: bool = False
 
     def with_own(self, path: Path, data: bytes) -> "FolderContent":
         """Return a snapshot in which a file written by Approver GUI counts as reported.
@@ -127,6 +131,8 @@ class FolderContent:
 
     @property
     def state(self) -> FolderState:
+        if self.is_silent:
+            return FolderState.SILENT
         if self.is_forbidden:
             return FolderState.FORBIDDEN
         if not self.folder_is_there:
@@ -158,7 +164,7 @@ class WatchedFolder:
 
     def look(self, *, read_all: bool = False) -> Files:
         """Return the name and content of each new file. Never raises."""
-        self.watch, fresh, _is_there = scan_folder(self.watch, read_all=read_all)
+        self.watch, fresh, _is_there = scan_with_timeout(self.watch, read_all=read_all)
         return tuple((path.name, data) for path, data in fresh)
 
 
@@ -172,14 +178,7 @@ def scan_folder(
     """
     listing = list_folder(watch.folder, most_names)
     if listing.error:
-        gone = replace(
-            FolderContent(watch.folder, told=watch.told, wanted=watch.wanted),
-            folder_is_there=False,
-            looks=watch.looks + 1,
-            is_forbidden=listing.error.errno in _FORBIDDEN,
-            unread=watch.unread,
-        )
-        return FolderScan(gone, (), folder_is_there=False)
+        return _failed_scan(watch, is_forbidden=listing.error.errno in _FORBIDDEN)
     number, stamps = watch.looks + 1, _stamps(listing)
     seen = {
         name: before
@@ -220,11 +219,34 @@ def scan_folder(
         looks=number,
         behind=sum(not seen[name].waited for name in unread[limit:]),
         is_forbidden=False,
+        is_silent=False,
         oversized={name: stamp for name, stamp in stamps.items() if name not in seen},
         troubles=tuple(sorted(troubles, key=lambda item: item[0])),
         unread=tuple(sorted(name for name, file in seen.items() if _is_unread(name, file))),
     )
     return FolderScan(after, tuple(sorted(fresh)), folder_is_there=True)
+
+
+def scan_with_timeout(watch: FolderContent, *, read_all: bool = False) -> FolderScan:
+    """Scan a folder like :func:`scan_folder`, but give up if it does not respond."""
+    try:
+        return in_folder(watch.folder, partial(scan_folder, watch, read_all=read_all))
+    except SilentFolderError:
+        return _failed_scan(watch, is_silent=True)
+
+
+def _failed_scan(
+    watch: FolderContent, *, is_forbidden: bool = False, is_silent: bool = False
+) -> FolderScan:
+    after = replace(
+        FolderContent(watch.folder, told=watch.told, wanted=watch.wanted),
+        folder_is_there=False,
+        looks=watch.looks + 1,
+        is_forbidden=is_forbidden,
+        is_silent=is_silent,
+        unread=watch.unread,
+    )
+    return FolderScan(after, (), folder_is_there=False)
 
 
 def scan_folders(
@@ -239,7 +261,7 @@ def scan_folders(
     watches = {folder: known.get(folder) or FolderContent(folder) for folder in folders}
     names = {folder.name for folder in watches}
     removed = (watch for watch in before if watch.unread and watch.folder.name not in names)
-    return [*map(scan_folder, (*watches.values(), *removed))]
+    return [*map(scan_with_timeout, (*watches.values(), *removed))]
 
 
 def _is_unread(name: str, file: SeenFile) -> bool:

@@ -31,6 +31,7 @@ from approver_gui.flows.ceremony.record import CoordinatorIndex
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
 from approver_gui.flows.exchange._returned import without_rejections
 from approver_gui.flows.files import read_file
+from approver_gui.flows.folder_timeout import silent_folder_of
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys._rejection_signers import as_typed, attributed, unverified_cause
 from approver_gui.keys.policy import PolicyStep, signing_keys
@@ -193,13 +194,16 @@ class PolicyRejections:
         paths = (Path(it.issued.text("file")) for it in tokens if not it.ended)
         saved = [path for path in paths if path.is_absolute()]
         folders = dict.fromkeys(path.parent for path in saved)
-        found, damaged = FinalReader(None, watched=folders, nearby=nearby).find((), ())
+        reader = FinalReader(None, watched=folders, nearby=nearby)
+        found, damaged = reader.find((), ())
         absent = dict.fromkeys(  # A drive may return under another path.
             path.parent
             for path in saved
             if not (
-                os.path.lexists(path.parent)
-                or any(os.path.lexists(it / path.name) for it in nearby)
+                (not silent_folder_of(path) and os.path.lexists(path.parent))
+                or any(
+                    os.path.lexists(it / path.name) for it in nearby if not silent_folder_of(it)
+                )
             )
         )
         others, named = without_rejections(given)
@@ -223,6 +227,7 @@ class PolicyRejections:
         standing = {it.id: it for key in scopes for it in self._index.record(key).standing()}
         findings = FinalFindings(
             unreadable=tuple(dict.fromkeys(damaged)),
+            silent=tuple(folder for folder in reader.silent if folder not in absent),
             unverified=unverified,
             _cause=unverified_cause(roster.members),
         )

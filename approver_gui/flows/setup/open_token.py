@@ -13,7 +13,9 @@ from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
+from approver_gui.flows.exchange.places import is_available, require_response
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_info import ClusterInfo
@@ -52,6 +54,7 @@ class TokenExchange:
         self.reply: VerifiedReply | None = None  # only for a registration
         self._saved: HandedOutToken | None = None
         self._problem: ApproverError | None = None
+        self._silence: SilentFolderError | None = None
         self._watched: dict[Path, WatchedFolder] = {}
         self._names: dict[str, set[str]] = {}  # of the files read, by destination ID
         self._returned: dict[str, bytes] = {}
@@ -80,7 +83,7 @@ class TokenExchange:
             digest,
             self.expires_at,
             self.is_expired,
-            self._problem,
+            self._problem or self._silence,
             start,
         )
 
@@ -96,6 +99,7 @@ class TokenExchange:
         """Write the token's files. Return its digests, joined, or b"" if that failed."""
         folder, self._saved = self._folder, None
         try:
+            require_response(folder)
             saved = self.pending.hand_out(folder)
         except FileAccessError as error:
             if self._problem is None or str(self._problem) != str(error):
@@ -120,13 +124,22 @@ class TokenExchange:
         The token is written again if a person or another window has removed its file.
         """
         self.save(self._folder)
-        is_needed = not (self.is_expired or self.reply) and os.path.isdir(self._folder)  # noqa: PTH112 -- never raises
-        if is_needed and self._saved and not os.path.lexists(self._saved.path):
-            self._write()
+        with suppress(SilentFolderError):  # It is reported below.
+            if not (self.is_expired or self.reply) and in_folder(
+                self._folder, self._is_removed
+            ):
+                self._write()
         for folder, watched in self._watched.items():
             if files := watched.look():
                 self._names.setdefault(str(folder.absolute()), set()).update(dict(files))
                 self.add(files)
+        silent = next((path for path, it in self._watched.items() if it.watch.is_silent), None)
+        if silent != (self._silence and self._silence.folder):  # Views compare it by identity.
+            self._silence = SilentFolderError(silent) if silent else None
+
+    def _is_removed(self) -> bool:
+        saved, is_connected = self._saved, os.path.isdir(self._folder)  # noqa: PTH112 -- never raises
+        return bool(saved and is_connected and not os.path.lexists(saved.path))
 
     def add(self, files: Files) -> None:
         """Accept the files that answer this token, and ignore all others."""
@@ -238,7 +251,8 @@ def remove_stale_files(cluster: ClusterInfo, *, with_replies: bool, keep: bytes 
             if token_of(data).hex() in tokens
         )
     for path, digest in sorted(files):
-        if path.parent != cluster.folder:  # the working folder has the test file's original
+        # The working folder has the test file's original.
+        if path.parent != cluster.folder and is_available(path.parent):
             remove_token_file(path, digest, cluster.means.journal)
 
 

@@ -21,7 +21,7 @@ from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     FolderContent,
     FolderScan,
-    scan_folder,
+    scan_with_timeout,
 )
 from approver_gui.flows.files import media, write_private_file
 from approver_gui.journal import Journal
@@ -287,7 +287,7 @@ class FolderWatch(QObject):
         self._is_scanning = True
         watch = self.watch
         self._worker.run(
-            lambda: (watch, self._list_media(), scan_folder(watch) if watch else None),
+            lambda: (watch, self._list_media(), scan_with_timeout(watch) if watch else None),
             lambda result: self._take(*result),
             self._fail,
         )

@@ -97,6 +97,30 @@ def test_rejection_in_the_first_of_two_destinations_stops_execution(coordinator,
     assert coordinator.asked_for(Sign) == 0
 
 
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("silent", "warning"),
+    [
+        ("first", "is not connected"),
+        ("second/mount", "mount is not responding and was not read"),
+        ("second/mount/a.rejected.json", "a.rejected.json may be a rejection"),
+    ],
+)
+def test_silent_place_is_a_warning_and_the_others_are_read(
+    coordinator, silence, silent, warning
+):
+    stored = coordinator.create()
+    copy_request(coordinator, stored, "first")
+    second = copy_request(coordinator, stored, "second").parent
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    put(second / "mount", ("a.rejected.json", b""))
+    silence(second.parent / silent)
+    assert any(warning in str(it) for it in check(coordinator, ceremony).warnings)
+    put(second / "other", rejection_of(stored.request, "user3"))
+    with pytest.raises(RefusedError, match="user3 rejected this operation"):
+        coordinator.flow.execute(ceremony.id)
+
+
 def test_unread_rejection_of_a_withdrawn_request_stops_the_next_one(coordinator):
     old = coordinator.create()
     (path,) = coordinator.reviews.write([old], coordinator.new_folder("flat"))

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The warning about rejections that arrived after their operation had been executed."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_status,
 )
 from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.folder_timeout import SilentFolderError, silent_folder_of
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
@@ -26,6 +27,8 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.controls.worker import Timer, Worker
 from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, alert_user
+
+_READ_ALL_MS = 50_000  # A late rejection must appear within a minute.
 
 
 class CloseWarningDialog(TaskDialog):
@@ -58,6 +61,7 @@ class LateRejectionBanner(QWidget):
         self._context, self._drives = context, drives
         self._worker = Worker(self)  # A slow drive must not delay the session's steps.
         self._folders, self._is_looking = RecentFolders(context.journal), False
+        self._is_due, self._silent = True, set[Path]()
         self._errors: dict[str, ApproverError] = {}  # by cause
         self.rejections: tuple[LateRejection, ...] = ()  # including the closed ones
         self.close_warning = button(tr("Close warning..."), self._ask_reason)
@@ -65,21 +69,38 @@ class LateRejectionBanner(QWidget):
         vbox(self, self.panel, self.trouble, margin=(24, 8, 24, 0))
         self.trouble.shown_changed.connect(self._render)
         self._render()
-        Timer(self, LOOK_MS, self.look).start()
+        Timer(self, LOOK_MS, self._poll).start()
+        Timer(self, _READ_ALL_MS, self.look).start()
         self.look()
 
     def look(self) -> None:
-        """Read the folders and the journal, unless they are being read already."""
+        """Read all folders and the journal, after any reading that is in progress."""
+        self._is_due = True
+        self._poll()
+
+    def show_silent(self, folders: Iterable[Path]) -> None:
+        """Name those of these folders that do not respond, until they respond again."""
+        before = self._silent
+        self._silent = set(filter(None, map(silent_folder_of, (*before, *folders))))
+        for folder in sorted(before ^ self._silent):
+            error = SilentFolderError(folder) if folder in self._silent else None
+            self.trouble.add_trouble(error, cause=str(folder))
+
+    def _poll(self) -> None:
         if not self._is_looking:
             self._is_looking, context = True, self._context
             chosen, now = context.settings.hand_over_folder, context.clock()
             roots = [Path(chosen)] if chosen else []
+            is_due, self._is_due = self._is_due, False
             self._worker.run(
-                lambda: self._folders.scan(roots, self._drives(), now), self._record, self._fail
+                lambda: self._folders.poll(roots, self._drives(), now, is_due=is_due),
+                self._record,
+                self._fail,
             )
 
     def _record(self, has_unchecked: bool) -> None:
         context, state = self._context, self._context.state
+        self.show_silent(self._folders.silent)
         if not has_unchecked:
             self._read()
             return
@@ -106,6 +127,8 @@ class LateRejectionBanner(QWidget):
             if self._open().keys() - known.keys():
                 alert_user(self, self.panel.words.text())
                 self._send_to_executor()
+        if self._is_due:
+            self._poll()
 
     def _send_to_executor(self) -> None:
         """Pass new rejections on now, so that other coordinators are shown them too."""

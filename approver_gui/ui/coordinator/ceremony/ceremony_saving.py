@@ -23,6 +23,7 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import idle_batch
 from approver_gui.flows.ceremony.signatures import OutputForm, free_path, propose_name, save
 from approver_gui.flows.ceremony.transactions import finished_transaction
+from approver_gui.flows.exchange.places import is_available, require_response
 from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import ask_new_file
@@ -129,6 +130,7 @@ class ResultSaver(PagePart):
 
         def step() -> tuple[Path, Path | None]:
             path = target
+            require_response(folder or path.parent)
             if folder:
                 path = free_path(folder, payload_name, form, artefact=forms.artefact)
             save(forms, form, path, journal, execution.id)
@@ -192,7 +194,9 @@ class ResultSaver(PagePart):
             signed = finished_transaction(first.wish, executions)
             stem = Path(portable_file_name(first.wish.payload.name)).stem
             ending = signed.ending if signed else ""
-            return free_name(chosen or folder, stem.removesuffix(".unsigned"), ending)
+            place = chosen or (folder if is_available(folder) else Path.home())
+            require_response(place)
+            return free_name(place, stem.removesuffix(".unsigned"), ending)
 
         def ask(proposed: Path) -> None:
             title = tr("Save the result")

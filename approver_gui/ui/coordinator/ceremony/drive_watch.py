@@ -2,8 +2,8 @@
 """The coordinator's remembered drive or folder, and the other places where replies can be."""
 
 from collections.abc import Callable, Collection
-from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -13,12 +13,14 @@ from approver_gui.errors import JournalError
 from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operation_folders import (
     FoundFolders,
+    WrittenFiles,
     find_folders,
 )
 from approver_gui.flows.exchange.operation_names import drive_folder
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderScan, scan_folders
 from approver_gui.flows.files import drive_name
+from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 
 
@@ -38,7 +40,8 @@ class DriveWatch(FolderWatch):
         media: Callable[[], tuple[Path, ...]],
         parent: QObject,
     ) -> None:
-        super().__init__(context.worker, media, parent)
+        # Scans have their own worker, so that they never delay the session.
+        super().__init__(Worker(parent), media, parent)
         self._context = context
         self.found = FoundFolders(None, {}, {})
         self.others: tuple[FolderContent, ...] = ()  # the folders other than ``watch``
@@ -66,6 +69,11 @@ class DriveWatch(FolderWatch):
     def destination(self) -> Path | None:
         """The chosen folder if it is available, otherwise the only connected drive, or None."""
         return self.found.root or (self.media[0] if len(self.media) == 1 else None)
+
+    @property
+    def silent(self) -> tuple[Path, ...]:
+        """The folders that did not respond in the last scan."""
+        return *self.found.places.silent, *(it.folder for it in self.others if it.is_silent)
 
     def name_of(self, root: Path) -> str:
         """Return the name that the file manager shows for a drive or folder."""
@@ -107,9 +115,12 @@ class DriveWatch(FolderWatch):
         if not self._is_scanning:
             self._is_scanning = True
             watch, arguments = self.watch, (self.others, self._collecting, self._ids)
+            take = partial(self._take_scan, watch, self._own)
+            # The session's worker writes the files. Queue the result behind it, so that a
+            # half-written copy is not mistaken for a missing one.
             self._worker.run(
                 lambda: self._scan(watch, *arguments),
-                lambda result: self._take_scan(watch, result),
+                lambda result: self._context.worker.run(lambda: result, take, self._fail),
                 self._fail,
             )
 
@@ -123,19 +134,24 @@ class DriveWatch(FolderWatch):
         media = self._list_media()
         names = {drive: drive_name(drive) for drive in media}
         root = watch.folder if watch else None
-        located = FoundFolders(root if root and is_available(root) else None, {}, {})
-        with suppress(JournalError):  # The next action reports it.
+        try:
             located = find_folders(root, media, ids, self._context.journal)
+        except JournalError:  # The next action reports it.
+            located = FoundFolders(root if root and is_available(root) else None, {}, {})
         if not collecting:
             return _DriveScan(media, names, located, [])
         folders = dict.fromkeys(filter(None, (root, *located.places.folders)))
         before = [*others, *filter(None, [watch])]
         return _DriveScan(media, names, located, scan_folders(folders, before))
 
-    def _take_scan(self, asked: FolderContent | None, result: _DriveScan) -> None:
+    def _take_scan(
+        self, asked: FolderContent | None, own: WrittenFiles, result: _DriveScan
+    ) -> None:
         self._is_scanning, self.media = False, result.media
         self._names |= result.names
-        if asked is self.watch:  # otherwise another folder was chosen during the scan
+        if own is not self._own:  # Files were written during the scan.
+            self._is_outdated = True
+        elif asked is self.watch:  # otherwise another folder was chosen during the scan
             self.found, root = result.found, result.found.root
             if asked and root and root != asked.folder:
                 self.choose(root)

@@ -5,7 +5,6 @@ The first copy to each drive needs a click. After that, new tokens and the recei
 to each of the operation's folders whenever it is available.
 """
 
-import os
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
@@ -233,7 +232,7 @@ class HandOver(PagePart):
             # The drive may have been removed or exchanged since the last scan.
             write = partial(self._write_to, folder, target_id, group, due)
             self._context.worker.run(
-                partial(os.path.isdir, folder), write, self._model.noticed.emit
+                partial(is_available, folder), write, self._model.noticed.emit
             )
 
     def _write_unlisted_receipts(self) -> None:

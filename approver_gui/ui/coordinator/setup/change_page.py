@@ -9,6 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit
 
 from approver_gui.flows.cluster.cluster_connection import Connection
+from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.people_change import PeopleChange
 from approver_gui.flows.setup.people_runner import PeopleRunner
@@ -68,7 +69,7 @@ class ChangeController(SetupController):
             if earlier:
                 earlier.close()
             folder = plans_folder(ports.places) / "people"
-            if last_folder and Path(last_folder).is_dir():
+            if last_folder and is_available(Path(last_folder)):
                 folder = Path(last_folder)
             return PeopleRunner(change, connection, ports, folder, shown=shown)
 

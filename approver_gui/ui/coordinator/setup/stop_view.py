@@ -5,6 +5,7 @@ To show a kind of stop, subclass :class:`StopView` and add the class to a ``Stop
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -17,6 +18,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.plan import SetupPlan
@@ -47,12 +49,19 @@ POLL_MS = 1000
 IDLE = timedelta(minutes=15)
 
 
+def _has_file(path: Path) -> bool | None:
+    """Return whether a file exists, or None if its folder does not respond."""
+    with suppress(SilentFolderError):
+        return in_folder(path.parent, partial(lexists, path))
+    return None
+
+
 def _poll(runner: SetupRunner, drives: Sequence[Path]) -> Progress:
     """Poll the runner, following a token's drive if it returns under another mount point."""
     stop = runner.progress.stop if runner.progress else None
     saved = stop.token.saved if isinstance(stop, RegistrationStop | ApprovalsStop) else None
-    if saved and not lexists(saved.path):
-        for drive in [drive for drive in drives if lexists(drive / saved.path.name)][:1]:
+    if saved and _has_file(saved.path) is False:
+        for drive in [drive for drive in drives if _has_file(drive / saved.path.name)][:1]:
             runner.use_folder(drive)
     return runner.poll()
 

@@ -74,6 +74,24 @@ def test_token_and_receipt_reach_both_drives(drives):
     assert (receipt in names_in(drives.folder), page.outcome.steps.marks[-1]) == (True, "good")
 
 
+@pytest.mark.long
+def test_silent_drive_is_named_and_gets_its_receipt_when_it_responds(drives, silence):
+    window, page, ceremony = drives.window, drives.window.page, drives.request_token()
+    silence(drives.mount)
+    page.watch.look()
+    assert not window.stage.context.worker.is_busy
+    poll(window)
+    assert f"{drives.mount} is not responding" in told(page.late)
+    window.add(("a.json", window.stage.signed_by(ceremony, "user2", "user3")))
+    dialog = ask(window, page.view.act)
+    assert "may contain a rejection" in told(dialog)
+    window.press(dialog.primary)
+    silence.end()
+    poll(window)
+    assert page.late.isHidden()
+    assert f"{ceremony.operation_id}.receipt.json" in names_in(drives.folder)
+
+
 def test_receipt_reaches_the_second_drive_after_a_restart(drives):
     ceremony, stage = drives.request_token(), drives.window.stage
     approve(drives.window, drives.folder, ceremony)

@@ -7,6 +7,7 @@ from approver_gui.errors import RefusedError
 from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.text import say
 from approver_gui.tokens import rejection
+from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony._late_banner import CloseWarningDialog
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
@@ -43,6 +44,22 @@ def test_rejection_is_noticed_while_another_operation_is_selected(drives):
     reject(drives)
     assert (page.board.chosen, WARNING in told(page.late)) == (other.id, True)
     assert "Executed, then rejected" in page.ceremony_list.list.item(1).text()
+
+
+@pytest.mark.parametrize("is_old", [False, True])
+def test_only_the_slow_timer_reads_an_old_folder(drives, is_old):
+    window, old = drives.window, drives.mount / "key-usage-old-0123abcd"
+    old.mkdir()
+    poll(window)
+    name, data = rejected(drives.stored, "user1", "user1")
+    ((old if is_old else drives.folder) / name).write_bytes(data)
+    timers = filter(Timer.isActive, window.page.late.findChildren(Timer))
+    fast, slow = sorted(timers, key=Timer.interval)
+    for timer, is_shown in ((fast, not is_old), (slow, True)):
+        timer.timeout.emit()
+        window.settle()
+        assert (WARNING in told(window.page.late)) is is_shown
+    assert slow.interval() < 60_000
 
 
 def test_warning_stays_on_the_page_after_selecting_another_operation(drives):

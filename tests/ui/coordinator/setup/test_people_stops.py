@@ -135,6 +135,17 @@ def test_token_goes_to_plan_folder_without_drive(visiting):
 
 
 @pytest.mark.long
+def test_silent_drive_is_named_until_it_responds(visiting, silence):
+    visiting.enter_password()
+    silence(visiting.stick)
+    visiting.poll()
+    assert "is not responding" in told(visiting.view.problem)
+    silence.end()
+    visiting.poll()
+    assert visiting.stop.token.problem is None
+
+
+@pytest.mark.long
 def test_one_of_several_drives_must_be_chosen(visiting):
     (other := visiting.folder / "other").mkdir()
     visiting.drives += (other,)
