@@ -216,6 +216,7 @@ class SetupController(QObject):
         self.note_input()
 
         def job(runner: SetupRunner) -> tuple[Progress, ApproverError | None]:
+            runner.prepare_answer()
             if folder and folder != runner.folder:
                 runner.use_folder(folder)
             try:
