@@ -46,10 +46,10 @@ class NewHsmPasswordField(NewPasswordField):
         typed = self.first.text()
         if not typed:
             return tr("Enter the new password.")
-        if problem := pasting_problem(self.first, self.again):
-            return problem
         if fault := password_fault(Secret(typed)):
             return translate(fault)
+        if problem := pasting_problem(self.first, self.again):
+            return problem
         return "" if typed == self.again.text() else tr("Enter the same password again.")
 
     def clear(self) -> None:
