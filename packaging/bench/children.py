@@ -120,11 +120,14 @@ def _wait(is_done: Callable[[], bool]) -> None:
     """Process events without the rehearsal's driver, which would load further modules."""
     from PySide6.QtCore import QEventLoop, QTimer
 
-    loop, timer = QEventLoop(), QTimer()
+    loop, timer, deadline = QEventLoop(), QTimer(), QTimer()
     timer.timeout.connect(lambda: loop.quit() if is_done() else None)
     timer.start(5)
-    QTimer.singleShot(60_000, lambda: os._exit(1))
+    deadline.timeout.connect(lambda: os._exit(1))
+    deadline.start(600_000)
     loop.exec()
+    timer.stop()
+    deadline.stop()
 
 
 def journey(home: Path) -> None:
@@ -242,6 +245,72 @@ def inbox(home: Path) -> None:
     finish_step()
     shutil.rmtree(added)
     _end(listed_ms, *stalls)
+
+
+def idle(home: Path, *, of_coordinator: bool) -> None:
+    """Report the CPU time, in seconds, that a window uses in one idle minute.
+
+    If ``home`` exists, the coordinator logs in to the cluster in its parent folder.
+    """
+    import traceback
+
+    from bench.cluster import WORD
+    from PySide6.QtCore import QEventLoop, Qt, QTimer
+
+    from approver_gui import dependencies, launcher
+    from approver_gui.flows.ceremony.ceremony import Connected, LoggedIn
+    from approver_gui.flows.cluster.cluster_connection import Embedded, to_text
+    from approver_gui.settings import AppFolders
+    from approver_gui.ui.approver.window import ApproverController
+    from approver_gui.ui.controls.worker import workers_of
+    from approver_gui.ui.coordinator.controller import CoordinatorController
+
+    logs_in = of_coordinator and home.exists()
+
+    def pause(seconds: int) -> None:
+        loop, timer = QEventLoop(), QTimer(timerType=Qt.TimerType.PreciseTimer)
+        timer.timeout.connect(loop.quit)
+        timer.start(seconds * 1000)
+        loop.exec()
+
+    def log_in(pages: CoordinatorController) -> None:
+        _wait(lambda: isinstance(pages.context.state, Connected))
+        form = pages.connecting.login
+        form.user.setCurrentIndex(form.user.findText(home.name, Qt.MatchFlag.MatchStartsWith))
+        form.password.setText(WORD)
+        _wait(pages.connecting.log_in.isEnabled)
+        pages.connecting.log_in.click()
+        _wait(lambda: isinstance(pages.context.state, LoggedIn))
+
+    def sample(top: "QWidget") -> None:
+        (pages,) = top.findChildren(CoordinatorController) or top.findChildren(
+            ApproverController
+        )
+        _wait(lambda: pages.preloader.is_finished)
+        if logs_in and isinstance(pages, CoordinatorController):
+            log_in(pages)
+        workers = workers_of(top, pages.context)
+        for _ in range(3):  # The first polls read every operation and check its receipt.
+            pause(2)
+            _wait(lambda: not any(worker.is_busy for worker in workers))
+        begun = time.process_time()
+        pause(60)
+        _end(time.process_time() - begun)
+
+    def fail(_kind: object, error: BaseException, _trace: object) -> None:
+        traceback.print_exception(error)
+        os._exit(1)
+
+    def shown(top: "QWidget") -> None:
+        sys.excepthook = fail  # The crash dialog would wait for a user.
+        QTimer.singleShot(0, lambda: sample(top))
+
+    places, ports = AppFolders.under(home), dependencies.real_ports()
+    if of_coordinator:
+        where = to_text(Embedded(home.parent / "bench.cluster")) if logs_in else None
+        launcher.open_coordinator(where, places, ports, None, shown)
+    else:
+        launcher.open_approver((), places, ports, None, shown)
 
 
 def coins(home: Path) -> None:
@@ -661,6 +730,8 @@ if __name__ == "__main__":
             payments(Path(folder))
         case "inbox":
             inbox(Path(folder))
+        case "idle-approver" | "idle-coordinator":
+            idle(Path(folder), of_coordinator=name == "idle-coordinator")
         case "coins":
             coins(Path(folder))
         case "log":

@@ -12,7 +12,7 @@ import struct
 import subprocess
 import sys
 import termios
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 from itertools import count
@@ -48,6 +48,7 @@ from approver_gui.hsm.types import Hash, KeyClass, KeyFilter, Mechanism, Role, S
 from approver_gui.journal import Journal
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing import rsa_key
+from approver_gui.signing.approval import Signer
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens.codec import dump
@@ -77,12 +78,12 @@ class BenchCluster:
     It has one key that needs two of three approvals, and one that needs none.
     """
 
-    def __init__(self, home: Path) -> None:
+    def __init__(self, home: Path, keys: Mapping[str, Signer] | None = None) -> None:
         home.mkdir(parents=True, exist_ok=True)
         self.home = home
         self.file = home / "bench.cluster"
         owned_cluster(self.file)
-        self.keys = {name: rsa_key.generate() for name in rehearsal_cluster.USERS}
+        self.keys = keys or {name: rsa_key.generate() for name in rehearsal_cluster.USERS}
         rehearsal_cluster.activate(self.connect, Secret(WORD))
         passwords = {name: Secret(WORD) for name in self.keys}
         rehearsal_cluster.create_users(self.connect, Secret(WORD), passwords)
@@ -104,7 +105,7 @@ class BenchCluster:
         return hsm
 
 
-def _signer(key: rsa_key.PrivateKey) -> rehearsal_cluster.Signed:
+def _signer(key: Signer) -> rehearsal_cluster.Signed:
     return lambda file: (key.public.pem(), rehearsal_cluster.signed_by(key.sign, file))
 
 
@@ -344,7 +345,7 @@ def _ceremony_duration(bench: BenchCluster) -> None:
     say("token to verified signature, with instant approvals", f"{best:.3f} s", "< 2 s")
 
 
-def _approved(ceremony: Ceremony, name: str, key: rsa_key.PrivateKey) -> bytes:
+def _approved(ceremony: Ceremony, name: str, key: Signer) -> bytes:
     token = ceremony.token
     approval = Approval(name, Role.CRYPTO_USER, key.sign(token.digest))
     return dump(replace(token, approvals=(approval,)))

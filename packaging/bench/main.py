@@ -25,6 +25,7 @@ from bench.crl import measure_crl
 from bench.crowd import crowd
 from bench.executor import measure_executor
 from bench.figures import best_times, busy_cores, child, say
+from bench.idle import measure_idle
 from bench.inbox import measure_inbox
 from bench.journal import journals, write_journal
 from bench.merging import merging, stall
@@ -58,6 +59,7 @@ def main() -> int:
         "start": _window_starts,
         "approval": _journey,
         "inbox": measure_inbox,
+        "idle": measure_idle,
         "signing": _signing,
         "payments": measure_payments,
         "year": measure_year,
