@@ -236,3 +236,4 @@ def test_verify_and_keys_list_report_a_damaged_key_file(create, keyed, new):
     Path(made["key_file"]).write_bytes(b"{")
     assert "mine.key-backup.json is damaged" in with_code(*arguments).err
     assert "no readable backup of key mine" in keyed.run("keys", "list").err
+    assert "no readable backup" in keyed.run("keys", "delete", "mine", "--confirm", "mine").err

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that key operations are journalled before and after, without secrets."""
 
+import hashlib
 from base64 import b64encode
 from dataclasses import replace
 
@@ -84,7 +85,7 @@ def test_key_operations_are_journalled_without_secrets(approver, key_manager, pe
     assert approver.store.unlock("user1", secret()).sign(DIGEST)
     assert [info.name for info in key_manager.inventory().cards] == ["user1", "user2", "user3"]
     assert len(approver.box.secrets) == 1  # only user3's secret remains
-    key = {"key": "user1"}
+    key, digest = {"key": "user1"}, {"sha256": hashlib.sha256(backup.read_bytes()).hexdigest()}
     assert written(approver) == [
         ("key_creation_begun", {"key": "user2"}),
         ("key_created", facts_of(created)),
@@ -93,13 +94,13 @@ def test_key_operations_are_journalled_without_secrets(approver, key_manager, pe
         ("public_key_export_begun", key),
         ("public_key_exported", {**key, "file": str(public)}),
         ("backup_begun", key),
-        ("key_backed_up", {**key, "file": str(backup)}),
+        ("key_backed_up", {**key, "file": str(backup), **digest}),
         ("passphrase_change_begun", key),
         ("passphrase_changed", key),
         ("key_deletion_begun", key),
         ("key_deleted", facts_of(key_info)),
         ("key_restore_begun", {"key": backup.name}),
-        ("key_restored", facts_of(restored)),
+        ("key_restored", facts_of(restored) | digest),
     ]
     raw, recovery_code = approver.journal.path.read_bytes(), code.reveal()
     fragments = (recovery_code[at : at + 11] for at in (0, 12, 24))

@@ -410,6 +410,8 @@ def test_key_that_the_folder_lacks_is_named_in_the_dialog_and_on_the_keys_tab(co
     computer.stage.turn_to(1)
     computer.user.read("no readable backup of key user1")
     assert "Backed up" not in computer.user.text
+    computer.user.click("Delete")
+    computer.user.read(r"no readable backup of key user1\.$")
 
 
 def test_coordinators_dialog_names_the_key_that_a_new_code_will_not_restore(computer):
