@@ -283,9 +283,11 @@ def idle(home: Path, *, of_coordinator: bool) -> None:
         _wait(lambda: isinstance(pages.context.state, LoggedIn))
 
     def sample(top: "QWidget") -> None:
-        (pages,) = top.findChildren(CoordinatorController) or top.findChildren(
-            ApproverController
-        )
+        pages: ApproverController | CoordinatorController
+        if of_coordinator:
+            (pages,) = top.findChildren(CoordinatorController)
+        else:
+            (pages,) = top.findChildren(ApproverController)
         _wait(lambda: pages.preloader.is_finished)
         if logs_in and isinstance(pages, CoordinatorController):
             log_in(pages)

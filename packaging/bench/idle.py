@@ -27,7 +27,7 @@ from approver_gui.signing.approval import Decision
 from approver_gui.signing.messages import Secret
 
 OPERATIONS = 300
-_PASSPHRASE = "bench: four unrelated words"
+_KEY_WORDS = "bench: four unrelated words"
 _HOMES = {"approver": USERS[1], "coordinator": USERS[0]}
 
 
@@ -58,11 +58,11 @@ def _execute_operations(home: Path) -> None:
     keys, approvers = {}, {}
     for name, folders in places.items():
         store = KeyStore(folders.keys_folder, no_keyring, _now)
-        store.create(name, Secret(_PASSPHRASE), Protection.PASSPHRASE_ONLY)
-        keys[name] = store.unlock(name, Secret(_PASSPHRASE))
+        store.create(name, Secret(_KEY_WORDS), Protection.PASSPHRASE_ONLY)
+        keys[name] = store.unlock(name, Secret(_KEY_WORDS))
         if name != USERS[0]:
             approvers[name] = ApproveFlow(store, Journal(folders.journal_file, _now), _now)
-            approvers[name].unlock(name, Secret(_PASSPHRASE))
+            approvers[name].unlock(name, Secret(_KEY_WORDS))
             save(folders.settings_file, Settings(inbox_folder=str(share)))
     save(places[USERS[0]].settings_file, Settings(hand_over_folder=str(share)))
 
@@ -89,8 +89,8 @@ def _execute_operations(home: Path) -> None:
         (sent,) = send_tokens([ceremony], share, journal)
         for name, approver in approvers.items():
             flow.add(ceremony.id, _approve(approver, name, sent.path))
-        executed = flow.execute(ceremony.id).ceremony(ceremony.id)
-        if executed is None or not isinstance(executed.stage, Executed):
+        (executed,) = flow.execute(ceremony.id).ceremonies
+        if not isinstance(executed.stage, Executed):
             sys.exit(f"Operation {number} was not executed")
         save_receipts([executed], share, journal)
         flow.forget(ceremony.id)
