@@ -50,7 +50,7 @@ FOLDERS_PER_SCAN = 25
 
 A folder whose time has changed is always read, but FAT drives do not always update that time.
 """
-MAX_SKIPPED_SCANS = 20  # by an idle window; this is about half a minute
+MAX_SKIPPED_SCANS = 36  # by an idle window; this is just under a minute
 _WATCHED_FOLDERS = 3  # the newest ones, whose files an idle window compares at every poll
 _MAX_OTHER_FOLDERS = _MAX_OTHER_NAMES = 200  # limits on looking for unlisted folders
 _MAX_SAMPLES = 3  # the number of nested operation folders examined in each of them
@@ -93,6 +93,7 @@ class InboxScanner:
         self._problems: tuple[Sentence, ...] = ()
         self._turn = self._skipped = 0
         self._watched: dict[Path, list[Path]] = {}  # by place
+        self._finished: set[str] = set()  # the paths of the older folders that have a receipt
         self._stamps: object = None  # from before the latest poll that left nothing to read
 
     @property
@@ -108,11 +109,13 @@ class InboxScanner:
 
     def poll(self, places: Sequence[Path], received: Path) -> Iterator[bool]:
         """Like :meth:`scan`, but rarely scan while names and times are unchanged."""
-        stamps = {}
-        for place in (*places, received):
+        stamps = {received: _entry_stamps([received], ())}
+        for place in places:
             with suppress(SilentFolderError):  # The scan reports it.
                 folders = (place, *self._watched.get(place, ()))
-                stamps[place] = time_limited(place, partial(_entry_stamps, folders))
+                stamps[place] = time_limited(
+                    place, partial(_entry_stamps, folders, self._finished)
+                )
         self._skipped += 1
         if stamps != self._stamps or self._skipped > MAX_SKIPPED_SCANS:
             yield from self.scan(places, received)
@@ -167,6 +170,7 @@ class InboxScanner:
             is_due = (index - self._turn) % len(older) < FOLDERS_PER_SCAN
             if not known or is_due or known.changed_ns != changed_ns or known.watch.unread:
                 yield from self._read(path, changed_ns, is_place=False)
+        self._finished = {str(path) for path in older if self._folders[path].files.receipts}
 
     def _read(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
         with suppress(SilentFolderError):  # The next scan reports its place.
@@ -204,13 +208,16 @@ class InboxScanner:
         yield is_changed
 
 
-def _entry_stamps(folders: Sequence[Path]) -> list[object]:
-    """Return a value that changes if a file or an operation's folder in the folders does."""
+def _entry_stamps(folders: Sequence[Path], finished: Collection[str]) -> list[object]:
+    """Return a value that changes with any file or unfinished operation in the folders."""
     stamps: list[object] = []
     for listing in map(list_folder, folders):
         stamps += (str(listing.error), [it.name for it in listing.folders + listing.links])
         # Any other folder may be the mount point of a share.
-        for entry in listing.files + [it for it in listing.folders if folder_id(it.name)]:
+        active = [
+            it for it in listing.folders if it.path not in finished and folder_id(it.name)
+        ]
+        for entry in listing.files + active:
             try:
                 status = entry.stat(follow_symlinks=False)
             except OSError:

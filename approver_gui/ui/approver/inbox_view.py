@@ -209,15 +209,19 @@ class RequestList(QWidget):
         first, second = self._sections
         self._layout = vbox(self, first, self.more_open, second, footer, spacing=GAP)
         self._layout.setAlignment(self.more_open, Qt.AlignmentFlag.AlignLeft)
+        self._parts = self._split()
         self._next_step = Timer(self, 0, partial(self._arrange, may_hold=False), once=True)
         self.hide()
 
     def show_rows(self, listed: Sequence[InboxRow], now: datetime, *, may_hold: bool) -> None:
         """Show the rows. With ``may_hold``, a button under the pointer is not moved."""
-        self.listed, self._now = tuple(listed), now
+        if listed is not self.listed:
+            self.listed = tuple(listed)
+            self._parts = self._split()
+        self._now = now
         self._arrange(may_hold=may_hold)
 
-    def _parts(self) -> tuple[list[InboxRow], ...]:
+    def _split(self) -> tuple[list[InboxRow], ...]:
         earlier = [row for row in self.listed if not row.needs_approver]
         return (
             [row for row in self.listed if row.needs_approver],
@@ -226,7 +230,7 @@ class RequestList(QWidget):
         )
 
     def _show_more(self, index: int) -> None:
-        part, shown = self._parts()[index], self._most[index]
+        part, shown = self._parts[index], self._most[index]
         is_complete = shown >= len(part)
         first = (MAX_ROWS, WAITING_ROWS, DONE_ROWS)[index]
         self._most[index] = first if is_complete else shown + MAX_ROWS
@@ -235,7 +239,7 @@ class RequestList(QWidget):
     def _arrange(self, *, may_hold: bool) -> None:
         if (now := self._now) is None:
             return
-        parts = self._parts()
+        parts = self._parts
         wanted = [
             row for part, most in zip(parts, self._most, strict=True) for row in part[:most]
         ]

@@ -405,8 +405,7 @@ class ReadCodeDialog(TaskDialog):
     def act(self) -> None:
         self.go_on()
         kinds = tr("Images (*.png *.jpg *.jpeg *.bmp *.webp);;All files (*)")
-        names = ask_files(self, tr("Open an image"), last_folder(), kinds)
-        self.open_pictures([*map(Path, names)])
+        self.open_pictures(ask_files(self, tr("Open an image"), last_folder(), kinds))
 
     def open_pictures(self, paths: Sequence[Path]) -> None:
         for path in paths:
