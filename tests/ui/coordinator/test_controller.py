@@ -5,7 +5,7 @@ They cover status pills, menus, notices, navigation and closing.
 """
 
 import pytest
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QAction
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox
@@ -14,8 +14,10 @@ from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.hsm.requests import DeleteTokens, ListUsers
 from approver_gui.text import say
+from approver_gui.ui.coordinator.ceremony._late_banner import LateRejectionBanner
 from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.cluster.cluster_page import DeleteTokensDialog
+from approver_gui.ui.coordinator.context import LOOK_MS
 from approver_gui.ui.coordinator.controller import (
     CEREMONY,
     CLUSTER,
@@ -66,6 +68,20 @@ def test_preloading_keeps_the_notice_of_an_unfinished_change_until_people_are_sh
     assert controller.unfinished.isVisible()
     opened.turn_to(PEOPLE)
     assert not controller.unfinished.isVisible()
+
+
+def test_preloading_starts_the_watch_for_late_rejections(opened):
+    opened.bot.waitUntil(lambda: opened.controller.preloader.is_finished)
+    (banner,) = opened.window.findChildren(LateRejectionBanner)
+    assert LOOK_MS in [it.interval() for it in banner.findChildren(QTimer) if it.isActive()]
+
+
+def test_tab_reaches_a_form_that_was_added_later_before_the_reason(opened):
+    page = opened.controller.operation
+    chain = [page.kind]
+    while chain[-1] is not page.panel.reason:
+        chain.append(chain[-1].nextInFocusChain())
+    assert page.share.key in chain
 
 
 def test_evidence_page_stays_hidden_until_its_tab_is_selected(opened):

@@ -69,13 +69,13 @@ class LateRejectionBanner(QWidget):
         vbox(self, self.panel, self.trouble, margin=(24, 8, 24, 0))
         self.trouble.shown_changed.connect(self._render)
         self._render()
-        Timer(self, LOOK_MS, self._poll).start()
+        self._polling = Timer(self, LOOK_MS, self._poll)  # from the first look
         Timer(self, _READ_ALL_MS, self.look).start()
-        self.look()
 
     def look(self) -> None:
         """Read all folders and the journal, after any reading that is in progress."""
         self._is_due = True
+        self._polling.turn(on=True)
         self._poll()
 
     def show_silent(self, folders: Iterable[Path]) -> None:

@@ -48,7 +48,15 @@ from approver_gui.ui.controls.blocks import (
     icon_button,
 )
 from approver_gui.ui.controls.fields import ComboBox
-from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox, widget_of
+from approver_gui.ui.controls.layouts import (
+    FlowLayout,
+    clear,
+    hbox,
+    reading_order,
+    set_tab_order,
+    vbox,
+    widget_of,
+)
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, accept_files
 from approver_gui.ui.controls.theme import tr, translate
@@ -279,16 +287,27 @@ WIDE = 960
 
 
 class OperationForms:
-    """The input forms for all operations. They can be built before the page is."""
+    """The input forms for all operations. They can be built before the page is.
 
-    def __init__(self, context: CoordinatorContext) -> None:
+    If ``in_steps`` is true, they exist only once ``steps`` is exhausted.
+    """
+
+    def __init__(self, context: CoordinatorContext, *, in_steps: bool = False) -> None:
+        self.steps = self._build(context)
+        if not in_steps:
+            list(self.steps)
+
+    def _build(self, context: CoordinatorContext) -> Iterator[None]:
         self.sign, self.transaction = SignForm(context), TransactionForm(context)
+        yield
         self.share, self.unshare = ShareForm(gives=True), ShareForm(gives=False)
         self.attribute, self.password = AttributeForm(), PasswordForm()
         self.create_user, self.delete_user = CreateForm(), DeleteForm()
+        yield
         self.quorum, self.new_key = QuorumForm(), NewKeyForm()
         self.remove_mfa, self.register_anchor = RemoveMfaForm(), RegisterAnchorForm(context)
         self.deregister_anchor, self.enforcement = DeregisterAnchorForm(), EnforcementForm()
+        yield
 
 
 class OperationPage(FileDropPage):
@@ -308,6 +327,7 @@ class OperationPage(FileDropPage):
         self._is_requesting = self._has_open_requests = False
         self._preview: OperationPreview | None = None
         forms = forms or OperationForms(context)
+        list(forms.steps)
         self.sign, self.share, self.unshare = forms.sign, forms.share, forms.unshare
         self.transaction = forms.transaction
         self.attribute, self.password = forms.attribute, forms.password
@@ -334,7 +354,7 @@ class OperationPage(FileDropPage):
         # A QStackedWidget would be as tall as the tallest form, and push the preview down.
         self._forms = QWidget()
         self._shown_form: OperationForm = self.sign
-        vbox(self._forms, *self._titles, spacing=0)
+        self._forms_layout = vbox(self._forms, self.sign, spacing=0)
         for form in self._titles:
             form.setVisible(form is self.sign)
             form.changed.connect(self._on_changed)
@@ -382,6 +402,17 @@ class OperationPage(FileDropPage):
         self._footer.lines.addLayout(hbox(*line, spacing=12, grows=1))
         vbox(self, self._area, self._footer, spacing=0, grows=0)
 
+    def add_forms(self) -> Iterator[OperationForm]:
+        """Add the hidden forms one at a time, because Qt is slow to style them."""
+        return map(self._added, self._titles)
+
+    def _added(self, form: OperationForm) -> OperationForm:
+        if form.parentWidget() is None:
+            self._forms_layout.addWidget(form)
+            fields = (it for it in reading_order(self._forms_layout) if not it.focusProxy())
+            set_tab_order([self.anew, *fields])
+        return form
+
     # --- State changes ---
 
     def _on_state(self, state: CoordinateState) -> None:
@@ -412,7 +443,7 @@ class OperationPage(FileDropPage):
         if isinstance(form := self.kind.thing(), OperationForm):
             if form is not self._shown_form:
                 self._shown_form.hide()
-                self._shown_form = form
+                self._shown_form = self._added(form)
                 form.show()
             if isinstance(self._context.state, LoggedIn):
                 form.show_state(self._context.state)
