@@ -43,7 +43,7 @@ from approver_gui.flows.exchange.places import (
 )
 from approver_gui.flows.exchange.watched_folder import FolderContent, scan_with_timeout
 from approver_gui.flows.files import drive_name, read_file
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.folder_timeout import SilentFolderError, ask_quickly, in_folder
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.journal import Fact
 from approver_gui.keys._rejection_signers import as_typed, unverified_cause, unverified_words
@@ -314,48 +314,63 @@ class FinalReader:
     def _read(
         self, places: ReplyPlaces, scopes: Sequence[RejectionScope]
     ) -> tuple[list[tuple[RejectionFile, FolderListing]], tuple[Path, ...]]:
-        rejections, unreadable = list[tuple[RejectionFile, FolderListing]](), list[Path]()
         complete, others = dict.fromkeys(places.folders), dict.fromkeys(places.other_folders())
         silent = [*places.silent, *(root for root in places.roots if root in others)]
-        for folder in complete | others:
-            # Elsewhere, a damaged file is probably about an unrelated operation.
-            is_near = not folder_id(folder.name) and folder.parent in self._watched
-            is_complete, listed = folder in complete, list[FolderListing]()
+        read = partial(self._read_folders, complete=complete, scopes=scopes)
+        folders = [*(complete | others)]
+        # A thread for each folder triples the cost, so first try to read them all in one.
+        result = (
+            ask_quickly(folders[0] / "all", partial(read, folders), None) if folders else None
+        )
+        rejections, unreadable = result or ([], [])
+        for folder in () if result else folders:
             try:
-                job = partial(self._read_folder, folder, listed, is_complete=is_complete)
-                files, damaged = in_folder(folder, job)
+                files, damaged = in_folder(folder, partial(read, [folder]))
             except SilentFolderError as error:
                 # If the parent is silent too, this makes its other folders fail at once.
                 is_available(folder.parent)
                 silent.append(error.folder)
-                files, damaged = [], sorted(_named_like_rejection(listed[0])) if listed else []
-                is_near = True  # Its sheets cannot be read either.
-            rejections += [(file, listed[0]) for file in files]
-            if damaged and (is_complete or is_near or any(_statements(listed[0], scopes))):
+            else:
+                rejections += files
                 unreadable += damaged
         self.silent = tuple(dict.fromkeys(silent))
         return rejections, tuple(unreadable)
 
-    def _read_folder(
-        self, folder: Path, listed: list[FolderListing], *, is_complete: bool
-    ) -> tuple[list[RejectionFile], list[Path]]:
-        """Read a folder. Its listing is added to ``listed`` first, in case a file blocks."""
-        listed.append(list_folder(folder))
-        return self._rejections_in(listed[0], is_complete=is_complete)
+    def _read_folders(
+        self,
+        folders: Iterable[Path],
+        complete: Collection[Path],
+        scopes: Sequence[RejectionScope],
+    ) -> tuple[list[tuple[RejectionFile, FolderListing]], list[Path]]:
+        rejections, unreadable = [], list[Path]()
+        for folder in folders:
+            listing = list_folder(folder)
+            files, damaged = self._rejections_in(listing, is_complete=folder in complete)
+            rejections += [(file, listing) for file in files]
+            # Elsewhere, a damaged file is probably about an unrelated operation.
+            is_near = not folder_id(folder.name) and folder.parent in self._watched
+            if damaged and (folder in complete or is_near or any(_statements(listing, scopes))):
+                unreadable += damaged
+        return rejections, unreadable
 
     def _rejections_in(
         self, listing: FolderListing, *, is_complete: bool
     ) -> tuple[list[RejectionFile], list[Path]]:
         """Return a folder's rejections, and the files that may be one but cannot be read."""
-        paths = _named_like_rejection(listing)
+        entries = (*listing.files, *listing.ignored, *listing.links)
+        named = {entry.name for entry in entries if is_named_like_rejection(entry.name)}
+        paths = {listing.folder / name for name in named}
         for entry in listing.files if is_complete else ():
             with suppress(OSError):  # It was removed after it was listed.
-                if self._is_renamed_rejection(entry):
+                if entry.name not in named and self._is_renamed_rejection(entry):
                     paths.add(Path(entry))
         files, damaged = {}, []
         for path in sorted(paths):
             try:
-                files[path.name] = parse_rejection(read_file(path, MAX_FILE_BYTES))
+                untrusted = in_folder(path, partial(read_file, path, MAX_FILE_BYTES))
+                files[path.name] = parse_rejection(untrusted)
+            except SilentFolderError:
+                damaged.append(path)
             except (FileAccessError, TokenFileError):
                 damaged += [path] if os.path.lexists(path) else []
         return [*files.values()], [it for it in damaged if not _is_leftover(it.name, files)]
@@ -370,11 +385,6 @@ class FinalReader:
                 return True
             self._other_files.add(key)
         return False
-
-
-def _named_like_rejection(listing: FolderListing) -> set[Path]:
-    entries = (*listing.files, *listing.ignored, *listing.links)
-    return {Path(entry) for entry in entries if is_named_like_rejection(entry.name)}
 
 
 def _is_leftover(name: str, complete: Iterable[str]) -> bool:

@@ -115,7 +115,9 @@ def test_silent_place_is_a_warning_and_the_others_are_read(
     ceremony = approved(coordinator, coordinator.issue(stored))
     put(second / "mount", ("a.rejected.json", b""))
     silence(second.parent / silent)
-    assert any(warning in str(it) for it in check(coordinator, ceremony).warnings)
+    for _attempt in range(2):
+        findings = check(coordinator, ceremony, watched=[second])
+        assert any(warning in str(it) for it in findings.warnings)
     put(second / "other", rejection_of(stored.request, "user3"))
     with pytest.raises(RefusedError, match="user3 rejected this operation"):
         coordinator.flow.execute(ceremony.id)

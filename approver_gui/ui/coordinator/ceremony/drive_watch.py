@@ -21,7 +21,9 @@ from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderScan, scan_folders
 from approver_gui.flows.files import drive_name
 from approver_gui.ui.controls.worker import Worker
-from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
+from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
+
+_COLLECTING_MS = 1000  # A reply needs two scans, and should appear within two seconds.
 
 
 class _DriveScan(NamedTuple):
@@ -94,6 +96,7 @@ class DriveWatch(FolderWatch):
         ids = frozenset((*collecting, *finished))
         if (frozenset(collecting), ids) != (self._collecting, self._ids):
             self._collecting, self._ids = frozenset(collecting), ids
+            self._timer.setInterval(_COLLECTING_MS if collecting else LOOK_MS)
             if ids:
                 self.look_again()
 
