@@ -255,7 +255,7 @@ def idle(home: Path, *, of_coordinator: bool) -> None:
     import traceback
 
     from bench.cluster import WORD
-    from PySide6.QtCore import QEventLoop, Qt, QTimer
+    from PySide6.QtCore import Qt, QTimer
 
     from approver_gui import dependencies, launcher
     from approver_gui.flows.ceremony.ceremony import Connected, LoggedIn
@@ -266,12 +266,6 @@ def idle(home: Path, *, of_coordinator: bool) -> None:
     from approver_gui.ui.coordinator.controller import CoordinatorController
 
     logs_in = of_coordinator and home.exists()
-
-    def pause(seconds: int) -> None:
-        loop, timer = QEventLoop(), QTimer(timerType=Qt.TimerType.PreciseTimer)
-        timer.timeout.connect(loop.quit)
-        timer.start(seconds * 1000)
-        loop.exec()
 
     def log_in(pages: CoordinatorController) -> None:
         _wait(lambda: isinstance(pages.context.state, Connected))
@@ -293,10 +287,10 @@ def idle(home: Path, *, of_coordinator: bool) -> None:
             log_in(pages)
         workers = workers_of(top, pages.context)
         for _ in range(3):  # The first polls read every operation and check its receipt.
-            pause(2)
+            _pause(2)
             _wait(lambda: not any(worker.is_busy for worker in workers))
         begun = time.process_time()
-        pause(60)
+        _pause(60)
         _end(time.process_time() - begun)
 
     def fail(_kind: object, error: BaseException, _trace: object) -> None:
@@ -313,6 +307,15 @@ def idle(home: Path, *, of_coordinator: bool) -> None:
         launcher.open_coordinator(where, places, ports, None, shown)
     else:
         launcher.open_approver((), places, ports, None, shown)
+
+
+def _pause(seconds: int) -> None:
+    from PySide6.QtCore import QEventLoop, Qt, QTimer
+
+    loop, timer = QEventLoop(), QTimer(timerType=Qt.TimerType.PreciseTimer)
+    timer.timeout.connect(loop.quit)
+    timer.start(seconds * 1000)
+    loop.exec()
 
 
 def coins(home: Path) -> None:

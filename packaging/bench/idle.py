@@ -24,6 +24,7 @@ from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders, Settings, save
 from approver_gui.signing.approval import Decision
+from approver_gui.signing.key_file import Argon2Parameters
 from approver_gui.signing.messages import Secret
 
 OPERATIONS = 300
@@ -57,7 +58,7 @@ def _execute_operations(home: Path) -> None:
     places = {name: AppFolders.under(home / name) for name in USERS}
     keys, approvers = {}, {}
     for name, folders in places.items():
-        store = KeyStore(folders.keys_folder, no_keyring, _now)
+        store = KeyStore(folders.keys_folder, no_keyring, _now, Argon2Parameters(64, 1, 1))
         store.create(name, Secret(_KEY_WORDS), Protection.PASSPHRASE_ONLY)
         keys[name] = store.unlock(name, Secret(_KEY_WORDS))
         if name != USERS[0]:
