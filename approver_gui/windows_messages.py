@@ -26,6 +26,13 @@ ON_WINDOWS: Mapping[str, Sentence] = {
     "Your passphrase and this desktop's keyring": say(
         "Your passphrase and Windows Credential Manager"
     ),
+    (
+        "The key's secret was not removed from the keyring, so a copy of the key"
+        " file may still open with its passphrase. {why}"
+    ): say(
+        "The key's secret was not removed from Credential Manager, so a copy of the key"
+        " file may still open with its passphrase. {why}"
+    ),
     "Looking for this desktop's keyring...": say("Looking for Credential Manager..."),
     "No keyring is available yet. Choose how to protect the key.": say(
         "Credential Manager is unavailable. Choose how to protect the key."
