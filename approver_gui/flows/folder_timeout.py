@@ -5,6 +5,7 @@ A blocked system call cannot be interrupted. The job therefore runs in a daemon 
 the caller can abandon and which does not delay the exit of the process.
 """
 
+import os
 import shutil
 import sys
 import time
@@ -12,6 +13,7 @@ from collections.abc import Callable, Generator
 from concurrent.futures import Future
 from contextlib import suppress
 from pathlib import Path
+from tempfile import gettempdir
 from threading import Thread, current_thread, get_ident, main_thread
 from typing import Generic, TypeVar, cast
 
@@ -71,7 +73,12 @@ def silent_folder_of(path: Path) -> Path | None:
         if not thread.is_alive():
             _ABANDONED.pop(thread, None)
         elif path.absolute().is_relative_to(folder):
-            return folder
+            # One blocked file in these folders must not disable the program's own below them.
+            is_general = any(
+                it.is_relative_to(folder) for it in (Path.home(), Path(gettempdir()))
+            )
+            if not is_general or path.absolute() == folder:
+                return folder
     return None
 
 
@@ -130,6 +137,7 @@ def contact(folder: Path) -> bool:
     with suppress(OSError, ValueError):
         folder.stat()
         shutil.disk_usage(folder)  # A share cannot answer this from its cache.
+        os.scandir(folder).close()
     return True
 
 

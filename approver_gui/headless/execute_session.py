@@ -245,7 +245,7 @@ class ApprovalSession:
             self._add(files)
         scanned = (folder.watch for folder in self._watched.values())
         findings = self._reader.check(self._flow, ceremonies, scanned)
-        obstacle: ApproverError | None = findings.obstacle(self._reason)
+        obstacle: ApproverError | None = findings.obstacle(self._reason, is_unattended=True)
         for warning in map(str, () if findings.unread else findings.warnings):
             if warning not in self._warnings:
                 self._warnings.add(warning)

@@ -31,3 +31,12 @@ def test_silent_folder_blocks_one_daemon_thread_and_recovers(tmp_path, silence):
 def test_job_that_makes_progress_may_exceed_timeout(tmp_path):
     slow_read = partial(Event().wait, 0.02)
     assert len(in_folder(tmp_path, lambda: [slow_read() for _ in range(50)], 0.5)) == 50
+
+
+def test_blocked_file_in_home_leaves_its_folders_available(tmp_path, silence, monkeypatch):
+    for name in ("HOME", "USERPROFILE"):
+        monkeypatch.setenv(name, str(tmp_path))
+    silence(link := tmp_path / "token.json")
+    with pytest.raises(SilentFolderError):
+        in_folder(tmp_path, link.read_bytes, 0.3)
+    in_folder(tmp_path / "records", (tmp_path / "records").mkdir)

@@ -2,9 +2,10 @@
 """When a window backs up automatically, and when it warns about missing backups."""
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
@@ -41,11 +42,17 @@ class BackupSchedule:
         self._attempt: object = None  # the decision and folder of the last attempt
         self._attempted_at: datetime | None = None  # None if repeating it cannot help
         self._failure: tuple[Sentence, ...] = ()
+        self._status = lru_cache(maxsize=1)(lambda *_stamps: backup_status(places))
 
     def run(self, *, is_closing: bool = False) -> BackupOutlook:
         """Make a backup if one is due. A closing window does not wait for the usual delay."""
+        stamps = []
+        for file in (self._places.journal_file, self._places.backup_config_file):
+            with suppress(OSError):
+                stat = file.stat()
+                stamps.append((stat.st_ino, stat.st_size, stat.st_mtime_ns))
         try:
-            status = backup_status(self._places)
+            status = self._status(is_closing, *stamps)
             decision, folder = status.last_unsaved, status.folder
             if decision and folder and (is_closing or self._has_passed(_DELAY, decision.at)):
                 self._back_up(folder, decision.seal, is_closing=is_closing)

@@ -113,7 +113,7 @@ class FinalFindings:
             *(say("The transaction has a stop: {why}").put(why=s) for s in stops[:MAX_NAMED]),
         )
 
-    def obstacle(self, reason: str = "") -> RefusedError | None:
+    def obstacle(self, reason: str = "", *, is_unattended: bool = False) -> RefusedError | None:
         """Return why nothing can be executed yet, or None.
 
         ``reason`` is the coordinator's reason for executing despite a rejection, if any.
@@ -123,6 +123,12 @@ class FinalFindings:
             return self.unread
         if self.unreadable and (blocks or any(c.who.is_executor for c in self.ceremonies)):
             return damaged_rejection_error(self.unreadable)
+        if self.silent and blocks and is_unattended:  # Nobody can confirm the warning.
+            return RefusedError(
+                say("A folder is not responding"),
+                silent_words(self.silent[0]),
+                say("Reconnect it, or give a reason for executing anyway."),
+            )
         # An executor has judged the unverified ones, so only the policy makes them block.
         if self.unverified and blocks:
             hint = say("Import the current roster, or give a reason for executing anyway.")
@@ -145,7 +151,9 @@ class FinalFindings:
 
     def require_acknowledged(self, acknowledged: Acknowledgement | None) -> None:
         """Raise RefusedError if there is an obstacle, or a warning that was not shown."""
-        if error := self.obstacle(acknowledged.reason if acknowledged else ""):
+        reason = acknowledged.reason if acknowledged else ""
+        is_unattended = acknowledged is not None and acknowledged.is_unattended
+        if error := self.obstacle(reason, is_unattended=is_unattended):
             raise error
         if acknowledged and acknowledged.warnings is not None:
             for warning in self.warnings:

@@ -27,9 +27,8 @@ from approver_gui.flows.ceremony.returned_files import AddedReply, ReturnedFile,
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
 from approver_gui.flows.ceremony.sheets import answer_files, answered
 from approver_gui.flows.exchange.listing import list_folder
-from approver_gui.flows.exchange.places import require_response
 from approver_gui.flows.files import read_file
-from approver_gui.flows.folder_timeout import in_folder
+from approver_gui.flows.folder_timeout import in_folder, require_response
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say

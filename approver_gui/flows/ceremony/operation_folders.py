@@ -46,10 +46,9 @@ from approver_gui.flows.exchange.places import (
     is_available,
     mark_destination,
     reply_places,
-    require_response,
 )
 from approver_gui.flows.files import write_file, writing
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, require_response
 from approver_gui.flows.receipts.receipt_file import dump, parse
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import service_of

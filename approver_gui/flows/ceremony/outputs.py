@@ -14,9 +14,8 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.signatures import OutputForm, payload_name
 from approver_gui.flows.ceremony.transactions import transaction_of
-from approver_gui.flows.exchange.places import require_response
 from approver_gui.flows.files import writing
-from approver_gui.flows.folder_timeout import in_folder
+from approver_gui.flows.folder_timeout import in_folder, require_response
 
 RESULT_BYTES = 32 * 1024
 """The space for one signature and its receipt, with a margin for the drive's block size."""

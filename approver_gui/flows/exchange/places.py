@@ -78,11 +78,6 @@ def destination_facts(folder: Path) -> dict[str, str]:
     return {"destination": marker} if marker else {}
 
 
-def require_response(folder: Path) -> None:
-    """Raise SilentFolderError if a folder does not respond. It need not exist."""
-    in_folder(folder, partial(list_folder, folder, 1))
-
-
 def is_available(root: Path, mount_roots: Collection[Path] = ROOTS) -> bool:
     """Return whether a folder responds and is not the empty mount point of a removed drive."""
     with suppress(SilentFolderError):

@@ -13,9 +13,9 @@ from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
-from approver_gui.flows.exchange.places import is_available, require_response
+from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, require_response
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_info import ClusterInfo

@@ -27,14 +27,13 @@ from approver_gui.flows.backup.creating import (
     create_backup,
     is_backup_folder_available,
     is_on_home_drive,
-    require_response,
     write_with_timeout,
 )
 from approver_gui.flows.backup.key_coverage import KeyCoverage, KeyGap
 from approver_gui.flows.backup.restoring import RestoredRecords, _NewerRecordsError
 from approver_gui.flows.backup.status import BackupStatus
 from approver_gui.flows.files import is_live
-from approver_gui.flows.folder_timeout import in_folder
+from approver_gui.flows.folder_timeout import in_folder, require_response
 from approver_gui.journal import Journal
 from approver_gui.keys.sealed import new_recovery_code
 from approver_gui.keys.store import KeyStore

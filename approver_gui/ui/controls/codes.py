@@ -55,6 +55,7 @@ from approver_gui.flows.approving.code_exchange import (
     scan_file,
 )
 from approver_gui.flows.files import write_file
+from approver_gui.flows.folder_timeout import contact, in_folder
 from approver_gui.system import IS_LINUX
 from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_new_file, last_folder
@@ -276,6 +277,7 @@ class CodePanel(QWidget):
         if path is None:
             return
         try:
+            in_folder(path.parent, lambda: contact(path.parent))
             write_file(path, as_png(self.view.picture()))
         except ApproverError as error:
             show_error(error, self)

@@ -203,3 +203,12 @@ def test_broken_journal_is_copied_but_replaces_no_earlier_backup(old):
 def test_folder_is_on_the_home_drive_unless_it_is_on_another(old):
     assert is_on_home_drive(old.places, old.drive / "missing")
     assert not is_on_home_drive(old.places, old.drive / "/dev")
+
+
+def test_idle_schedule_does_not_read_an_unchanged_journal(old, monkeypatch):
+    schedule = BackupSchedule(old.places, old.journal, lambda: old.now)
+    outlook = schedule.run()
+    with monkeypatch.context() as patch:
+        patch.delattr("os.open")
+        patch.delattr("io.open")
+        assert schedule.run() == outlook

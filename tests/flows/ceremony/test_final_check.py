@@ -123,6 +123,21 @@ def test_silent_place_is_a_warning_and_the_others_are_read(
         coordinator.flow.execute(ceremony.id)
 
 
+@pytest.mark.long
+def test_silent_folder_blocks_an_unattended_execution_if_rejections_do(coordinator, silence):
+    block_after_rejection(coordinator)
+    stored = coordinator.create()
+    folder = copy_request(coordinator, stored, "share")
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    put(folder, rejection_of(stored.request, "user3"))
+    silence(folder.parent)
+    unattended = acknowledge([ceremony], "", is_unattended=True)
+    with pytest.raises(RefusedError, match="share is not responding"):
+        coordinator.flow.execute(ceremony.id, acknowledged=unattended)
+    findings = check(coordinator, ceremony)
+    assert findings.obstacle() is findings.obstacle("I asked", is_unattended=True) is None
+
+
 def test_unread_rejection_of_a_withdrawn_request_stops_the_next_one(coordinator):
     old = coordinator.create()
     (path,) = coordinator.reviews.write([old], coordinator.new_folder("flat"))

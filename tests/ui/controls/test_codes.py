@@ -146,6 +146,14 @@ def test_approval_qr_code_contains_only_own_signature_even_if_others_signed_late
     assert (answer.username, answer.signatures) == ("user1", (ours.signature,))
 
 
+@pytest.mark.long
+def test_qr_image_is_not_saved_in_a_silent_folder(panel, stage, silence):
+    stage.choose(stage.stick / "token.png")
+    silence(stage.stick)
+    panel.save.click()
+    assert stage.dialog(QMessageBox).text() == "A folder is not responding"
+
+
 def test_qr_image_is_saved_without_overwriting(panel, stage):
     target = stage.stick / "token.png"
     stage.choose(target)

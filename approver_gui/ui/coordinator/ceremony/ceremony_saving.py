@@ -23,8 +23,9 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import idle_batch
 from approver_gui.flows.ceremony.signatures import OutputForm, free_path, propose_name, save
 from approver_gui.flows.ceremony.transactions import finished_transaction
-from approver_gui.flows.exchange.places import is_available, require_response
+from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.files import free_name, portable_file_name
+from approver_gui.flows.folder_timeout import require_response
 from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.theme import tr
