@@ -237,3 +237,26 @@ def test_verify_and_keys_list_report_a_damaged_key_file(create, keyed, new):
     assert "mine.key-backup.json is damaged" in with_code(*arguments).err
     assert "no readable backup of key mine" in keyed.run("keys", "list").err
     assert "no readable backup" in keyed.run("keys", "delete", "mine", "--confirm", "mine").err
+
+
+def test_drive_that_got_only_the_records_is_reported_after_it_is_unplugged(create, keyed):
+    key_file = Path(with_key(create, "--json").json["key_file"])
+    drive, away = key_file.parent, key_file.parent.with_name("away")
+    key_file.unlink()
+    create()
+    drive.rename(away)
+    assert "Key mine was not in the backup folder" in keyed.run("keys", "list").err
+    away.rename(drive)
+    with_key(create, "--new-code")
+    drive.rename(away)
+    assert not keyed.run("keys", "list").err
+
+
+def test_unattended_backup_does_not_repeat_the_note_on_two_codes(create, keyed, tmp_path):
+    with piped(PASSPHRASE) as fd:
+        keyed.run(
+            "keys", "backup", "mine", "--out", tmp_path / "drive/a.json", "--passphrase-fd", fd
+        )
+    assert "two codes" in create().err
+    with os.fdopen(os.open(os.devnull, os.O_WRONLY), "w") as null:
+        assert "two codes" not in create(out=null).err

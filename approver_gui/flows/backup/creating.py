@@ -14,8 +14,9 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import BinaryIO, TypeVar
 
-from approver_gui.errors import ApproverError, FileAccessError, RefusedError
+from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError, RefusedError
 from approver_gui.files import open_regular, write_atomically
+from approver_gui.flows.approving.key_management import inspect_backup
 from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup._rotation import superseded
 from approver_gui.flows.backup.archive import (
@@ -36,6 +37,7 @@ from approver_gui.journal.search import blocks_from_the_end
 from approver_gui.journal.verifier import reading
 from approver_gui.journal.writer import require_finished_restore
 from approver_gui.keys import records_cipher
+from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.settings import AppFolders, load
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
@@ -87,6 +89,8 @@ def create_backup(
         backup, length = _write(places, journal, now, folder.absolute(), key)
         try:
             deque(decrypted(backup.file, key), 0)
+            if remember or config.folder in ("", str(backup.file.parent)):
+                config = replace(config, missing_keys=_keys_not_in(folder, places))
             if silent := silent_folder_of(folder):  # The caller has already reported a failure.
                 raise SilentFolderError(silent)  # noqa: TRY301
             show(backup)
@@ -111,6 +115,17 @@ def create_backup(
                 with suppress(OSError, ApproverError):  # The next backup tries again.
                     _save(_pruned(config, journal), places, is_new_code=False)
     return backup
+
+
+def _keys_not_in(folder: Path, places: AppFolders) -> tuple[str, ...]:
+    keys: set[bytes] = set()
+    with suppress(OSError, KeyStoreError):
+        store = KeyStore(places.keys_folder, no_keyring, datetime.now)
+        keys = {key.fingerprint for key in store.cards()}
+        for path in folder.glob("*.json") if keys else ():
+            with suppress(FileAccessError, KeyStoreError):
+                keys.discard(inspect_backup(path).fingerprint)
+    return tuple(sorted(key.hex() for key in keys))
 
 
 def require_response(place: Path) -> None:

@@ -41,6 +41,7 @@ _UNKNOWN = say(
     " another recovery code or passphrase."
 )
 _MISSING = say("{folder} has no readable backup of key {key}.")
+_WAS_MISSING = say("Key {key} was not in the backup folder when the records were last saved.")
 _BEST_FIRST = (None, _OWN_CODE, INTERRUPTED_CHANGE, _UNKNOWN, _PASSPHRASE, _CODE, _OTHER_CODE)
 
 
@@ -91,12 +92,18 @@ class KeyCoverage:
         return gaps
 
     def gaps_of_backup_drive(self) -> dict[str, KeyGap]:
-        """Check the folder of the records' backups. A disconnected drive is not a gap."""
+        """Check the folder of the records' backups or, if disconnected, its last state."""
         with suppress(FileAccessError, JournalError):
             if self.keys and self._config.key and (folder := self._connected_folder()):
                 return self.gaps(folder)
-        names = filter(self._has_own_code, self.keys)
-        return {name: KeyGap((_OWN_CODE.put(key=name),), needs_backup=False) for name in names}
+        gaps = {}
+        for name, fingerprint in self.keys.items():
+            texts = [_WAS_MISSING] * (fingerprint.hex() in self._config.missing_keys)
+            if texts := texts + [_OWN_CODE] * self._has_own_code(name):
+                gaps[name] = KeyGap(
+                    tuple(it.put(key=name) for it in texts), _OWN_CODE not in texts
+                )
+        return gaps
 
     def _connected_folder(self) -> Path | None:
         if self._config.folder:

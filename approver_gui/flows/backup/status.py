@@ -38,6 +38,7 @@ class BackupConfig:
     _automatic: tuple[str, ...] = ()  # the names of the automatic backups there, oldest first
     _left_out: tuple[str, ...] = ()  # the omissions of the last backup, if it was automatic
     _known_cas: tuple[str, ...] = ()  # the root CA folders that a manual backup has reported
+    missing_keys: tuple[str, ...] = ()  # fingerprints that the folder lacked at its last backup
 
     @classmethod
     def load(cls, places: AppFolders) -> "BackupConfig":

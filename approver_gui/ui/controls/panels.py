@@ -211,7 +211,7 @@ class MessageBar(Panel):
         added = (message for message, _row in self._added.values())
         messages = [message for message in (self._message, *added) if message]
         if messages:
-            self.set_kind("stop" if any(kind == "stop" for kind, *_ in messages) else "good")
+            self.set_kind(max((it[0] for it in messages), key=("good", "doubt", "stop").index))
             title, *rest = (words for _kind, *sentences in messages for words in sentences)
             set_accessible(self, title, " ".join(rest).strip())
         self._result.setVisible(bool(self._message))
@@ -259,8 +259,8 @@ class MessageBar(Panel):
         self.show_trouble(error)
         self.setFocus()
 
-    def show_done(self, what: str, more: str = "") -> None:
-        self._draw("good", what, more, "")
+    def show_done(self, what: str, more: str = "", warning: str = "") -> None:
+        self._draw("doubt" if warning else "good", what, more, warning)
 
     def _draw(self, kind: str, *sentences: str) -> None:
         clear(self._offers)

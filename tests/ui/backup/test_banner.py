@@ -401,6 +401,13 @@ def test_backing_up_a_key_again_asks_for_the_code_and_the_passphrase(computer):
     computer.stage.store.restore(key_file.read_bytes(), secret(), code, "copy", protection)
 
 
+def test_earlier_passphrase_does_not_hide_that_the_backup_is_missing(computer):
+    (computer.folder / "user1.key-backup.json").unlink()
+    computer.stage.book.record(Act.PASSPHRASE_CHANGED, key="user1")
+    computer.stage.turn_to(1)
+    computer.user.read("no readable backup of key user1")
+
+
 def test_key_that_the_folder_lacks_is_named_in_the_dialog_and_on_the_keys_tab(computer):
     (computer.folder / "user1.key-backup.json").unlink()
     computer.user.choose_from_menu("Back up")
@@ -471,7 +478,7 @@ def test_new_code_without_the_key_is_flagged(computer):
     user.read("will not restore key user1")
     assert "also need its passphrase" not in user.text
     back_up(user, computer.folder)
-    user.read("with an earlier recovery code")
+    user.read("key user1 still needs its earlier code")
 
 
 def test_backup_of_a_key_keeps_the_folder_for_automatic_backups(computer):
