@@ -30,7 +30,12 @@ from approver_gui.flows.backup.archive import (
 from approver_gui.flows.backup.contents import JOURNAL, local_files
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.files import changing, free_name, unreadable, writing
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, silent_folder_of
+from approver_gui.flows.folder_timeout import (
+    SilentFolderError,
+    contact,
+    in_folder,
+    silent_folder_of,
+)
 from approver_gui.journal import Act, Journal, JournalCheck, find_noted
 from approver_gui.journal.entry import NO_SEAL
 from approver_gui.journal.search import blocks_from_the_end
@@ -128,15 +133,9 @@ def _keys_not_in(folder: Path, places: AppFolders) -> tuple[str, ...]:
     return tuple(sorted(key.hex() for key in keys))
 
 
-def require_response(place: Path) -> None:
-    """Raise SilentFolderError if a folder or file does not respond. Ignores other errors."""
-    with suppress(OSError):
-        in_folder(place, lambda: [*place.iterdir()] if place.is_dir() else place.stat())
-
-
 def write_with_timeout(folder: Path, write: Callable[[], T]) -> T:
     """Write to a folder, or raise SilentFolderError. The write may then still end later."""
-    require_response(folder)
+    in_folder(folder, lambda: contact(folder))
     return in_folder(folder, write, _WRITE_TIMEOUT_S)
 
 
