@@ -10,7 +10,7 @@ import re
 import struct
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, fields, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from enum import Enum
 from functools import partial
@@ -39,8 +39,7 @@ ADMIN_SERVICES = ("user", "quorum", "cluster")
 KEY_SERVICES = ("key-usage", "key-management")
 KNOWN_SERVICES = (*ADMIN_SERVICES, *KEY_SERVICES, "registration")
 RECORD_BYTES = 80
-_FORMATS = ("H", "H", "I", "Q", "16s", "32s", "Q", "Q")  # in the order of Record's fields
-_LAYOUT = struct.Struct(">" + "".join(_FORMATS))
+RECORD_LAYOUT = struct.Struct(">HHIQ16s32sQQ")
 _HSM_NAME = re.compile(r"[A-Za-z0-9_]{1,31}")
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _LAST_DAY_S = 253402214400  # 9999-12-31: later times overflow in some time zones
@@ -72,14 +71,6 @@ class Record:
         return _EPOCH + timedelta(seconds=self.issued_s)  # avoids OS limits at year 3000
 
 
-def field_offsets(name: str, record_index: int) -> range:
-    """Return the offsets in the approval data from which a field of a Record is decoded."""
-    index = [it.name for it in fields(Record)].index(name)
-    sizes = [struct.calcsize(f">{code}") for code in _FORMATS]
-    start = record_index * RECORD_BYTES + sum(sizes[:index])
-    return range(start, start + sizes[index])
-
-
 def is_hsm_name(name: str) -> bool:
     return _HSM_NAME.fullmatch(name) is not None
 
@@ -97,7 +88,7 @@ def leading_records(approval_data: bytes) -> tuple[Record, ...]:
     """Decode up to 64 records from the start of the data, ignoring what follows."""
     whole = min(len(approval_data) // RECORD_BYTES, MAX_HSMS) * RECORD_BYTES
     records: list[Record] = []
-    for leading, code, hsm, key, random, padded, issued, reserved in _LAYOUT.iter_unpack(
+    for leading, code, hsm, key, random, padded, issued, reserved in RECORD_LAYOUT.iter_unpack(
         approval_data[:whole]
     ):
         name = padded.rstrip(b"\0")
