@@ -64,8 +64,7 @@ from approver_gui.tokens.voters import Policy, role_for
 
 MAX_FILES = 100  # in the window
 SESSION_RULE = say(
-    "The file works only in the cloudhsm-cli session that requested the token. Keep that"
-    " session open and logged in."
+    "The file works only in the cloudhsm-cli session that requested the token. Stay logged in."
 )
 _SUPERSEDED_CHECKS = ("T9", "T11")
 """Checks of approvals that run without public keys. The count supersedes them."""

@@ -37,7 +37,7 @@ _PASSPHRASE = say("{folder} has key {key} only with an earlier passphrase.")
 _CODE = say("In {folder}, key {key} still needs its earlier code.")
 _OTHER_CODE = say("In {folder}, key {key} needs another recovery code than this backup.")
 _UNKNOWN = say(
-    "The file of key {key} in {folder} matches no recorded backup. It may be damaged, or need"
+    "The file of key {key} in {folder} is not a recorded backup. It may be damaged, or need"
     " another recovery code or passphrase."
 )
 _MISSING = say("{folder} has no readable backup of key {key}.")

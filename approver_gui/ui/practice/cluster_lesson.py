@@ -71,7 +71,7 @@ class ClusterLessonGuide(FirstLessonGuide):
                 label = tr("Add {name}'s signature").format(name=COLLEAGUE)
                 chapter, job = 2, lesson.add_colleague
             case FirstLessonStage.QUORUM:
-                text = tr("Both approvals are valid. Have the HSM sign.")
+                text = tr("Both approvals count. Have the HSM sign.")
                 label = tr("Show the approvals")
                 return FirstLessonStep(2, text, label, self._show_stage, self._sign)
             case FirstLessonStage.SIGNED:
