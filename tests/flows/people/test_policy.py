@@ -201,7 +201,7 @@ def test_required_person_cannot_be_impersonated_by_renaming_another_user(
         coordinator.keeper.load().with_key("crypto-user/user3", key_of("new").public)
     )
     warning = str(next(policy_warnings(coordinator.keeper.load(), has_cluster=True)))
-    assert warning.startswith("The approval policy can no longer be changed: Person user3 must")
+    assert warning.startswith("Person user3 must approve any policy change")
 
 
 def test_reset_starts_the_policy_history_again_and_records_why(coordinator, tmp_path):
