@@ -853,6 +853,7 @@ _UNMET = say(
     " Change the policy first."
 )
 _UNCHANGEABLE = say(
-    "The approval policy cannot be renewed, because too few of its approvers still have the key"
-    " that it names. Its rules stay in effect."
+    "The approval policy cannot be renewed with the current keys, and its rules stay in effect."
+    " A required approver can sign the renewal with the old key from a backup. Otherwise, reset"
+    " the policy. See Lost required key in the help."
 )
