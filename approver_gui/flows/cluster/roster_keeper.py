@@ -267,7 +267,8 @@ def _fork_error(own: Roster, other: Roster, *, is_executor: bool) -> ForkedPolic
     )
     hint = say(
         "Nothing was changed. Join the policies with the usual approvals: import the file on"
-        " the People page, or run roster policy change --join FILE."
+        " the People page, or run roster policy change --join FILE. If the team has reset the"
+        " policy, see Reset the policy in the help instead."
     )
     if is_executor:
         hint = say(
@@ -284,8 +285,8 @@ def _not_latest(
     date = f"{last.at:%Y-%m-%d}"
     hint = say(
         "Nothing was changed. Use the roster with the latest policy, or import a roster that"
-        " was exported after that policy took effect. If there is none, see Approval"
-        " policy in the help for how to start the policy history again."
+        " was exported after that policy took effect. If there is none, see Reset the policy"
+        " in the help."
     )
     return RefusedError(title, message.put(number=number, known=last.number, date=date), hint)
 

@@ -180,8 +180,8 @@ def test_stored_roster_supplies_the_terms_that_an_earlier_version_did_not_record
 
 USE_LATEST = (
     " Nothing was changed. Use the roster with the latest policy, or import a roster that was"
-    " exported after that policy took effect. If there is none, see Approval policy in the"
-    " help for how to start the policy history again."
+    " exported after that policy took effect. If there is none, see Reset the policy in the"
+    " help."
 )
 OUTDATED = (
     "The roster's approval policy is outdated: This roster has {}, but number 2 was in effect"
