@@ -8,6 +8,7 @@
    refuse the whole file.
 3. Only a roster contains the approval policy. It is therefore required if the files or this
    computer's records show that the team has one.
+4. As before an execution, a window asks for a reason after any rejection of the operation.
 """
 
 import os
@@ -37,6 +38,7 @@ from approver_gui.flows.exchange._returned import (
     HandedInRejection,
     HandedInSheet,
     count_returned,
+    rejection_findings,
     sort_returned,
 )
 from approver_gui.flows.exchange.listing import list_folder
@@ -45,7 +47,7 @@ from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.journal import Act, Journal
 from approver_gui.keys import _loose_files
 from approver_gui.keys.pem import parse_public_pem
-from approver_gui.keys.roster import Roster, plain_roster
+from approver_gui.keys.roster import Roster, RosterUser, plain_roster
 from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.settings import AppFolders
 from approver_gui.signing.checks import Verdict, is_hsm_name, service_of, worst_verdict
@@ -55,8 +57,9 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens import approval_count
 from approver_gui.tokens.approval_count import ApprovalCount, FileFinding, HandedIn
 from approver_gui.tokens.codec import dump, parse
+from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.operation_file import is_sheet, parse_operation
-from approver_gui.tokens.rejection import is_rejection
+from approver_gui.tokens.rejection import REJECTION_NAME, is_rejection
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, parse_request
 from approver_gui.tokens.sheet import SignedOperationRequest
 from approver_gui.tokens.statements import check
@@ -65,6 +68,9 @@ from approver_gui.tokens.voters import Policy, role_for
 MAX_FILES = 100  # in the window
 SESSION_RULE = say(
     "The file works only in the cloudhsm-cli session that requested the token. Stay logged in."
+)
+BLOCKED = say(
+    "The approval policy blocks execution after a rejection, unless a reason is given."
 )
 _SUPERSEDED_CHECKS = ("T9", "T11")
 """Checks of approvals that run without public keys. The count supersedes them."""
@@ -281,6 +287,40 @@ def _requests(
     return requests
 
 
+def _applicable(
+    rejected: Sequence[HandedInRejection],
+    tally: ApprovalCount,
+    own: SignedOperationRequest | None,
+    requests: Sequence[ReviewRequest],
+    users: Sequence[RosterUser],
+) -> Iterator[Sentence]:
+    """Describe the rejections of the token's operation, whether or not they verify.
+
+    Another token's rejection applies if its sheet is in the same folder and has the same
+    scope, unless the same key has signed this token's sheet.
+    """
+    for name, file in rejected:
+        digest, path = file.rejection.token, Path(name)
+        (finding,) = rejection_findings(digest, [(name, file)], users)
+        sheets = [request.sheet for request in requests if request.digest == digest]
+        if own and finding.username not in tally.sheet.names:
+            nearby = sheets_in(related_files(path, "", most_bytes=MAX_FILE_BYTES))
+            sheets += (it.sheet for _path, it in nearby if it.sheet.token == digest)
+        if digest == sha256(tally.original.approval_data).digest() or (
+            own and any(map(rejection_scope(own.sheet).overlaps, map(rejection_scope, sheets)))
+        ):
+            yield finding.words
+
+
+def _damaged_rejections(files: Iterable[InputFile]) -> Iterator[Sentence]:
+    message = say("{files} may be a rejection, but the file is damaged or incomplete.")
+    for file in files:
+        name = PurePath(file.name).name
+        is_named = file.kind is InputKind.OTHER and REJECTION_NAME.search(name)
+        if is_named or file.kind is InputKind.REJECTION:
+            yield message.put(files=name)
+
+
 # --- Whether a roster is required ---
 
 
@@ -408,6 +448,12 @@ class Combination:
     # These two are empty if there is a roster.
     key_files: Mapping[str, str] = field(default_factory=dict)  # by user name
     unverified: tuple[Approval, ...] = ()  # unambiguous signatures that have no public key
+    rejections: tuple[Sentence, ...] = ()  # including unverified and damaged ones
+
+    @property
+    def is_blocked(self) -> bool:
+        """Whether the policy allows execution only with a reason."""
+        return bool(self.rejections) and self.tally.policy.rejection_blocks
 
     @property
     def verdict(self) -> Verdict:
@@ -435,6 +481,18 @@ class Combination:
         )
         approvals = (*token.approvals, *self.needed_unverified)
         write_file(path, dump(replace(token, approvals=approvals)))
+
+    def record_override(self, journal: Journal, reason: str, path: Path) -> None:
+        """Record any rejections, and the reason for saving ``path`` despite them."""
+        if self.rejections:
+            journal.record(
+                Act.REJECTION_OVERRIDDEN,
+                token=self.tally.original.digest.hex(),
+                approvers=tuple(approval.username for approval in self.tally.approvals),
+                rejections=tuple(map(str, self.rejections)),
+                override_reason=" ".join(reason.split()),
+                file=str(path),
+            )
 
 
 @dataclass(frozen=True, slots=True)
@@ -508,6 +566,8 @@ class Combiner:
         if not roster_file:
             tally, unverified = _judged_by_key_files(tally, roster, key_files)
         findings = approval_count.in_order([*tally.findings, *more])
+        rejections = [*_applicable(rejected, tally, own, requests, roster.signers(service))]
+        rejections += _damaged_rejections(it for it in others if it.name not in dict(rejected))
         return Combination(
             tally,
             (*_check_original(token, now), *findings),
@@ -515,6 +575,7 @@ class Combiner:
             roster_file is not None,
             key_files,
             unverified,
+            tuple(dict.fromkeys(rejections)),
         )
 
 

@@ -56,6 +56,7 @@ from approver_gui.tokens.file_matching import MAX_NAMED
 from approver_gui.tokens.operation_file import is_sheet, parse_operation
 from approver_gui.tokens.rejection import (
     MAX_FILE_BYTES,
+    REJECTION_NAME,
     RejectionFile,
     is_rejection,
     parse_rejection,
@@ -64,12 +65,11 @@ from approver_gui.tokens.request_file import is_request, parse_request
 from approver_gui.tokens.sheet import OperationRequest
 
 _DONE = RejectionOutcome.ADDED, RejectionOutcome.KNOWN
-_REJECTION_NAME = re.compile(r"\.rejected\b(.*\.json\b|\.(te?mp|part|partial)$)", re.IGNORECASE)
 
 
 def is_named_like_rejection(name: str) -> bool:
     """Return whether a name is a rejection's, also as a temporary file or a placeholder."""
-    return bool(_REJECTION_NAME.search(name))
+    return bool(REJECTION_NAME.search(name))
 
 
 class _Session(Protocol):

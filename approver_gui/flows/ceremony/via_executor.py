@@ -8,7 +8,7 @@ from dataclasses import replace
 from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, HsmSessionLostError
 from approver_gui.flows.ceremony._rejection_keys import is_in_roster
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn, VoidReason
-from approver_gui.flows.ceremony.objections import blocked_words
+from approver_gui.flows.ceremony.objections import blocked_words, rejected_by
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
 from approver_gui.flows.ceremony.record import index_of
@@ -94,8 +94,7 @@ def binding_rejections(
     if not state.who.is_executor:
         return rejections
     is_asked = rejections and _is_current(state.who)
-    standing = index_of(journal).standing_rejections if journal and is_asked else ()
-    delivered = {rejection.id for rejection in standing if rejection.is_delivered}
+    delivered = _delivered(journal) if journal and is_asked else set()
     return tuple(
         file
         for file in rejections
@@ -146,7 +145,15 @@ def deliver_rejections(
     except HsmOutcomeUnknownError as error:
         why = say("The connection ended before the executor had confirmed the rejection.")
         raise HsmSessionLostError(SESSION_OVER, why, NEW_SESSION) from error
+    # A rejection that the executor has recorded no longer verifies once its key is replaced.
+    if journal and _delivered(journal) >= {*map(rejection_id, ceremony.verified_rejections)}:
+        why = say("The operation was rejected by {names}.").put(names=rejected_by([ceremony]))
+        message = Sentence("{why} {hint}")
     return message.put(why=why, hint=NO_OVERRIDE)
+
+
+def _delivered(journal: Journal) -> set[str]:
+    return {it.id for it in index_of(journal).standing_rejections if it.is_delivered}
 
 
 def _mark_delivered(journal: Journal, files: Iterable[RejectionFile], refusal: str) -> None:

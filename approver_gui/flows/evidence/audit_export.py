@@ -28,6 +28,7 @@ from approver_gui.files import (
     sync_folder,
 )
 from approver_gui.flows.ceremony._late_rejections import late_in_record, late_status
+from approver_gui.flows.ceremony.objections import override_words
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.rejection_store import RejectionStore
 from approver_gui.flows.ceremony.signatures import SignatureStore
@@ -54,7 +55,7 @@ from approver_gui.flows.evidence.period import (
     file_sha256,
 )
 from approver_gui.flows.evidence.rehearsals import was_rehearsal
-from approver_gui.flows.evidence.rejections import PastRequest
+from approver_gui.flows.evidence.rejections import PastRequest, unverified_at_execution
 from approver_gui.flows.evidence.report import (
     ReportContext,
     Section,
@@ -71,7 +72,7 @@ from approver_gui.flows.files import (
     writing,
 )
 from approver_gui.flows.receipts import receipt_file
-from approver_gui.journal import Journal, copy
+from approver_gui.journal import Act, Journal, copy
 from approver_gui.keys import roster as rosters
 from approver_gui.settings import AppFolders
 from approver_gui.signing.checks import Verdict
@@ -284,6 +285,18 @@ def _mark_late_rejections(row: PeriodRow, cells: dict[str, str]) -> list[Sentenc
     ]
 
 
+def _unverified_warnings(row: PeriodRow) -> Iterator[Sentence]:
+    """Yield the possible rejections that an execution passed, which index.csv omits."""
+    reasons = [
+        it.text("override_reason") for it in row.entries if it.act == Act.EXECUTION_BEGUN
+    ]
+    for finding in unverified_at_execution(row.entries):
+        message = Sentence("{name}: {finding} ({reason})")
+        yield message.put(
+            name=row.subject.id, finding=finding, reason=override_words(reasons[-1])
+        )
+
+
 def _unknown_outcome(row: PeriodRow) -> list[Sentence]:
     """Return the description of a row's outcome if it is unknown, or an empty list."""
     subject = row.subject
@@ -380,6 +393,7 @@ def verify_export(folder: Path) -> VerifiedExport:
                 cells["outcome"] = row.subject.known.value
             for late in _mark_late_rejections(row, dict(cells) if is_old else cells):
                 warnings.append(_ABOUT.put(name=row.subject.id, note=late))
+            warnings += _unverified_warnings(row)
             notes = (_ABOUT.put(name=row.subject.id, note=it) for it in _unknown_outcome(row))
             (unproven if row.subject.is_open and not is_old else warnings).extend(notes)
         if not line_agrees(line, row, cells):

@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.record import (
     RecordedRejection,
     RecordedRequest,
 )
-from approver_gui.journal import Entry
+from approver_gui.journal import Act, Entry
 from approver_gui.text import Sentence, say
 
 
@@ -75,6 +75,15 @@ def ceremony_rejections(
         for rejection in record.rejections
         if created.get(rejection.rejected, rejection.added.number) < end
     )
+
+
+def unverified_at_execution(entries: Iterable[Entry]) -> tuple[str, ...]:
+    """Return the final check's warnings about possible rejections, from a ceremony's entries.
+
+    The text is English and untrusted. There is none if the last attempt was refused.
+    """
+    steps = [it for it in entries if it.act in (Act.EXECUTION_BEGUN, Act.EXECUTION_REFUSED)]
+    return steps[-1].texts("findings") if steps else ()
 
 
 def _position(entry: Entry | None) -> float:

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows._combining import (
+    BLOCKED,
     MAX_FILES,
     SESSION_RULE,
     Combination,
@@ -39,6 +40,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS
 from approver_gui.tokens.approval_count import FileFinding
 from approver_gui.tokens.codec import comparison_digest, token_start
+from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.statements import as_title, meaning
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.token_facts import TokenCountdown
@@ -51,7 +53,7 @@ from approver_gui.ui.controls.blocks import (
     Surface,
     icon_button,
 )
-from approver_gui.ui.controls.dialogs import ask_files, ask_new_file, ask_to_discard
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_new_file, ask_to_discard
 from approver_gui.ui.controls.fields import NumberField
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
@@ -170,6 +172,26 @@ class _FileRow(QWidget):
         self.setLayout(layout)
 
 
+class SaveRejectedDialog(TaskDialog):
+    """A dialog that asks for the reason to combine signatures despite a rejection."""
+
+    def __init__(self, result: Combination, parent: QWidget) -> None:
+        super().__init__(
+            tr("Save despite the rejection?"), tr("Save anyway..."), parent, role=""
+        )
+        self.put_above(*(MessagePanel("doubt", "", translate(it)) for it in result.rejections))
+        self.note(tr("The journal records the rejection and your reason."))
+        self.reason = self.field(tr("Reason"), QLineEdit(maxLength=MAX_REASON_CHARACTERS))
+        self.reason.setFocus()
+
+    def is_complete(self) -> bool:
+        return self.is_filled_in()
+
+    def act(self) -> None:
+        self.succeed()
+        self.wanted.emit(self.reason.text())
+
+
 class CombinePage(FileDropPage):
     """A list of signatures and public keys, from which the custodian saves one token file."""
 
@@ -177,7 +199,7 @@ class CombinePage(FileDropPage):
 
     def __init__(self, context: ApproverContext, journal: Journal) -> None:
         super().__init__()
-        self._context, self._state = context, _PageState()
+        self._context, self._journal, self._state = context, journal, _PageState()
         self._is_counted = True  # whether the result belongs to the current files
         has_policy = partial(has_recorded_policy, journal, context.places)
         self._combiner = Combiner(PolicyMemory(journal), has_policy)
@@ -328,8 +350,14 @@ class CombinePage(FileDropPage):
         state = self._state
         if not (self._is_counted and isinstance(state.result, Combination)):
             return
-        original, result = arrange(state.files)[0], state.result
-        name = "token.approved.json"
+        save = partial(self._save_as, state, state.result)
+        if state.result.rejections:
+            SaveRejectedDialog(state.result, self).open_for(save)
+        else:
+            save("")
+
+    def _save_as(self, state: _PageState, result: Combination, reason: str) -> None:
+        original, name = arrange(state.files)[0], "token.approved.json"
         if original and original.path:
             propose = partial(
                 free_name, original.path.parent, original.path.stem, ".approved.json"
@@ -344,7 +372,10 @@ class CombinePage(FileDropPage):
                 self._render()
                 self.saved.setFocus()
 
-        save = partial(result.save, path, with_unverified=True)  # The button says how many.
+        def save() -> None:
+            result.record_override(self._journal, reason, path)
+            result.save(path, with_unverified=True)  # The button says how many.
+
         self._context.worker.run(save, take, self.bar.fail)
 
     @property
@@ -437,6 +468,9 @@ class CombinePage(FileDropPage):
             )
         elif result.verdict is Verdict.STOP:
             mark, note = "stop", tr("Nothing can be saved while a file in the list has a stop.")
+        elif result.rejections:
+            mark, note = "doubt", "\n".join(map(translate, result.rejections))
+            caption = translate(BLOCKED) if result.is_blocked and not state.saved else ""
         elif result.unverified:
             note = tr(
                 "The cluster verifies every signature itself, and may refuse the file if one is"
