@@ -69,9 +69,7 @@ MAX_FILES = 100  # in the window
 SESSION_RULE = say(
     "The file works only in the cloudhsm-cli session that requested the token. Stay logged in."
 )
-BLOCKED = say(
-    "The approval policy blocks execution after a rejection, unless a reason is given."
-)
+BLOCKED = say("The policy blocks execution after a rejection, unless a reason is given.")
 _SUPERSEDED_CHECKS = ("T9", "T11")
 """Checks of approvals that run without public keys. The count supersedes them."""
 
@@ -294,17 +292,14 @@ def _applicable(
     requests: Sequence[ReviewRequest],
     users: Sequence[RosterUser],
 ) -> Iterator[Sentence]:
-    """Describe the rejections of the token's operation, whether or not they verify.
-
-    Another token's rejection applies if its sheet is in the same folder and has the same
-    scope, unless the same key has signed this token's sheet.
-    """
+    """Describe the rejections of the token's operation, whether or not they verify."""
     for name, file in rejected:
         digest, path = file.rejection.token, Path(name)
         (finding,) = rejection_findings(digest, [(name, file)], users)
         sheets = [request.sheet for request in requests if request.digest == digest]
+        # Approving this sheet ends the rejection of another token.
         if own and finding.username not in tally.sheet.names:
-            nearby = sheets_in(related_files(path, "", most_bytes=MAX_FILE_BYTES))
+            nearby = sheets_in(related_files(path, most_bytes=MAX_FILE_BYTES))
             sheets += (it.sheet for _path, it in nearby if it.sheet.token == digest)
         if digest == sha256(tally.original.approval_data).digest() or (
             own and any(map(rejection_scope(own.sheet).overlaps, map(rejection_scope, sheets)))

@@ -31,6 +31,8 @@ from approver_gui.tokens.voters import Policy
 from tests.builders import NOW, a_file, a_login_token, a_service_token, a_signature, an_approval
 from tests.flows.approving.operation import a_sheet
 from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.flows.evidence import test_receipt_forgeries as receipts
+from tests.flows.evidence.test_receipt_rejections import a_rejection, an_earlier_token
 from tests.headless.console import Console
 from tests.headless.test_merge_without_roster import TOKEN, entry, signature
 from tests.hsm.approvers import approved_sheet, key_of
@@ -409,3 +411,28 @@ def test_stored_roster_is_a_recorded_policy_if_it_has_one_or_is_damaged(
     places.rosters_folder.mkdir(parents=True, exist_ok=True)
     (places.rosters_folder / name).write_bytes(data)
     assert has_recorded_policy(Journal(places.journal_file, console.clock), places) is expected
+
+
+@pytest.mark.parametrize(
+    ("payload", "signer", "count"),
+    [(b"pay 10", "user2", 1), (b"pay 10", "user1", 0), (b"pay 11", "user2", 0)],
+)
+def test_earlier_tokens_rejection_applies_until_its_key_approves(
+    tmp_path, payload, signer, count
+):
+    earlier, current = an_earlier_token(payload), receipts.a_receipt(on_sheet=(signer,))
+    users = tuple(RosterUser(it, key=receipts.key(it).public) for it in ("user1", "user2"))
+    contents = {
+        "token.json": a_file(current.token),
+        "token.sheet.json": operation_file.dump(current.sheet),
+        "no.json": a_rejection(earlier.digest).data,
+        "earlier.sheet.json": operation_file.dump(earlier.statement),
+        "roster.json": dump(Roster(users)),
+    }
+    for name, data in contents.items():
+        (tmp_path / name).write_bytes(data)
+    token, *files, _earlier, roster = (read_input(tmp_path / name) for name in contents)
+
+    result = Combiner(None, bool).combine(token, files, roster.path, NOW, need=2)
+
+    assert len(result.rejections) == count

@@ -12,6 +12,7 @@ from tests.flows.ceremony.test_review_requests import rejection_of
 from tests.flows.executor.harness import LABEL
 from tests.headless.codes import CLUSTER, DONE
 from tests.headless.test_request_command import save_replies
+from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import Coordinator, coordinator, signatures
 
 __all__ = ["coordinator"]
@@ -99,6 +100,18 @@ def test_rejection_that_has_ended_at_the_executor_has_ended_for_everyone(coordin
     assert other.sign(by=("user1", "user3")).code == DONE
     ended = coordinator.sign()
     assert (ended.code, REASON in ended.err) == (DONE, False), ended.err
+
+
+@pytest.mark.long
+def test_rejection_is_not_reported_as_unrecorded_after_its_key_is_replaced(coordinator):
+    reject_in_review(coordinator)
+    host, key = coordinator.host, key_of("replacement").public
+    host.roster.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", key)))
+    assert host.run("update", "--roster", host.roster).code == DONE
+    ended = coordinator.sign()
+    assert (ended.code, signatures(host)) == (CLUSTER, 0)
+    assert "not record" not in ended.out + ended.err
+    assert "use a direct connection" in ended.out + ended.err
 
 
 @pytest.mark.long

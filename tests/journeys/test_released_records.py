@@ -229,3 +229,15 @@ def test_new_export_reports_the_override_of_an_unverified_rejection(coordinator,
     assert coordinator.run("report", *period, "--out", export).code == DONE
     assert new.run("report", "--verify", export).code == DONE
     assert OVERRIDE_REASON in (export / f"reports/{FEBRUARY}.html").read_text("utf-8")
+
+
+def test_unverified_rejection_is_in_report_and_verification(team, coordinator, new):
+    report = coordinator.run("report", FEBRUARY, "--json").json
+    (rejection,) = report["unverified_rejections"]
+    assert "user4 cannot be verified" in rejection
+    assert report["outcome"].startswith("An approver may have rejected")
+    assert rejection in " ".join(coordinator.run("report", FEBRUARY).out.split())
+    warnings = new.run("report", "--verify", team / "export", "--json").json["warnings"]
+    (warning,) = (it for it in warnings if rejection in it)
+    assert warning.startswith(FEBRUARY)
+    assert OVERRIDE_REASON in warning

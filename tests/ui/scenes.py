@@ -14,6 +14,7 @@ from approver_gui.flows.approving.key_management import FirstSteps
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.settings import Settings
 from approver_gui.text import say
+from approver_gui.ui.approver._combine_page import SaveRejectedDialog
 from approver_gui.ui.approver.approve_dialogs import (
     ApproveDialog,
     BytesDialog,
@@ -34,6 +35,7 @@ from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
 from tests.flows.approving.operation import SALARIES, lay, lay_payload
 from tests.flows.approving.receipts import a_receipt, write_request
+from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.hsm.approvers import key_of, public_pem
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import OTHER_IBAN, payments
@@ -407,6 +409,15 @@ def _combining(stage: Stage) -> Iterator[Scene]:
     stage.click(page.save)
     stage.activate()
     yield "combine: saved", stage.window
+    stage.lay(public_pem("user2"), "user2.pub")
+    roster = stage.lay(b'{"user1": "user1.pub", "user2": "user2.pub"}', "keys.json")
+    page.add_files(
+        [roster, stage.lay(a_rejection(token.digest, reason=LONG_NAME).data, "no.json")]
+    )
+    stage.settle()
+    dialog = _open(stage, SaveRejectedDialog, page.save.click)
+    yield "combine: rejected", dialog
+    _close(stage, dialog)
     page.add_files([stage.lay(a_service_token(), "another.json")])
     stage.settle()
     yield "combine: stop", stage.window

@@ -148,7 +148,7 @@ def deliver_rejections(
     # A rejection that the executor has recorded no longer verifies once its key is replaced.
     if journal and _delivered(journal) >= {*map(rejection_id, ceremony.verified_rejections)}:
         why = say("The operation was rejected by {names}.").put(names=rejected_by([ceremony]))
-        message = Sentence("{why} {hint}")
+        message = say("{why} {hint} If their key has been replaced, use a direct connection.")
     return message.put(why=why, hint=NO_OVERRIDE)
 
 

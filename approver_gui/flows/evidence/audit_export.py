@@ -287,14 +287,10 @@ def _mark_late_rejections(row: PeriodRow, cells: dict[str, str]) -> list[Sentenc
 
 def _unverified_warnings(row: PeriodRow) -> Iterator[Sentence]:
     """Yield the possible rejections that an execution passed, which index.csv omits."""
-    reasons = [
-        it.text("override_reason") for it in row.entries if it.act == Act.EXECUTION_BEGUN
-    ]
-    for finding in unverified_at_execution(row.entries):
-        message = Sentence("{name}: {finding} ({reason})")
-        yield message.put(
-            name=row.subject.id, finding=finding, reason=override_words(reasons[-1])
-        )
+    attempts = [entry for entry in row.entries if entry.act == Act.EXECUTION_BEGUN]
+    for note in unverified_at_execution(row.entries):
+        why = override_words(attempts[-1].text("override_reason"))
+        yield Sentence("{name}: {note} ({why})").put(name=row.subject.id, note=note, why=why)
 
 
 def _unknown_outcome(row: PeriodRow) -> list[Sentence]:

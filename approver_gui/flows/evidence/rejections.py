@@ -15,7 +15,7 @@ from approver_gui.flows.ceremony.record import (
     RecordedRequest,
 )
 from approver_gui.journal import Act, Entry
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, say, verbatim
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,13 +77,10 @@ def ceremony_rejections(
     )
 
 
-def unverified_at_execution(entries: Iterable[Entry]) -> tuple[str, ...]:
-    """Return the final check's warnings about possible rejections, from a ceremony's entries.
-
-    The text is English and untrusted. There is none if the last attempt was refused.
-    """
+def unverified_at_execution(entries: Iterable[Entry]) -> list[Sentence]:
+    """Return a ceremony's recorded warnings about possible rejections, unless it was refused."""
     steps = [it for it in entries if it.act in (Act.EXECUTION_BEGUN, Act.EXECUTION_REFUSED)]
-    return steps[-1].texts("findings") if steps else ()
+    return [verbatim(text) for step in steps[-1:] for text in step.texts("findings")]
 
 
 def _position(entry: Entry | None) -> float:

@@ -11,12 +11,15 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit, QMessageBox
 
 from approver_gui.flows._combining import MAX_FILES
+from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.system import IS_WINDOWS
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.rejection import REJECTION_TYPE
 from approver_gui.tokens.voters import Policy
+from approver_gui.ui.approver._combine_page import SaveRejectedDialog
 from tests.builders import a_file, a_service_token, an_approval
+from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
 from tests.ui.onlooker import drop_on
@@ -173,6 +176,28 @@ def test_rejection_requires_roster_whose_policy_then_applies(custodian):
         False,
     )
     assert "ignored" in custodian.status("cat.pub")[1]
+
+
+@pytest.mark.parametrize("blocks", [False, True])
+def test_saving_despite_rejection_needs_a_reason_and_records_both(custodian, blocks):
+    stage, policy = custodian.stage, Policy(rejection_blocks=blocks)
+    users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
+    stage.lay(dump(Roster(users, policy=policy)), "roster.json")
+    stage.lay(a_rejection(TOKEN.digest).data, "no.json")
+    custodian.add("token.json", "ann.sig", "ben.sig", "no.json", "roster.json")
+
+    stage.click(custodian.page.save)
+    dialog = stage.dialog(SaveRejectedDialog)
+    dialog.reason.setText(" ")
+    assert (dialog.primary.isEnabled(), custodian.out.exists()) == (False, False)
+    dialog.reason.setText("I asked")
+    stage.choose(custodian.out)
+    stage.click(dialog.primary)
+
+    journal = Journal(stage.places.journal_file, stage.context.clock)
+    (entry,) = journal.find(Act.REJECTION_OVERRIDDEN)
+    assert (entry.text("override_reason"), custodian.out.exists()) == ("I asked", True)
+    assert "Wrong account" in entry.texts("rejections")[0]
 
 
 def test_next_token_removes_earlier_signatures_but_not_keys(custodian):
