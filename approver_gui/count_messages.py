@@ -69,15 +69,6 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
         say("changing the policy needs 1 approval instead of {old}"),
     ),
     (
-        "Changing this policy would require {needed} approvals, but only {able}"
-        " people could approve."
-    ): (
-        say(
-            "Changing this policy would require {needed} approvals, but only 1 person"
-            " could approve."
-        ),
-    ),
-    (
         "Generate key {label} ({kind}), shared with {users}. It requires {use}"
         " approvals to use and {manage} to change."
     ): (
@@ -119,8 +110,8 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
     "Not signed: {done} of {count} signatures were created": (
         say("Not signed: {done} of 1 signature was created"),
     ),
-    "Policy number {number}. Any change needs approval from {count} people.": (
-        say("Policy number {number}. Any change needs approval from 1 person."),
+    "Policy number {number}. Any change needs {count} approvals.": (
+        say("Policy number {number}. Any change needs 1 approval."),
     ),
     "Require {value} approvals for {target} from now on?": (
         say("Require 1 approval for {target} from now on?"),
@@ -171,11 +162,11 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
     ),
     (
         "This policy is enforced by Approver GUI when it counts approvals, not by the"
-        " cluster. {count} people must approve this change before it can take effect."
+        " cluster. This change needs {count} approvals before it can take effect."
     ): (
         say(
             "This policy is enforced by Approver GUI when it counts approvals, not by the"
-            " cluster. 1 person must approve this change before it can take effect."
+            " cluster. This change needs 1 approval before it can take effect."
         ),
     ),
     (
@@ -217,15 +208,15 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
     ),
     "{count} of {needed} approvals counted.": (say("{count} of 1 approval counted."),),
     (
-        "{count} people must approve a change. You will get a file to send to them."
+        "A change needs {count} approvals. You will get a file for the approvers."
         " The current policy applies until enough of them have signed it."
     ): (
         say(
-            "1 person must approve a change. You will get a file to send to them. The"
+            "A change needs 1 approval. You will get a file for the approver. The"
             " current policy applies until they have signed it."
         ),
     ),
-    "{count} people must sign the change.": (say("1 person must sign the change."),),
+    "The change needs {count} approvals.": (say("The change needs 1 approval."),),
     "{count} rows": (say("1 row"),),
     "{count} rows compared with the journal": (say("1 row compared with the journal"),),
     "{done} of {all} files added": (say("{done} of 1 file added"),),

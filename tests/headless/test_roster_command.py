@@ -152,13 +152,13 @@ def test_policy_change_accepts_every_option_and_keeps_omitted_settings(coordinat
 @pytest.mark.parametrize(
     ("argv", "code", "words"),
     [
-        ("--need 3 --as user1", USAGE, "2 people must sign the change"),
+        ("--need 3 --as user1", USAGE, "The change needs 2 approvals"),
         ("--need 3 --out f", REFUSED, ""),
         ("--sheet required --as user1 --out f", REFUSED, "The approval policy is unchanged"),
         (
             "--need 8 --as user1 --out f",
             REFUSED,
-            "8 approvals, but only 6 people could approve",
+            "8 approvals, but only 6 could be given",
         ),
     ],
 )

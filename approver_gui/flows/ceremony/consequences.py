@@ -33,8 +33,8 @@ from approver_gui.keys.roster import (
     Roster,
     RosterUser,
     low_reserve_warning,
+    next_terms,
     present_terms,
-    terms_of,
 )
 from approver_gui.signing import rsa_key
 from approver_gui.signing.checks import Verdict
@@ -234,7 +234,8 @@ class _Team:
             case PolicyEdit(QuorumPolicy() as terms):
                 team = replace(self, terms=terms)
             case PolicyEdit(Policy() as policy):
-                terms = terms_of(policy, Roster(tuple(self.members())), self.terms.to_change)
+                roster = replace(self.roster, members=tuple(self.members()))
+                terms = next_terms(policy, roster, self.known.highest_quorum(self.cluster))
                 team = replace(self, terms=terms, replaced=frozenset())
             case KeyRegistration(name, role, key):
                 members, new = (
@@ -588,5 +589,5 @@ _CHANGE_BLOCKED = say(
     "Changing the policy needs an approval from {people}, who could not give one."
 )
 _CHANGE_AT_RISK = say(
-    "Changing the policy needs {needed} people, and there would be none to spare: {users}."
+    "Changing the policy needs {needed} users, and there would be none to spare: {users}."
 )

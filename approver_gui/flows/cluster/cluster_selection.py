@@ -112,6 +112,7 @@ class ClusterRecognition:
 
         keeper = FileRosterKeeper(self._places.roster_file, self.journal)
         keeper._last_users = lambda: (self.face and self.face.users) or ()  # noqa: SLF001
+        keeper.highest_quorum = lambda: self.known_keys.highest_quorum()  # noqa: PLW0108 -- the cluster can change
         return keeper
 
     @property

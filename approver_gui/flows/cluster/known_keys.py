@@ -22,6 +22,7 @@ from approver_gui.incoming import records
 from approver_gui.incoming.records import Text
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome
 from approver_gui.journal.acts import act_of
+from approver_gui.tokens.policy import LEAST_TO_CHANGE
 
 _FORMAT = "approver-gui/known-keys/1"
 _MAX_FILE_BYTES = 64 * 1024 * 1024
@@ -80,6 +81,11 @@ class KnownKeys:
         if others and others <= dates.keys():
             candidates.append(min(dates[other] for other in others))
         return max(candidates, default=None)
+
+    def highest_quorum(self, cluster_state: ClusterState | None = None) -> int:
+        """Return the highest quorum value of these keys and of the admin services."""
+        admins = dict(cluster_state.quorum_values if cluster_state else ()).values()
+        return max([0, *admins, *(max(key.use, key.manage) for key in self.keys)])
 
     def seen(self, cluster_state: ClusterState) -> "KnownKeys":
         """Return the record updated with a session's users and keys."""
@@ -150,6 +156,12 @@ class KnownKeys:
         return replace(self, keys=tuple(keys))
 
 
+def admin_quorum_facts(cluster_state: ClusterState) -> dict[str, Fact]:
+    """Return the admins' quorum value as a journal fact, if it can affect a policy change."""
+    value = KnownKeys().highest_quorum(cluster_state)
+    return {"admin_quorum": value} if value > LEAST_TO_CHANGE else {}
+
+
 def _crypto_users(users: Iterable[User]) -> set[str]:
     return {it.username.lower() for it in users if it.role in (Role.CRYPTO_USER, INCONSISTENT)}
 
@@ -212,6 +224,15 @@ class KnownKeysStore:
     def load(self) -> KnownKeys:
         """Return the record. If its file is missing or damaged, start from the journal."""
         return self._stored() or self._initial()
+
+    def highest_quorum(self) -> int:
+        """Return the highest quorum value of the keys, and of the last session's admins."""
+        admins = 0
+        for entry in self._journal.find(Act.SESSION_OPENED, Act.SESSION_CLOSED, Act.LOGGED_OUT):
+            if entry.text("cluster") in self._idents:
+                earlier = 0 if entry.act == Act.SESSION_OPENED else admins
+                admins = entry.amount("admin_quorum") or earlier
+        return max(admins, self.load().highest_quorum())
 
     def update(self, edit: Callable[[KnownKeys], KnownKeys]) -> KnownKeys:
         """Change the record and return it. Raises FileAccessError if it cannot be saved."""

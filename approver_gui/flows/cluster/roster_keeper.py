@@ -388,6 +388,7 @@ class FileRosterKeeper:
         self._loaded: bytes | None = None
         # Returns the names of the cluster's users at the last connection, if they are known.
         self._last_users: Callable[[], Collection[str]] = tuple
+        self.highest_quorum: Callable[[], int] = lambda: 0  # as last seen on the cluster
 
     def load(self) -> Roster:
         """Return the roster. Raises RefusedError if its policy is outdated or lost."""

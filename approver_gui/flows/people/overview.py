@@ -1,23 +1,36 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who can approve what: the present approvers of each key and admin service, by person."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from approver_gui.flows.ceremony.ceremony import CoordinateState, SignedOut
-from approver_gui.flows.ceremony.consequences import Consequence, standing
+from approver_gui.flows.ceremony.consequences import Consequence, QuorumSubject, standing
 from approver_gui.flows.ceremony.operations import join_names
 from approver_gui.flows.cluster.cluster_state import ClusterState, roster_with_cluster
 from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.people._persons import approved_person, known_names, other_accounts
 from approver_gui.flows.people.roster import shown, user_status, warnings
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.roster import Roster, RosterUser, present_terms
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 
 _UNKNOWN = say("unknown")
+_SIGNS_ALONE = say(
+    "{person} ({users}) holds enough keys to sign alone with {names}, because the cluster"
+    " counts accounts. Give these accounts to different people."
+)
+_MANAGES_ALONE = say(
+    "{person} ({users}) holds enough keys to meet the management quorum of {names} alone,"
+    " because the cluster counts accounts. Give these accounts to different people."
+)
+_CHANGES_ALONE = say(
+    "{person} ({users}) holds enough keys to change the approval policy alone. Change the"
+    " policy so that it records one name for these accounts and counts each person once."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,8 +125,51 @@ def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> P
         ),
     )
     is_free = bool(services) and all(count.needed <= 1 for count in services)
-    return PeopleOverview(
-        roster, known, quorums, warnings(state, roster), approvable, unseen, is_free
+    messages = (*one_person_warnings(roster, counts), *warnings(state, roster))
+    return PeopleOverview(roster, known, quorums, messages, approvable, unseen, is_free)
+
+
+def one_person_warnings(roster: Roster, counts: Sequence[Consequence]) -> Iterator[Sentence]:
+    """Yield a warning for each person who can meet a quorum or change the policy alone."""
+    for accounts in _accounts_by_person(roster):
+        name = next(
+            filter(None, (approved_person(roster, it) or it.person for it in accounts)), ""
+        )
+        users = join_names([it.username for it in accounts])
+        values = {"person": name or say("One person"), "users": users}
+        met = [it for it in counts if 1 < it.needed <= sum(map(it.includes, accounts))]
+        keys = {it.name for it in met if it.subject is QuorumSubject.KEY_USE}
+        others = {it.name for it in met} - keys
+        for message, names in (_SIGNS_ALONE, keys), (_MANAGES_ALONE, others):
+            if names:
+                yield message.put(**values, names=join_names(sorted(names)))
+        if _can_change_policy(roster, accounts):
+            yield _CHANGES_ALONE.put(**values)
+
+
+def _accounts_by_person(roster: Roster) -> list[list[RosterUser]]:
+    """Return the accounts of each person who has several."""
+    # Comparing every pair would be slow with 1,000 users.
+    marks = {it: {*known_names(roster, it), it.key} - {None} for it in roster.members}
+    uses = Counter(mark for own in marks.values() for mark in own)
+    linked = [it for it, own in marks.items() if any(uses[mark] > 1 for mark in own)]
+    groups = dict.fromkeys(frozenset((it, *other_accounts(roster, it))) for it in linked)
+    largest = (group for group in groups if not any(group < other for other in groups))
+    return [sorted(group, key=lambda it: it.ident) for group in largest]
+
+
+def _can_change_policy(roster: Roster, accounts: Sequence[RosterUser]) -> bool:
+    """Ignore ``excludes_requester``, because a change can name anyone as its requester."""
+    terms, policy = present_terms(roster), roster.policy
+    keys = {it.key.fingerprint() for it in accounts if it.key}
+    own = [it for it in terms.people if it.fingerprint in keys]
+    persons = {it.fingerprint: it.person for it in own}
+    votes = {(policy.one_vote_a_person and person) or key for key, person in persons.items()}
+    return (
+        not terms.is_free
+        and len(votes) >= terms.to_change
+        and policy.required_persons <= {it.person for it in own}
+        and policy.required_roles <= {it.role for it in own}
     )
 
 

@@ -50,7 +50,7 @@ from approver_gui.flows.setup.config import FIRST_ADMIN, UserConfig
 from approver_gui.flows.setup.stops import ChangeRow, ChangeStep, PartState
 from approver_gui.hsm.types import Role, Service
 from approver_gui.journal import Act, Entry, Fact
-from approver_gui.keys.roster import Roster, RosterUser, present_terms, terms_of
+from approver_gui.keys.roster import Roster, RosterUser, next_terms, present_terms
 from approver_gui.signing import rsa_key
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
@@ -587,11 +587,9 @@ class PeopleSteps:
                 case ChangeStep.POLICY:
                     omitted = self.omitted(step)
                     staying = tuple(it for it in roster.members if it.ident not in omitted)
-                    policy, before = (
-                        renewed_policy(roster, self._leaving),
-                        present_terms(roster),
-                    )
-                    terms = terms_of(policy, replace(roster, members=staying), before.to_change)
+                    policy = renewed_policy(roster, self._leaving)
+                    highest = self._known.highest_quorum(self._state)
+                    terms = next_terms(policy, replace(roster, members=staying), highest)
                     require_changeable(terms)
                     yield PolicyEdit(terms)
                 case ChangeStep.FORGET:

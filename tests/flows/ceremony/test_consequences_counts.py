@@ -525,7 +525,7 @@ def short(names, needed, what="Key pay", step=0):
 
 def at_risk(names, needed, step=0):
     words = (
-        f"Changing the policy needs {needed} people, and there would be none to spare:"
+        f"Changing the policy needs {needed} users, and there would be none to spare:"
         f" {names.replace(' ', ', ') or '-'}."
     )
     return step, POLICY_CHANGE, DOUBT, names, needed, words

@@ -123,7 +123,7 @@ def test_required_approver_is_renamed_only_under_a_numbered_policy():
     require_assignable(roster.with_key(USER3, None), roster.members[2], "Cy")
 
 
-TOO_FEW = "3 approvals, but only 2 people could approve."
+TOO_FEW = "3 approvals, but only 2 could be given."
 
 
 @pytest.mark.parametrize(
@@ -176,10 +176,10 @@ def test_required_person_leaves_with_their_last_user(persons, leaving, is_requir
         (RULED, []),
         (replace(PLAIN, policy=STRICT), []),
         (adopted(PLAIN, Policy()).with_key(USER3, None), []),
-        (RULED.with_key(USER3, None), ["2 people must approve a change, and only 2 can."]),
+        (RULED.with_key(USER3, None), ["needs 2 approvals, and only 2 can be given."]),
         (
             adopted(PLAIN, STRICTER).with_key(USER3, None),
-            ["3 of the people named in it must approve, but only 2 remain."],
+            ["it needs 3 approvals, but only 2 can be given."],
         ),
         (
             extended(

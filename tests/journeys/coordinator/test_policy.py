@@ -74,7 +74,7 @@ class PolicyStage(CoordinatorStage):
         """Write a policy change that stops requiring sheets, and return its path."""
         self.page.policy_panel.change.click()
         asked = self.dialog(PolicyDialog)
-        assert "2 people must approve a change" in told(asked)
+        assert "A change needs 2 approvals" in told(asked)
         asked.sheet.setChecked(False)
         asked.reason.setText("openssl")
         self.choose(self.stick / name)
@@ -121,9 +121,7 @@ def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
     policy_ui.require_sheets()
     assert policy_ui.kept.policy == Policy(requires_sheet=True)
     assert policy_ui.kept.policy_number == 1
-    assert "Policy number 1. Any change needs approval from 2 people." in told(
-        policy_ui.page.policy_panel
-    )
+    assert "Policy number 1. Any change needs 2 approvals." in told(policy_ui.page.policy_panel)
     assert {"rules_seen", "rules_changed"} <= {
         entry.act for entry in policy_ui.context.journal.find()
     }

@@ -20,7 +20,9 @@ from approver_gui.flows.certificates.issued_certificates import (
     find_receipt,
 )
 from approver_gui.flows.certificates.root_ca import CaFolder, IssuedRow
+from approver_gui.flows.cluster._roster_errors import MissingRosterError
 from approver_gui.flows.evidence.past_rosters import RosterHistory
+from approver_gui.keys.roster import Roster
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview
 from approver_gui.pki.ca_folder import CertificateDetails, details_of
@@ -247,7 +249,13 @@ class CertificatesPage(Page):
             if rows is not self._shown:  # the user only passed over this row
                 return None
             history = RosterHistory(self._context.places)
-            return find_receipt(rows[0].path, details, keeper.load(), journal, history)
+            try:
+                return find_receipt(rows[0].path, details, keeper.load(), journal, history)
+            except MissingRosterError:  # The roster of the receipt's time is enough.
+                receipt = find_receipt(rows[0].path, details, Roster(), journal, history)
+                if receipt and not receipt.roster.members:
+                    raise
+                return receipt
 
         def show(receipt: CertificateReceipt | None, absence: str = "") -> None:
             if rows is self._shown:
