@@ -100,6 +100,9 @@ def offer_join(
             " roster with the higher policy number everywhere."
         )
     )
+    dialog.note(
+        tr("If the team has reset the policy, see Reset the policy in the help instead.")
+    )
     dialog.open()
     return True
 
