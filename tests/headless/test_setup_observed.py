@@ -205,10 +205,15 @@ def test_a_successor_cannot_keep_the_departed_owners_password(tmp_path):
     lost = owner.key.fingerprint().hex()
     site.edit_plan(('key = "user1"\n', f'key = "successor"\nlost_key = "{lost}"\n'))
     state(site, 'leaving = ["user1"]')
-    assert "The leaver knows this password" in site.run().err
+    assert "must not already approve" in site.run("--dry-run").out
+    site.edit_plan(("lost_key", 'successor = "User2"\nlost_key'))
+    refused = site.run().err
+    assert "The leaver knows this password" in refused
+    assert "twice, as user2 and as user1" in refused
     ended = site.run("--json", user1="another password")
     done = [row for row in json.loads(ended.out)["people"] if row["state"] == "done"]
     assert len(done) == 2, ended.err
+    assert "User2" in {it.person for it in flow_of(site).facts.roster.members}
     assert "Until then" not in str(done)
     for run in ended, site.run(user1="another password"):
         assert (run.code, "can approve as" in run.out + run.err) == (ExitCode.DONE, False)

@@ -5,15 +5,15 @@ The holders are taken from the roster, its policy history and this computer's jo
 three exceptions:
 
 1. A user may keep their key, unless the account was deleted or the key was replaced.
-2. One named person may use one key as an admin and as a crypto user, because no quorum of the
-   cluster counts both roles.
+2. One current key may serve an admin and a crypto user, because no quorum of the cluster counts
+   both roles. It must not be lost or a leaver's, and the two must not be different persons.
 3. A key that was assigned to the wrong user by hand can be reassigned, unless it has signed as
    that user or a policy lists it.
 """
 
 from collections.abc import Collection, Iterator
 from copy import deepcopy
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.record import ID_DIGITS
@@ -36,10 +36,18 @@ class _Holders:
     confirmed: set[str] = field(default_factory=set)  # by a signature or a policy
     former: set[str] = field(default_factory=set)  # left the roster, or replaced the key
     deleted: set[str] = field(default_factory=set)  # the user name may be in use again
+    ending: list[set[str]] = field(default_factory=list)  # leave or lost it, for each change
 
     def add(self, entry: Entry, fingerprint: str) -> None:
         user, new = _user_in(entry), _new_key_in(entry)
-        if new == fingerprint:
+        if entry.act == Act.PEOPLE_CHANGE_STARTED:
+            is_lost = fingerprint in entry.texts("lost_keys")
+            self.ending.append(
+                {it for it in self.assigned if is_lost or it in entry.texts("leaving")}
+            )
+        elif entry.act == Act.PEOPLE_CHANGE_ENDED and entry.text("outcome") == "abandoned":
+            self.ending[-1:] = [set()]
+        elif new == fingerprint:
             self.assigned.add(user)
             self.former.discard(user)
             if entry.act == _BEGUN:
@@ -76,7 +84,14 @@ def held_key_error(
     held = holders.deleted & own
     if ident not in current:
         sharing = [member for member in new.members if member.key == user.key]
-        own.update(member.ident for member in sharing if _is_other_role(member, user))
+        ended = holders.former.union(*holders.ending)
+        own.update(
+            it.ident
+            for it in sharing
+            if may_share_key(new, it, user)
+            # A named person may move from one role to the other.
+            if it.ident not in ended or (user.person and it.person == user.person)
+        )
         held |= (holders.confirmed | {member.ident for member in sharing}) - own
         held |= holders.deleted | (holders.former - (own & current))
     if not held:
@@ -108,11 +123,23 @@ def held_key_warnings(old: Roster, new: Roster, journal: Journal) -> Iterator[Se
             yield Sentence("{first} {second}").put(first=error.detail, second=error.hint)
 
 
-def _is_other_role(member: RosterUser, user: RosterUser) -> bool:
-    roles = {member.role, user.role}
-    return (
-        bool(user.person) and member.person == user.person and roles == {"admin", "crypto-user"}
+def may_share_key(roster: Roster, holder: RosterUser, user: RosterUser) -> bool:
+    """Return whether two users have different roles, and are not named as different persons."""
+    first, second = roster.known_names(holder), roster.known_names(replace(user, key=None))
+    are_two = first and second and first.isdisjoint(second)
+    return {holder.role, user.role} == {"admin", "crypto-user"} and not are_two
+
+
+def shared_key_notes(roster: Roster, users: Collection[str]) -> Iterator[Sentence]:
+    """Yield a note for each of these users whose key also serves the other role."""
+    message = say(
+        "{user} has the same key as {other}. One person may use both, because the cluster"
+        " counts admins and crypto users in separate quorums."
     )
+    for user in (it for it in roster.members if it.key and it.ident in users):
+        for other in roster.members:
+            if other.key == user.key and may_share_key(roster, other, user):
+                yield message.put(user=user.ident, other=other.ident)
 
 
 def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
@@ -134,6 +161,7 @@ def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
     proven = {it.ident for it in members if it.proven_at} - arrived
     holders = before = _Holders(users - arrived, listed | proven)
     entries += journal.find(Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED, **scope)
+    entries += journal.find(Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED, **scope)
     for entry in sorted(
         (*entries, *_executed(users, journal, scope)), key=lambda it: it.number
     ):

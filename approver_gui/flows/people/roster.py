@@ -8,6 +8,7 @@ reads roster files that users provide.
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, replace
+from itertools import combinations
 from pathlib import Path
 
 from approver_gui.errors import RefusedError
@@ -24,7 +25,12 @@ from approver_gui.flows.ceremony.operations import LEAST_M, join_names
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.files import read_file
-from approver_gui.flows.people._held_keys import held_key_warnings, require_new_keys
+from approver_gui.flows.people._held_keys import (
+    held_key_warnings,
+    may_share_key,
+    require_new_keys,
+    shared_key_notes,
+)
 from approver_gui.flows.people._persons import approved_person, require_assignable
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
@@ -208,7 +214,9 @@ def _reviewed(
     if isinstance(state, LoggedIn):
         cluster_state, known_keys = state.survey, state.known_keys
     found = consequences([RosterEdit(new)], cluster_state, known_keys, old)
-    return RosterReview(old, changes(old, new), source, warnings_of(found))
+    proposed = changes(old, new)
+    notes = shared_key_notes(new, proposed.to_be_named)
+    return RosterReview(old, proposed, source, (*warnings_of(found), *notes))
 
 
 def _with_cluster_roles(new: Roster, cluster: Roster) -> Roster:
@@ -267,6 +275,8 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
         if member.key:
             owners[member.key].append(member)
     for members in owners.values():
+        if all(may_share_key(roster, *pair) for pair in combinations(members, 2)):
+            continue
         if len({approved_person(roster, member) or member.ident for member in members}) > 1:
             message = say(
                 "{users} have the same key, so one of them could approve for all of them."

@@ -8,7 +8,7 @@ removed, so every approval is requested while the most people can give it.
 import shlex
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from hashlib import shake_256
 
 from approver_gui.errors import RefusedError
@@ -45,6 +45,11 @@ from approver_gui.flows.people.policy import (
     renewed_policy,
     require_changeable,
 )
+from approver_gui.flows.setup._other_accounts import (
+    OtherAccount,
+    account_warnings,
+    find_accounts,
+)
 from approver_gui.flows.setup.by_hand import Instruction
 from approver_gui.flows.setup.config import FIRST_ADMIN, UserConfig
 from approver_gui.flows.setup.stops import ChangeRow, ChangeStep, PartState
@@ -75,6 +80,7 @@ class LostKey:
 
     user: UserConfig
     key: str = ""
+    successor: str = field(default="", compare=False)  # who takes over a leaver's account
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,6 +126,7 @@ class PeopleChange:
             "leaving": tuple(user.ident for user in self.leaving),
             "lost": tuple(it.user.ident for it in self.lost),
             "lost_keys": tuple(it.key for it in self.lost),
+            "successors": tuple(it.successor for it in self.lost),
             "admin": self.admin,
             "owners": self.owners,
             "executor": self.has_executor,
@@ -134,7 +141,8 @@ def _user(ident: str) -> UserConfig:
 def _change_in(entry: Entry) -> PeopleChange | None:
     texts = entry.texts
     joining = zip(texts("joining"), texts("keys"), texts("persons"), strict=True)
-    lost = zip(texts("lost"), texts("lost_keys"), strict=True)
+    successors = texts("successors") or [""] * len(texts("lost"))
+    lost = zip(texts("lost"), texts("lost_keys"), successors, strict=True)
     with suppress(ValueError):
         return PeopleChange(
             tuple(
@@ -144,7 +152,7 @@ def _change_in(entry: Entry) -> PeopleChange | None:
                 for ident, keys, person in joining
             ),
             tuple(map(_user, texts("leaving"))),
-            tuple(LostKey(_user(ident), key) for ident, key in lost),
+            tuple(LostKey(_user(ident), key, name) for ident, key, name in lost),
             entry.text("admin"),
             texts("owners"),
             entry.facts.get("executor") is True,
@@ -245,9 +253,10 @@ class ChangeRecord:
     def has_ended(self) -> bool:
         return any(entry.text("outcome") in ("finished", _SKIPPED) for entry in self._own())
 
-    def start(self, shares: tuple[str, ...]) -> None:
+    def start(self, shares: tuple[str, ...], accounts: Iterable[OtherAccount] = ()) -> None:
         """Record the start. ``shares`` identifies the steps that end a leaver's shares."""
         facts = {**self._change.facts(), "words": str(self._change.title())}
+        facts["accounts"] = tuple(" ".join(it) for it in accounts)
         self._journal.record(Act.PEOPLE_CHANGE_STARTED, **facts, unsharing=shares)
 
     def note(self, **facts: Fact) -> None:
@@ -429,6 +438,11 @@ class PeopleSteps:
     def shares_of_leavers(self) -> tuple[str, ...]:
         return tuple(step.ident for step in self.remaining if step.kind is ChangeStep.UNSHARE)
 
+    def other_accounts(self) -> Iterator[OtherAccount]:
+        """Return the same persons' accounts that this change leaves as they are."""
+        lost = {it.user.ident: it.key for it in self._change.lost}
+        return find_accounts(self._roster, self._leaving, lost)
+
     def omitted(self, step: Step) -> Collection[str]:
         """Return the users whom a policy step omits. An early one only ends requirements."""
         left = {member.ident for member in former_approvers(self._roster)}
@@ -509,7 +523,9 @@ class PeopleSteps:
         found = consequences(changes, self._state, self._known, self._roster)
         worst = worst_of(found)
         stops = [item.words for item in worst if item.verdict is Verdict.STOP]
-        warnings = [item.words for item in worst if item.verdict is not Verdict.STOP]
+        warnings = [*self._second_votes()]
+        warnings += account_warnings(self.other_accounts(), self._roster, self._state)
+        warnings += (item.words for item in worst if item.verdict is not Verdict.STOP)
         warnings += (step.note for step in self.all if step.note and not step.is_done)
         warnings += (_MFA.put(user=it.username) for it in self._logins() if self._has_mfa(it))
         warnings += check.warnings
@@ -518,6 +534,21 @@ class PeopleSteps:
             tuple(dict.fromkeys(warnings)),
             tuple(stops or self._unapprovable(self.remaining)),
         )
+
+    def _second_votes(self) -> Iterator[Sentence]:
+        """Yield a warning for each key that a successor could approve with two accounts."""
+        for lost in (it for it in self._change.lost if it.successor and self._is_kept(it.user)):
+            name, person = lost.user.username, lost.successor
+            accounts = self._roster.other_accounts(RosterUser(name, Role.CRYPTO_USER, person))
+            own = {person.lower(), *(it.username for it in accounts if it.role != Role.ADMIN)}
+            own.update(it.user.username for it in self._change.joining if it.person == person)
+            own -= {it.username for it in self._change.leaving}
+            for key in (key for key in self._known.keys if name in key.users):
+                new = (
+                    it.user.username for it in self._change.joining if key.reference in it.keys
+                )
+                for other in sorted(own & key.users.union(new)):
+                    yield _SECOND_VOTE.put(person=person, key=key.name, user=name, other=other)
 
     def _faults(self) -> Iterator[Sentence]:
         change = self._change
@@ -820,8 +851,12 @@ _OWNERS_KEY = say(
     " plan, or remove the person on the People tab."
 )
 _TAKE_OVER = say(
-    "Someone who stays takes over the account {user}, with a new password and a new approval"
-    " key. Until then, the leaver's key can approve."
+    "A successor takes over the account {user}, with a new password and a new approval key."
+    " Until then, the leaver's key can approve. The successor must not already approve the same"
+    " keys, because the cluster counts accounts, not people."
+)
+_SECOND_VOTE = say(
+    "{person} could approve {key} twice, as {other} and as {user}. Choose another successor."
 )
 _EXECUTORS_PASSWORD = say(
     "This change resets the password of {user}. An executor that logs in as {user} then cannot"

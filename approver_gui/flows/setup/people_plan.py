@@ -9,6 +9,12 @@ from contextlib import suppress
 
 from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.people.policy import has_rules
+from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
+from approver_gui.flows.setup._other_accounts import (
+    account_warnings,
+    find_accounts,
+    recorded_accounts,
+)
 from approver_gui.flows.setup._signing_key import signing_key
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.facts import Facts, KnownKey, known_key
@@ -26,7 +32,7 @@ from approver_gui.flows.setup.plan import SetupPlan, fault
 from approver_gui.flows.setup.run_state import ADMIN
 from approver_gui.hsm.types import Role, Service
 from approver_gui.journal import Act
-from approver_gui.text import first_words, say
+from approver_gui.text import Sentence, first_words, say
 
 
 def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChange | None:
@@ -48,6 +54,27 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
         return None
     has_executor = _knows_executor(flow) if plan.has_executor is None else plan.has_executor
     return PeopleChange(joining, leaving, lost, plan.acting_admin, (), has_executor)
+
+
+def remaining_accounts(
+    plan: SetupPlan, flow: SetupFlow, facts: Facts, is_result: bool
+) -> tuple[Sentence, ...]:
+    """Return warnings about leavers' other accounts, and about lost keys that are in use."""
+    keys = [it.key.fingerprint().hex() for it in facts.roster.members if it.key]
+    stated = {it.ident: plan.lost_keys.get(it.username) for it in plan.wishes.users}
+    lost = {
+        it: key for it, text in stated.items() if text for key in keys if _is_named(key, text)
+    }
+    leaving = [
+        it if "/" in it else f"{role.value}/{it}" for it in plan.leaving for role in Role
+    ]
+    # The change may have been made on another computer. A successor is not a leaver.
+    found = find_accounts(
+        facts.roster, [it for it in leaving if not stated.get(it) or it in lost], lost
+    )
+    accounts = [it for it in found if it.kind != "named"]
+    accounts += recorded_accounts(flow.means.journal, leaving, is_result=is_result)
+    return account_warnings(accounts, facts.roster, facts.survey)
 
 
 def _joining(
@@ -114,7 +141,9 @@ def _lost(
             raise fault("lost_key", "", message.put(user=user.username, words=words))
         is_open = named == own.hex() or LostKey(user, named) in pending.lost
         if is_open or (facts.user(user) and _is_edited_by_hand(user, flow, facts)):
-            yield LostKey(user, named)
+            recorded = (it.successor for it in pending.lost if it == LostKey(user, named))
+            successor = plan.successors.get(user.username) or next(recorded, "")
+            yield LostKey(user, named, " ".join(successor.split())[:MAX_PERSON_CHARACTERS])
 
 
 def _is_edited_by_hand(user: UserConfig, flow: SetupFlow, facts: Facts) -> bool:

@@ -36,6 +36,7 @@ from approver_gui.flows.files import writing
 from approver_gui.flows.people._policy_rejections import PolicyRejections
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
 from approver_gui.flows.setup._mfa_login import MfaLogin
+from approver_gui.flows.setup._other_accounts import account_warnings, recorded_accounts
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
@@ -202,7 +203,7 @@ class PeopleRunner(SetupRunner):
         if not is_started:
             if not all(map(self._was_shown, review.warnings)):
                 return ReviewStop(review.warnings)
-            self._record.start(steps.shares_of_leavers)
+            self._record.start(steps.shares_of_leavers, steps.other_accounts())
             self._known = None
             return None  # an earlier record of the same change no longer applies
         self._attempts[step.ident] += 1
@@ -332,7 +333,9 @@ class PeopleRunner(SetupRunner):
         return self._record.has_ended and self.steps.next is None
 
     def _finished(self) -> FinishedStop:
-        return FinishedStop(self.steps.left_undone)
+        accounts = recorded_accounts(self.flow.means.journal, is_result=True)
+        warnings = account_warnings(accounts, self.facts.roster, self.facts.survey)
+        return FinishedStop((*self.steps.left_undone, *warnings))
 
     def _failed(self, error: ApproverError) -> FailureStop:
         self._failure = FailureStop(SetupStep.USERS, error)
@@ -507,9 +510,10 @@ class PeopleRunner(SetupRunner):
             if person:
                 keeper.save(replace(roster, members=(*others, own)))
         if user in self.change.leaving:  # the account no longer belongs to that person
+            successor = next(it.successor for it in self.change.lost if it.user == user)
             roster = keeper.load()
             members = (
-                replace(it, person="") if it.ident == user.ident else it
+                replace(it, person=successor) if it.ident == user.ident else it
                 for it in roster.members
             )
             keeper.save(replace(roster, members=tuple(members)))

@@ -122,6 +122,7 @@ def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
     for user in config.users:
         name = user.username
         keys = {"key": plan.signers.get(name), "lost_key": plan.lost_keys.get(name)}
+        keys["successor"] = plan.successors.get(name)
         yield "[[users]]", {"name": name, "role": user.role.value, **keys}
     declined = config.declined if config.admin_quorum is None else None
     yield "[quorum]", {"admins": config.admin_quorum, "declined": declined}

@@ -53,6 +53,9 @@ EVENTS = {
     "create": operation("create-user"),
     "delete": operation("delete-user"),
     "delete-bob": operation("delete-user", "bob"),
+    "leaving": (Act.PEOPLE_CHANGE_STARTED, {"leaving": (ANN,)}),
+    "lost": (Act.PEOPLE_CHANGE_STARTED, {"lost_keys": (OWN,)}),
+    "abandon": (Act.PEOPLE_CHANGE_ENDED, {"outcome": "abandoned"}),
     "done": (Act.EXECUTION_DONE, {}),
     "was-done": (Act.EXECUTION_BEGUN, {"was_done": True}),
     "not-done": (Act.EXECUTION_BEGUN, {"was_done": False}),
@@ -135,7 +138,8 @@ def test_history_decides_who_may_have_a_key(journal, history, expected):
         (USER, ADMIN, ""),
         (replace(ADMIN, proven_at=ISSUED_AT), USER, ""),
         (replace(ADMIN, person="Bob"), USER, "admin/ann"),
-        (replace(ADMIN, person=""), replace(USER, person=""), "admin/ann"),
+        (replace(ADMIN, person=""), replace(USER, person=""), ""),
+        (ADMIN, replace(USER, person=""), ""),
         (replace(USER, username="bob"), USER, BOB),
         (replace(USER, username="bob", role=""), USER, "bob"),
         (replace(USER, role=""), USER, ""),
@@ -152,6 +156,15 @@ def test_proof_in_the_roster_counts_if_the_journal_lacks_the_key(journal, histor
     bob, old = replace(USER, username="bob"), Roster((replace(USER, proven_at=ISSUED_AT),))
     error = held_key_error(old, Roster((bob,)), BOB, journal)
     assert bool(error) is is_held
+
+
+@pytest.mark.parametrize(
+    ("history", "expected"),
+    [("add leaving", ANN), ("add lost", ANN), ("add leaving abandon", ""), ("leaving add", "")],
+)
+def test_other_role_cannot_have_a_key_that_is_being_removed(journal, history, expected):
+    record(journal, history)
+    assert holders(journal, Roster((USER,)), replace(ADMIN, person="")) == expected
 
 
 def test_key_that_left_the_policy_cannot_be_added_again(journal):
@@ -171,7 +184,11 @@ def test_deleted_user_without_a_role_is_a_holder(journal):
 def test_error_names_every_holder(journal):
     record(journal, "add prove")
     bob = RosterUser("bob", "crypto-user", key=KEY)
-    assert texts_of(held_key_error(Roster((ADMIN,)), Roster((ADMIN, bob)), BOB, journal)) == (
+    assert texts_of(
+        held_key_error(
+            Roster((ADMIN,)), Roster((ADMIN, replace(bob, person="Bob"))), BOB, journal
+        )
+    ) == (
         "This key has been used before",
         "The key for bob belongs to admin/ann, crypto-user/ann, or did so earlier.",
         "Anyone with a copy of it could approve as bob. Have bob create a new key, even if the"

@@ -26,7 +26,7 @@ USERS = (
     RosterUser("ann", "crypto-user", is_registered=True),
     RosterUser("bob", "admin"),
     RosterUser("bob", "crypto-user"),
-    RosterUser("cy", "admin", key=HELD, is_registered=True),
+    RosterUser("cy", "crypto-user", key=HELD, is_registered=True),
     RosterUser("di", "admin"),
 )
 ANN = KeyFile("a.pem", KEY, "crypto-user/ann")
@@ -80,8 +80,8 @@ def test_review_reports_the_obstacle(env, files, obstacle, added):
     assert (str(keys.obstacle), keys.review.proposed.to_be_named) == (obstacle, added)
     assert (keys.waiting, keys.review.warnings) == (() if added else USERS[1:2], ())
     assert [str(it).partition(" Have")[0] for it in keys.held] == [
-        "The key for ann belongs to admin/cy, or did so earlier. Anyone with a copy of it could"
-        " approve as ann."
+        "The key for ann belongs to crypto-user/cy, or did so earlier. Anyone with a copy of"
+        " it could approve as ann."
     ] * ("used before" in obstacle)
 
 

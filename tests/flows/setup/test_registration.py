@@ -310,12 +310,14 @@ def assert_held(env, name, key, holder):
     assert (env.asked_for(requests.RegisterQuorumKey), env.keeper.load()) == (sent, roster)
 
 
-def test_key_is_shared_only_by_the_two_roles_of_one_named_person(env):
+def test_key_serves_both_roles_unless_they_are_different_persons(env):
     again(env)
-    assert_held(env, "officer1", "user1", "crypto-user/user1")
     members = (env.member("user1"), RosterUser("officer1", "admin"))
-    env.keeper.save(Roster(tuple(replace(member, person="Ann") for member in members)))
-    again(env, "officer1", "user1")
+    env.keeper.save(Roster(tuple(replace(it, person=it.username) for it in members)))
+    assert_held(env, "officer1", "user1", "crypto-user/user1")
+    env.keeper.save(Roster(members))
+    registered = finish(env.founding.begin_registration(login("officer1")), "user1")
+    assert "separate quorums" in str(*registered.cautions)
     assert env.member("officer1").key == env.member("user1").key
 
 

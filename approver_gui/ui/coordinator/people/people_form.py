@@ -100,6 +100,9 @@ class PeopleChangeDialog(TaskDialog):
         self._no_keys = MessagePanel("doubt")
         if self._has_newcomer:
             self._add_newcomer_fields()
+        self.successor = QLineEdit(maxLength=MAX_PERSON_CHARACTERS)
+        if self._is_taken_over:
+            self.field(tr("Successor's name"), self.successor, optional=True)
         self.executor = self.check_box(tr("An executor has the key owner's password"), on=False)
         self.executor.setToolTip(tr("The steps then include the commands for its host."))
         self._deleted = self._deleted_users()
@@ -114,6 +117,13 @@ class PeopleChangeDialog(TaskDialog):
     @property
     def _has_newcomer(self) -> bool:
         return self._kind in (PeopleAction.ADD, PeopleAction.REPLACE)
+
+    @property
+    def _is_taken_over(self) -> bool:
+        """Whether the leaver owns a key, so that the account cannot be deleted."""
+        owners = {f"crypto-user/{name}" for key in self._keys.values() for name in key.owners}
+        is_leaving = self._kind in (PeopleAction.REMOVE, PeopleAction.REPLACE)
+        return is_leaving and self._member is not None and self._member.ident in owners
 
     @property
     def _lacks_name(self) -> bool:
@@ -168,21 +178,18 @@ class PeopleChangeDialog(TaskDialog):
             joining = (Newcomer(user, keys, self.person.text().strip()),)
         old_key = member.key.fingerprint().hex() if member and member.key else ""
         leaving = users if kind in (PeopleAction.REMOVE, PeopleAction.REPLACE) else ()
-        owners = {name for key in self._keys.values() for name in key.owners}
-        # A key's owner cannot be deleted, so another person takes over the account.
-        needs_new_key = kind is PeopleAction.LOST_KEY or any(
-            user.role is Role.CRYPTO_USER and user.username in owners for user in leaving
-        )
+        needs_new_key = kind is PeopleAction.LOST_KEY or self._is_taken_over
+        successor = self.successor.text().strip()
         return PeopleChange(
             joining,
             leaving=(*leaving, *(self._deleted if self.removes_deleted.isChecked() else ())),
-            lost=tuple(LostKey(user, old_key) for user in users if needs_new_key),
+            lost=tuple(LostKey(user, old_key, successor) for user in users if needs_new_key),
             has_executor=self.executor.isChecked(),
         )
 
     def _preview(self) -> Preview | None:
         """Return the preview of the entered change, or None if it is not ready."""
-        is_current = self._previewed and self._previewed[0] == self._change()
+        is_current = self._previewed and self._previewed[0].facts() == self._change().facts()
         return self._previewed[1] if self._previewed and is_current else None
 
     def refresh(self) -> None:

@@ -56,6 +56,16 @@ def test_form_does_not_promise_to_delete_a_keys_owner(stage):
         form.reject()
 
 
+def test_form_warns_if_the_successor_already_approves_the_key(stage):
+    form = stage.people_form(PeopleAction.REMOVE, CLUSTER_CONFIG.key.owner)
+    for name, is_approver in ((USERS[1], True), ("Erin", False)):
+        form.successor.setText(name)
+        stage.settle()
+        assert ("Choose another successor" in told(form)) == is_approver
+    assert form.entered_values()[0].lost[0].successor == "Erin"
+    form.reject()
+
+
 def test_newcomer_cannot_approve_until_a_key_is_shared(stage):
     form = stage.people_form(PeopleAction.ADD, "", NEWCOMER)
     assert len(form.keys.ticked()) == 1

@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The accounts that a person still has after one of them was removed or got a new key.
+
+A change of people records them when it starts, because it erases the key and name that link
+them. They are named until they are deleted or have registered another key.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import NamedTuple
+
+from approver_gui.flows.ceremony.checks import OTHER_ACCOUNT
+from approver_gui.flows.cluster.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.journal import Act
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.text import Sentence, say
+
+_MESSAGES = {
+    "left": OTHER_ACCOUNT,
+    "lost": say(
+        "{account} still has the lost key of {user}, so anyone with that key can approve as"
+        " {account}. Replace this account's key too."
+    ),
+    "named": say(
+        "The person behind {user} also has the account {account}. If its key was lost too,"
+        " replace it."
+    ),
+}
+
+
+class OtherAccount(NamedTuple):
+    """An account of the same person as ``user``. Both are given as ``role/username``."""
+
+    kind: str  # a key of ``_MESSAGES``
+    user: str
+    fingerprint: str  # of the account's key, or empty
+    account: str
+
+
+def find_accounts(
+    roster: Roster, leaving: Collection[str], lost: Mapping[str, str]
+) -> Iterator[OtherAccount]:
+    """Yield the other accounts of leavers, and of users with a lost key's hex fingerprint."""
+    keys = {_fingerprint(it): it.key for it in roster.members}
+    known = [(it.ident, _fingerprint(it), it.person) for it in roster.members]
+    for step in reversed(roster.steps):
+        people = step.change.before.people
+        known += (
+            (f"{it.role}/{it.username}", it.fingerprint.hex(), it.person) for it in people
+        )
+    for ident in dict.fromkeys((*leaving, *lost)):
+        key, (role, _, name) = lost.get(ident, ""), ident.partition("/")
+        matches = (it[1:] for it in known if it[0] == ident and key in ("", it[1]))
+        key, person = next(matches, (key, ""))
+        for other in roster.other_accounts(RosterUser(name, role, person, keys.get(key))):
+            kind = "lost" if key and _fingerprint(other) == key else "named"
+            kind = "left" if ident in leaving else kind
+            if other.ident not in leaving and (kind == "left" or other.ident not in lost):
+                yield OtherAccount(kind, ident, _fingerprint(other), other.ident)
+
+
+def recorded_accounts(
+    journal: ClusterJournal, leaving: Collection[str] = (), *, is_result: bool = False
+) -> Iterator[OtherAccount]:
+    """Yield the accounts with a lost key, and those of ``leaving`` and of the latest leavers.
+
+    Earlier leavers are omitted, because a person may have given up only one role. The result of
+    the latest change includes all of its accounts.
+    """
+    changes: list[list[OtherAccount]] = []
+    acts = Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED
+    for entry in journal.find(*acts, cluster=journal.cluster_id):
+        if entry.act == Act.PEOPLE_CHANGE_STARTED:
+            changes.append([OtherAccount(*it.split(" ", 3)) for it in entry.texts("accounts")])
+        elif entry.text("outcome") == "abandoned":
+            changes[-1:] = [[]]
+    for accounts in changes:
+        for it in accounts:
+            is_recent = accounts is changes[-1] and (is_result or it.kind == "left")
+            if is_recent or it.kind == "lost" or (it.kind == "left" and it.user in leaving):
+                yield it
+
+
+def account_warnings(
+    accounts: Iterable[OtherAccount], roster: Roster, state: ClusterState | None
+) -> tuple[Sentence, ...]:
+    """Return a warning for each account that still exists and has proven no other key."""
+    return tuple(
+        _MESSAGES[it.kind].put(user=it.user.partition("/")[2], account=it.account.lstrip("/"))
+        for it in dict.fromkeys(accounts)
+        for user in roster.members
+        if user.ident == it.account
+        if _fingerprint(user) == it.fingerprint or not user.proven_at
+        if not (state and state.users) or state.user(user.username, user.role)
+    )
+
+
+def _fingerprint(user: RosterUser) -> str:
+    return user.key.fingerprint().hex() if user.key else ""

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a person's other accounts are named until they are dealt with."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.flows.ceremony.checks import cautions
+from approver_gui.flows.ceremony.operations import DeleteUserOperation
+from approver_gui.flows.setup.people_change import LostKey, PeopleChange
+from approver_gui.flows.setup.people_plan import remaining_accounts
+from approver_gui.hsm.types import Role
+from approver_gui.keys.roster import RosterUser
+from tests.flows.setup.test_people_logins import LEAVING, lost, review
+from tests.flows.setup.test_people_runner import Team, user
+from tests.hsm.approvers import key_of
+
+pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
+KEY = key_of("user3").public
+
+
+def team_with(folder, admin: RosterUser) -> Team:
+    team = Team(folder)
+    roster = team.roster.with_key("crypto-user/user3", KEY, "Bob")
+    team.flow.means.keeper.save(
+        replace(roster, members=(*roster.members, admin)), [admin.ident]
+    )
+    return team
+
+
+def plan_warnings(team: Team):
+    return remaining_accounts(team.setup.plan, team.flow, team.flow.look(), is_result=False)
+
+
+def test_lost_key_on_an_admin_account_is_named_until_it_is_replaced(tmp_path):
+    team = team_with(tmp_path, RosterUser("admin", "admin", key=KEY))
+    team.keys.update(user3="user4", admin="user4")
+    change = PeopleChange(lost=lost("user3"))
+    warning = review(team, change).warnings[0]
+    assert "admin/admin still has the lost key of user3" in str(warning)
+    assert team.finish(change, restarts=True).stop.warnings == plan_warnings(team) == (warning,)
+    change = PeopleChange(lost=(LostKey(user("admin"), KEY.fingerprint().hex()),))
+    assert team.finish(change).stop.warnings == plan_warnings(team) == ()
+
+
+def test_removal_names_an_account_with_the_same_person(tmp_path):
+    team = team_with(tmp_path, RosterUser("admin", "admin", "bob"))
+    warning = review(team, LEAVING).warnings[0]
+    assert "also has the account admin/admin" in str(warning)
+    deletion = DeleteUserOperation("user3", Role.CRYPTO_USER)
+    assert warning in cautions(deletion, team.flow.look().survey, None, team.roster)
+    assert team.finish(LEAVING).stop.warnings == plan_warnings(team) == (warning,)
