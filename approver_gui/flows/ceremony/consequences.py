@@ -235,7 +235,8 @@ class _Team:
                 team = replace(self, terms=terms)
             case PolicyEdit(Policy() as policy):
                 roster = replace(self.roster, members=tuple(self.members()))
-                terms = next_terms(policy, roster, self.known.highest_quorum(self.cluster))
+                highest = self.known.highest_quorum(self.cluster)
+                terms = next_terms(policy, roster, highest, before=self.terms)
                 team = replace(self, terms=terms, replaced=frozenset())
             case KeyRegistration(name, role, key):
                 members, new = (

@@ -185,7 +185,10 @@ def test_required_person_leaves_with_their_last_user(persons, leaving, is_requir
             extended(
                 RULED, terms_of(STRICT, PLAIN), terms_of(STRICT, PLAIN.with_key(USER3, None))
             ),
-            ["and only 2 can.", "user3 left the approval policy, but the roster still has"],
+            [
+                "and only 2 can be given.",
+                "user3 left the approval policy, but the roster still has",
+            ],
         ),
     ],
 )

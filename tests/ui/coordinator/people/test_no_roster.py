@@ -7,7 +7,9 @@ import pytest
 from PySide6.QtCore import Qt
 
 from approver_gui.flows.ceremony.ceremony import SignedOut
-from approver_gui.headless import request_command
+from approver_gui.flows.cluster._roster_errors import MissingRosterError
+from approver_gui.flows.people.policy import PolicyChanging
+from approver_gui.headless import execute_command, public_key_command, request_command
 from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.journal import Act
 from approver_gui.keys.roster import dump
@@ -98,3 +100,60 @@ def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
     assert log_in(stage)
     stage.press(answer_yes(stage).primary)
     assert create() == [False]
+
+
+def test_lost_roster_stops_only_commands_that_count_approvals_or_change_people(stage):
+    meeting, cluster = stage.context.meeting, stage.backstage
+    context = ExecuteContext(
+        cluster._connect,
+        meeting.journal,
+        stage.clock,
+        stage.places.roster_file,
+        meeting=meeting,
+    )
+
+    def run(command, *argv):
+        meeting.approach(stage.a_connection())
+        login = "--connect", "embedded:x", "--as", "user1", "--role", "crypto-user"
+        return run_alone(
+            lambda terminal, arguments: command.run(terminal, arguments, context),
+            *argv,
+            *login,
+            typed=lambda _prompt: "word of user1",
+        )
+
+    export = partial(
+        run, public_key_command, "hsm", "public-key", "--key", "release-key", "--out"
+    )
+    execute = partial(
+        run,
+        execute_command,
+        "execute",
+        "--watch",
+        stage.stick,
+        "--out-token",
+        stage.stick / "t",
+    )
+    sign = partial(execute, "--sign", stage.lay(b"x", "a.txt"), "--out", stage.folder / "a.sig")
+    export(stage.folder / "first.pem")
+    meeting.keeper.save(a_roster(), [it.ident for it in a_roster().members])
+    PolicyChanging(meeting.keeper, meeting.journal, stage.clock).require_sheets("user1", 2)
+    meeting.keeper.path.unlink()
+
+    exported = export(stage.folder / "second.pem")
+    assert (exported.code, "roster" in exported.err) == (0, False)
+    with pytest.raises(MissingRosterError):
+        sign("--key", "release-key")
+    with pytest.raises(MissingRosterError):
+        execute("--share", "user3", "--key", "free-key")
+    assert sign("--key", "free-key").code == 0
+
+
+def test_admins_quorum_is_remembered_for_a_policy_change_without_a_session(stage):
+    stage.backstage.raise_m(3)
+    stage.log_in()
+    stage.do(lambda flow: flow.close())
+    keeper = stage.context.keeper
+    keeper.save(a_roster(), [it.ident for it in a_roster().members])
+    PolicyChanging(keeper, stage.context.journal, stage.clock).require_sheets("user1", 0)
+    assert keeper.load().steps[-1].change.after.to_change == 3
