@@ -9,7 +9,7 @@ from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.journal import Act
 from approver_gui.keys.roster import dump
 from tests.flows.ceremony.test_review_requests import rejection_of
-from tests.flows.executor.harness import LABEL
+from tests.flows.executor.harness import LABEL, secrets_of
 from tests.headless.codes import CLUSTER, DONE
 from tests.headless.test_request_command import save_replies
 from tests.hsm.approvers import key_of
@@ -107,7 +107,10 @@ def test_rejection_is_not_reported_as_unrecorded_after_its_key_is_replaced(coord
     reject_in_review(coordinator)
     host, key = coordinator.host, key_of("replacement").public
     host.roster.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", key)))
-    assert host.run("update", "--roster", host.roster).code == DONE
+    host.reset_password("user3")
+    options = "--roster", host.roster, "--confirm", "user3", "--lock", "user3"
+    updated = host.run("update", *options, secrets=secrets_of("user3"))
+    assert updated.code == DONE, updated.err
     ended = coordinator.sign()
     assert (ended.code, signatures(host)) == (CLUSTER, 0)
     assert "not record" not in ended.out + ended.err

@@ -78,7 +78,7 @@ def ceremony_rejections(
 
 
 def unverified_at_execution(entries: Iterable[Entry]) -> list[Sentence]:
-    """Return a ceremony's recorded warnings about possible rejections, unless it was refused."""
+    """Return a ceremony's warnings about possible rejections, unless it was refused."""
     steps = [it for it in entries if it.act in (Act.EXECUTION_BEGUN, Act.EXECUTION_REFUSED)]
     return [verbatim(text) for step in steps[-1:] for text in step.texts("findings")]
 
