@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The accounts of one person, and names that the approval policy does not record yet."""
+"""Persons' names that are in the roster, but that the approval policy does not record."""
 
 from collections.abc import Iterator
 
@@ -11,27 +11,6 @@ from approver_gui.text import Sentence, say
 def approved_person(roster: Roster, user: RosterUser) -> str:
     """Return the person for whom a user's key approves, or "" if there is none."""
     return roster._person(user)  # noqa: SLF001
-
-
-def known_names(roster: Roster, user: RosterUser) -> set[str]:
-    """Return a user's approved name and the roster's, normalised for comparison."""
-    names = user.person, approved_person(roster, user)
-    return {" ".join(name.casefold().split()) for name in names} - {""}
-
-
-def other_accounts(roster: Roster, user: RosterUser) -> tuple[RosterUser, ...]:
-    """Return the roster's other users who have the same key or person as a user.
-
-    The user need not be in the roster. A name counts even if it awaits approval, so use the
-    result only to warn or to refuse.
-    """
-    names = known_names(roster, user)
-    return tuple(
-        it
-        for it in roster.members
-        if it.ident != user.ident
-        if (user.key and it.key == user.key) or (names and names & known_names(roster, it))
-    )
 
 
 def awaits_approval(roster: Roster, user: RosterUser) -> bool:

@@ -11,7 +11,7 @@ from approver_gui.flows.ceremony.consequences import Consequence, QuorumSubject,
 from approver_gui.flows.ceremony.operations import join_names
 from approver_gui.flows.cluster.cluster_state import ClusterState, roster_with_cluster
 from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
-from approver_gui.flows.people._persons import approved_person, known_names, other_accounts
+from approver_gui.flows.people._persons import approved_person
 from approver_gui.flows.people.roster import shown, user_status, warnings
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster, RosterUser, present_terms
@@ -150,10 +150,10 @@ def one_person_warnings(roster: Roster, counts: Sequence[Consequence]) -> Iterat
 def _accounts_by_person(roster: Roster) -> list[list[RosterUser]]:
     """Return the accounts of each person who has several."""
     # Comparing every pair would be slow with 1,000 users.
-    marks = {it: {*known_names(roster, it), it.key} - {None} for it in roster.members}
+    marks = {it: {*roster.known_names(it), it.key} - {None} for it in roster.members}
     uses = Counter(mark for own in marks.values() for mark in own)
     linked = [it for it, own in marks.items() if any(uses[mark] > 1 for mark in own)]
-    groups = dict.fromkeys(frozenset((it, *other_accounts(roster, it))) for it in linked)
+    groups = dict.fromkeys(frozenset((it, *roster.other_accounts(it))) for it in linked)
     largest = (group for group in groups if not any(group < other for other in groups))
     return [sorted(group, key=lambda it: it.ident) for group in largest]
 
