@@ -235,8 +235,7 @@ class _Team:
                 team = replace(self, terms=terms)
             case PolicyEdit(Policy() as policy):
                 roster = replace(self.roster, members=tuple(self.members()))
-                highest = self.known.highest_quorum(self.cluster)
-                terms = next_terms(policy, roster, highest, before=self.terms)
+                terms = next_terms(policy, roster, self.known.highest_quorum(self.cluster))
                 team = replace(self, terms=terms, replaced=frozenset())
             case KeyRegistration(name, role, key):
                 members, new = (

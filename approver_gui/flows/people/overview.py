@@ -23,10 +23,6 @@ _SIGNS_ALONE = say(
     "{person} ({users}) holds enough keys to sign alone with {names}, because the cluster"
     " counts accounts. Give these accounts to different people."
 )
-_MANAGES_ALONE = say(
-    "{person} ({users}) holds enough keys to meet the management quorum of {names} alone,"
-    " because the cluster counts accounts. Give these accounts to different people."
-)
 _CHANGES_ALONE = say(
     "{person} ({users}) holds enough keys to change the approval policy alone. Change the"
     " policy so that it records one name for these accounts and counts each person once."
@@ -130,19 +126,14 @@ def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> P
 
 
 def one_person_warnings(roster: Roster, counts: Sequence[Consequence]) -> Iterator[Sentence]:
-    """Yield a warning for each person who can meet a quorum or change the policy alone."""
+    """Yield a warning for each person who can sign or change the policy alone."""
     for accounts in _accounts_by_person(roster):
-        name = next(
-            filter(None, (approved_person(roster, it) or it.person for it in accounts)), ""
-        )
+        name = max(approved_person(roster, it) or it.person for it in accounts)
         users = join_names([it.username for it in accounts])
         values = {"person": name or say("One person"), "users": users}
         met = [it for it in counts if 1 < it.needed <= sum(map(it.includes, accounts))]
-        keys = {it.name for it in met if it.subject is QuorumSubject.KEY_USE}
-        others = {it.name for it in met} - keys
-        for message, names in (_SIGNS_ALONE, keys), (_MANAGES_ALONE, others):
-            if names:
-                yield message.put(**values, names=join_names(sorted(names)))
+        if keys := sorted(it.name for it in met if it.subject is QuorumSubject.KEY_USE):
+            yield _SIGNS_ALONE.put(**values, names=join_names(keys))
         if _can_change_policy(roster, accounts):
             yield _CHANGES_ALONE.put(**values)
 

@@ -703,7 +703,8 @@ POLICY_CASES = {
         [at_risk(THREE, 4, step=1)],
     ),
     "renewal repeats a problem": ([PolicyEdit(Policy(4))], {"needed": 4}, [at_risk(ALL, 4)]),
-    "renewal keeps the quorum": ([PolicyEdit(Policy(2))], {"needed": 4}, [at_risk(ALL, 4)]),
+    "renewal keeps the quorum": ([PolicyEdit(Policy(4))], {"needed": 4}, [at_risk(ALL, 4)]),
+    "lower minimum lowers the quorum": ([PolicyEdit(Policy(2))], {"needed": 4}, []),
     "improvement": (
         [leave("dan"), leave("cy"), new_key("cy", "cy")],
         {"needed": 3},
