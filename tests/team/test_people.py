@@ -405,10 +405,8 @@ class PersonsMachine(RuleBasedStateMachine):
         names = [it for it in (*USERS, *(it.user for it in ledger.leavers)) if it not in taken]
         known = ledger.known_keys(computer)
         keys = [it.key for it in (*self.team.signers(), *ledger.leavers) if it.key in known]
-        # An admin may use their own key as a crypto user, too.
-        persons = self.team.computers[computer].persons()
-        admins = self.team.signers("admin")
-        own = {it.key for it in admins if person and persons.get(it.user) == person}
+        # An admin may use their own key as a crypto user, too, and a plan names no newcomer.
+        own = {it.key for it in self.team.signers("admin")}
         used_key = "" if key is None else pick([it for it in keys if it not in own], key)
         return Arrival(pick(names, name), person, used_key) if names else None
 
