@@ -62,3 +62,10 @@ def test_unapproved_name_is_not_shown_as_approved_and_hides_no_warning(env):
 def test_next_change_needs_the_known_quorum_as_far_as_it_can_be_met(env, quorum, needed):
     note_key(env, quorum)
     assert env.policy("change", "--need", "2", "--json").json["needed"] == needed
+
+
+def test_known_quorum_does_not_prevent_a_later_change_with_fewer_users(env, tmp_path):
+    note_key(env, 6)
+    env.policy("change", "--sheet", "required")
+    ended = env.policy("change", "--without", "user3", "--as", "user1", "--out", tmp_path / "c")
+    assert ended.code == 0, ended.err

@@ -198,6 +198,16 @@ def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
 
 
 @pytest.mark.long
+def test_a_typed_password_is_never_taken_as_the_successors_name(tmp_path):
+    site = finished(tmp_path)
+    (owner,) = (it for it in flow_of(site).facts.roster.members if it.username == "user1")
+    site.edit_plan(('key = "user1"', f'lost_key = "{owner.key.fingerprint().hex()}"'))
+    state(site, 'leaving = ["user1"]')
+    assert "Who takes over user1?" in site.run_bare(typed=lambda _prompt: WORD).err
+    assert WORD not in site.places.journal_file.read_text()
+
+
+@pytest.mark.long
 def test_a_successor_cannot_keep_the_departed_owners_password(tmp_path):
     site = finished(tmp_path)
     (owner,) = (it for it in flow_of(site).facts.roster.members if it.username == "user1")

@@ -227,11 +227,12 @@ class KnownKeysStore:
 
     def highest_quorum(self) -> int:
         """Return the highest quorum value of the keys, and of the last session's admins."""
-        admins = 0
-        for entry in self._journal.find(Act.SESSION_OPENED, Act.SESSION_CLOSED, Act.LOGGED_OUT):
+        admins, acts = 0, (Act.SESSION_OPENED, Act.SESSION_CLOSED, Act.LOGGED_OUT)
+        for entry in self._journal.find_latest_first(*acts) if self._idents else ():
             if entry.text("cluster") in self._idents:
-                earlier = 0 if entry.act == Act.SESSION_OPENED else admins
-                admins = entry.amount("admin_quorum") or earlier
+                admins = entry.amount("admin_quorum") or 0
+                if admins or entry.act == Act.SESSION_OPENED:
+                    break
         return max(admins, self.load().highest_quorum())
 
     def update(self, edit: Callable[[KnownKeys], KnownKeys]) -> KnownKeys:

@@ -17,6 +17,9 @@ from approver_gui.flows.ceremony.record import (
 from approver_gui.journal import Act, Entry
 from approver_gui.text import Sentence, say, verbatim
 
+# The journal's wording for a folder in which no rejection was seen.
+_SILENT_FOLDER = " is not responding and was not read. It may contain a rejection."
+
 
 @dataclass(frozen=True, slots=True)
 class PastRejection:
@@ -80,7 +83,8 @@ def ceremony_rejections(
 def unverified_at_execution(entries: Iterable[Entry]) -> list[Sentence]:
     """Return a ceremony's warnings about possible rejections, unless it was refused."""
     steps = [it for it in entries if it.act in (Act.EXECUTION_BEGUN, Act.EXECUTION_REFUSED)]
-    return [verbatim(text) for step in steps[-1:] for text in step.texts("findings")]
+    texts = (text for step in steps[-1:] for text in step.texts("findings"))
+    return [verbatim(text) for text in texts if not text.endswith(_SILENT_FOLDER)]
 
 
 def _position(entry: Entry | None) -> float:

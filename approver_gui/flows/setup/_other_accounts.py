@@ -60,25 +60,25 @@ def find_accounts(
 
 
 def recorded_accounts(
-    journal: ClusterJournal, leaving: Collection[str] = (), *, is_result: bool = False
+    journal: ClusterJournal, roster: Roster, *, is_result: bool = False
 ) -> Iterator[OtherAccount]:
-    """Yield the accounts with a lost key, and those of ``leaving`` and of the latest leavers.
-
-    Earlier leavers are omitted, because a person may have given up only one role. The result of
-    the latest change includes all of its accounts.
-    """
-    changes: list[list[OtherAccount]] = []
+    """Yield leavers' accounts and those with a lost key. A result adds all of its change's."""
+    keys = {it.ident: _fingerprint(it) for it in roster.members}
+    changes: list[list[OtherAccount]] = [[]]
     acts = Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED
     for entry in journal.find(*acts, cluster=journal.cluster_id):
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
             changes.append([OtherAccount(*it.split(" ", 3)) for it in entry.texts("accounts")])
-        elif entry.text("outcome") == "abandoned":
-            changes[-1:] = [[]]
+        elif entry.text("outcome") == "abandoned":  # This undoes no removal and no new key.
+            changes[-1] = [
+                it
+                for it in changes[-1]
+                if it.user not in keys
+                or (it.kind == "lost" and keys[it.user] != it.fingerprint)
+            ]
     for accounts in changes:
-        for it in accounts:
-            is_recent = accounts is changes[-1] and (is_result or it.kind == "left")
-            if is_recent or it.kind == "lost" or (it.kind == "left" and it.user in leaving):
-                yield it
+        is_whole = is_result and accounts is changes[-1]
+        yield from (it for it in accounts if is_whole or it.kind != "named")
 
 
 def account_warnings(

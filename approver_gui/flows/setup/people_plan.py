@@ -73,7 +73,7 @@ def remaining_accounts(
         facts.roster, [it for it in leaving if not stated.get(it) or it in lost], lost
     )
     accounts = [it for it in found if it.kind != "named"]
-    accounts += recorded_accounts(flow.means.journal, leaving, is_result=is_result)
+    accounts += recorded_accounts(flow.means.journal, facts.roster, is_result=is_result)
     return account_warnings(accounts, facts.roster, facts.survey)
 
 

@@ -333,7 +333,7 @@ class PeopleRunner(SetupRunner):
         return self._record.has_ended and self.steps.next is None
 
     def _finished(self) -> FinishedStop:
-        accounts = recorded_accounts(self.flow.means.journal, is_result=True)
+        accounts = recorded_accounts(self.flow.means.journal, self.facts.roster, is_result=True)
         warnings = account_warnings(accounts, self.facts.roster, self.facts.survey)
         return FinishedStop((*self.steps.left_undone, *warnings))
 

@@ -38,6 +38,7 @@ from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS
+from approver_gui.text import Sentence
 from approver_gui.tokens.approval_count import FileFinding
 from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
@@ -201,6 +202,7 @@ class CombinePage(FileDropPage):
         super().__init__()
         self._context, self._journal, self._state = context, journal, _PageState()
         self._is_counted = True  # whether the result belongs to the current files
+        self._removed_rejections = dict[bytes, tuple[Sentence, ...]]()  # by token digest
         has_policy = partial(has_recorded_policy, journal, context.places)
         self._combiner = Combiner(PolicyMemory(journal), has_policy)
         self.rows: list[_FileRow] = []
@@ -305,6 +307,9 @@ class CombinePage(FileDropPage):
 
     def _remove(self, name: str) -> None:
         self.add.setFocus()
+        result, kinds = self._state.result, {it.name: it.kind for it in self._state.files}
+        if isinstance(result, Combination) and kinds.get(name) is InputKind.REJECTION:
+            self._removed_rejections[result.tally.original.digest] = result.rejections
         files = tuple(file for file in self._state.files if file.name != name)
         self._count(_PageState(files, self._state.need))
 
@@ -335,7 +340,7 @@ class CombinePage(FileDropPage):
         original, roster_file, others = arrange(state.files)
         if original is None:
             return None
-        return self._combiner.combine(
+        result = self._combiner.combine(
             original,
             others,
             roster_file,
@@ -343,6 +348,8 @@ class CombinePage(FileDropPage):
             need=state.need,
             default_need=_USUAL_QUORUM,
         )
+        removed = self._removed_rejections.get(result.tally.original.digest, ())
+        return replace(result, rejections=tuple(dict.fromkeys(removed + result.rejections)))
 
     # --- Saving and leaving ---
 

@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.request_store import RequestState
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.ceremony.sheets import write_token_files
+from approver_gui.flows.evidence.rejections import unverified_at_execution
 from approver_gui.flows.receipts.receipt import check_receipt
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Hash, Mechanism
@@ -121,6 +122,18 @@ def test_silent_place_is_a_warning_and_the_others_are_read(
     put(second / "other", rejection_of(stored.request, "user3"))
     with pytest.raises(RefusedError, match="user3 rejected this operation"):
         coordinator.flow.execute(ceremony.id)
+
+
+@pytest.mark.long
+def test_silent_folder_is_not_reported_as_a_rejection(coordinator, silence):
+    stored = coordinator.create()
+    folder = copy_request(coordinator, stored, "share")
+    ceremony = approved(coordinator, coordinator.issue(stored))
+    silence(folder.parent)
+    coordinator.flow.execute(ceremony.id)
+    (entry,) = coordinator.flow.journal.find("execution_begun", ceremony=ceremony.id)
+    assert entry.texts("findings")
+    assert unverified_at_execution([entry]) == []
 
 
 @pytest.mark.long

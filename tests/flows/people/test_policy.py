@@ -184,7 +184,7 @@ def test_policy_warnings_report_new_and_missing_approvers(coordinator):
         str(warning) for warning in policy_warnings(coordinator.keeper.load(), has_cluster=True)
     ]
     assert warnings[0].startswith(
-        "The approval policy can no longer be changed: 2 of the people"
+        "The approval policy can no longer be changed: it needs 2 approvals"
     )
     assert warnings[-1].startswith("user2 cannot approve a policy change yet.")
 

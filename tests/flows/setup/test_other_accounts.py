@@ -10,6 +10,7 @@ from approver_gui.flows.ceremony.operations import DeleteUserOperation
 from approver_gui.flows.setup.people_change import LostKey, PeopleChange
 from approver_gui.flows.setup.people_plan import remaining_accounts
 from approver_gui.hsm.types import Role
+from approver_gui.journal import Act
 from approver_gui.keys.roster import RosterUser
 from tests.flows.setup.test_people_logins import LEAVING, lost, review
 from tests.flows.setup.test_people_runner import Team, user
@@ -39,6 +40,8 @@ def test_lost_key_on_an_admin_account_is_named_until_it_is_replaced(tmp_path):
     warning = review(team, change).warnings[0]
     assert "admin/admin still has the lost key of user3" in str(warning)
     assert team.finish(change, restarts=True).stop.warnings == plan_warnings(team) == (warning,)
+    team.flow.means.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="abandoned")
+    assert plan_warnings(team) == (warning,)
     change = PeopleChange(lost=(LostKey(user("admin"), KEY.fingerprint().hex()),))
     assert team.finish(change).stop.warnings == plan_warnings(team) == ()
 
@@ -50,3 +53,5 @@ def test_removal_names_an_account_with_the_same_person(tmp_path):
     deletion = DeleteUserOperation("user3", Role.CRYPTO_USER)
     assert warning in cautions(deletion, team.flow.look().survey, None, team.roster)
     assert team.finish(LEAVING).stop.warnings == plan_warnings(team) == (warning,)
+    team.flow.means.journal.record(Act.PEOPLE_CHANGE_STARTED)
+    assert plan_warnings(team) == (warning,)

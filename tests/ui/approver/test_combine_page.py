@@ -179,12 +179,16 @@ def test_rejection_requires_roster_whose_policy_then_applies(custodian):
 
 
 @pytest.mark.parametrize("blocks", [False, True])
-def test_saving_despite_rejection_needs_a_reason_and_records_both(custodian, blocks):
+@pytest.mark.parametrize("removes", [False, True])
+def test_saving_despite_rejection_needs_a_reason_and_records_both(custodian, blocks, removes):
     stage, policy = custodian.stage, Policy(rejection_blocks=blocks)
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
     stage.lay(dump(Roster(users, policy=policy)), "roster.json")
     stage.lay(a_rejection(TOKEN.digest).data, "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "no.json", "roster.json")
+    if removes:
+        stage.click(custodian.row("no.json").remove)
+    assert "Wrong account" in custodian.note
 
     stage.click(custodian.page.save)
     dialog = stage.dialog(SaveRejectedDialog)
