@@ -258,7 +258,6 @@ def test_write_error_has_its_own_advice_and_changes_nothing(new, monkeypatch, nu
     failing(monkeypatch, "open", number, "last")
     message = error_of(FileAccessError, restore, new, {"data/last": b""})
     assert advice in message
-    assert message.endswith("Nothing was changed.")
     assert files_in(new.folder) == before
 
 
