@@ -63,10 +63,13 @@ class SimulatedAws:
         return certificate.fingerprint(SHA256()).hex(":")
 
     def _install_tool(self) -> None:
-        """Create the folders of AWS's package. configure-cli activates the certificate."""
+        """Create the folders of AWS's package. Only --hsm-ca-cert selects a certificate."""
         self.tool.parent.mkdir(parents=True)
-        (etc := self.tool.parents[1] / "etc").mkdir()
-        configure = f'cp "{etc}"/customerCA*.crt "{self.state_file}.customerCA.crt"'
+        (self.tool.parents[1] / "etc").mkdir()
+        configure = (
+            'while [ $# -gt 0 ]; do [ "$1" != --hsm-ca-cert ] ||'
+            f' cp "$2" "{self.state_file}.customerCA.crt"; shift; done'
+        )
         for path, command in (
             (self.tool, ":"),
             (self.tool.with_name("configure-cli"), configure),

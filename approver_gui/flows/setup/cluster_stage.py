@@ -73,6 +73,7 @@ from approver_gui.flows.setup.stops import (
     WarningsStop,
 )
 from approver_gui.flows.setup.tool import security_group_note
+from approver_gui.hsm.host import REMOVE_CLUSTER_FIRST
 from approver_gui.incoming.file_types import fitting
 from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
 from approver_gui.keys.passphrase import require_usable
@@ -220,7 +221,7 @@ class ClusterStage(RunState):
             "The plan needs {count} HSMs. Add the missing ones and wait until they are active"
             " before any user is created. Replace ZONE with one of the cluster's zones."
         )
-        line = self.flow.machine.manual_configuration("ADDRESSES")
+        line = self._reconfiguration("ADDRESSES")
         instructions = (
             by_hand.zones(where, cluster_id),
             by_hand.create_hsm(where, cluster_id, "ZONE"),
@@ -228,6 +229,11 @@ class ClusterStage(RunState):
             *([by_hand.configure_tool(line)] if line else []),
         )
         return ManualStop(SetupStep.USERS, message.put(count=self._wanted_hsms), instructions)
+
+    def _reconfiguration(self, addresses: str) -> str:
+        """Return the command for a connected host, which may use another certificate file."""
+        is_installed = bool(self.facts.at_host and self.facts.at_host.is_ours)
+        return self.flow.machine.manual_configuration(addresses, is_installed=is_installed)
 
     def _configure_all_hsms(self) -> Stop | None:
         """Configure cloudhsm-cli again if the set-up's last change was to add an HSM.
@@ -239,7 +245,7 @@ class ClusterStage(RunState):
         last = {act: number for number, _at, act in noted.acts}
         configured = last.get(Act.TOOL_CONFIGURED, 0)
         is_due = last.get(_HSM_REQUESTED, 0) > max(configured, noted.last_change)
-        line = flow.machine.manual_configuration(" ".join(addresses))
+        line = self._reconfiguration(" ".join(addresses))
         if not (is_due and line and addresses[1:]) or addresses == self._advised_addresses:
             return None
         used = [entry.text("address") for entry in flow.entries() if entry.act == _HOST_BEGUN]
@@ -256,10 +262,7 @@ class ClusterStage(RunState):
             else:
                 return None
         if not flow.machine.has_address:
-            message = say(
-                "{advice} If it refuses a cluster that is already configured, run"
-                " configure-cli remove-cluster first."
-            ).put(advice=message)
+            message = REMOVE_CLUSTER_FIRST.put(advice=message)
         instructions = (by_hand.configure_tool(line),)
         return ManualStop(SetupStep.HOST, message, instructions, is_advice=True)
 
@@ -438,18 +441,23 @@ class ClusterStage(RunState):
         return is_open and not self.options.is_scripted and "" != chosen != name != ""
 
     def _require_planned_issuer(self) -> None:
-        """Refuse to let a plan confirm the initialisation with a CA that it does not name."""
+        """Refuse the initialisation with a CA that the plan does not name."""
         issuer, wanted, files = self.facts.issuer, self.plan.authority, self.flow.files
-        if issuer is None or not self.options.is_scripted:
+        if issuer is None:
             return
+        choices = (Act.AUTHORITY_CHOSEN, Act.ISSUING_CERTIFICATE_TAKEN)
+        acts = [entry.act for entry in self.flow.entries() if entry.act in choices]
+        is_imported = acts[-1:] == [Act.ISSUING_CERTIFICATE_TAKEN]
         if (path := wanted.certificate) and path.exists():
             data = read_file(path, reading.MAX_FILE_BYTES)
             chain = reading.clean_chain(data, path.name, files.read(files.signed_place))
             differs = reading.fingerprint_of_issuer(chain) != issuer.paper.fingerprint
-        elif issuer.name or not wanted.name:
+        elif not wanted.name:
+            differs = bool(issuer.name) and not is_imported
+        elif issuer.name:
             differs = issuer.name != wanted.name
         else:  # an imported certificate, or the plan's CA with its key on another computer
-            differs = any(it.act == Act.ISSUING_CERTIFICATE_TAKEN for it in self.flow.entries())
+            differs = is_imported
         if differs:
             hint = say(
                 "Name that CA in the plan. To use another, delete {issuer} and {signed}."
@@ -461,10 +469,46 @@ class ClusterStage(RunState):
                 hint.put(issuer=str(files.issuer_place), signed=str(files.signed_place)),
             )
 
+    def _check_common_name(self) -> Sentence | None:
+        """Return a warning if the plan's CA exists with another common name.
+
+        Raises RefusedError if this set-up created the CA and no person confirms the next step.
+        """
+        wanted, pem = self.plan.authority, self.flow.held.issuer
+        if pem is None or wanted.common_name == wanted.name:  # the plan only selects a CA
+            return None
+        subject = reading.read_chain(pem, wanted.name)[0].subject
+        names = [str(it.value).strip() for it in subject if it.rfc4514_attribute_name == "CN"]
+        if not names or wanted.common_name.strip() in names:
+            return None
+        message = say(
+            'The CA {name} has the common name "{actual}", not "{planned}" as planned.'
+        )
+        message = message.put(name=wanted.name, actual=names[0], planned=wanted.common_name)
+        if self.options.is_scripted and any(
+            it.act == Act.AUTHORITY_ASKED and it.text("authority") == wanted.name
+            for it in self.flow.entries()
+        ):
+            hint = say("Correct authority.common_name, or change authority.name for a new CA.")
+            raise wrong_state_error(message, hint)
+        return message
+
+    def _take_planned_issuer(self) -> IssuerStop | None:
+        """Use the plan's CA for a cluster that was initialised elsewhere, if it matches."""
+        wanted, names = self.plan.authority, [it.name for it in self.flow.authorities()]
+        try:
+            if wanted.certificate and wanted.certificate.exists():
+                self.flow.take_issuer(wanted.certificate)
+            elif wanted.name in names and self.facts.cluster_certificate:
+                self.flow.choose_authority(wanted.name)
+        except ApproverError as error:
+            return IssuerStop(say("Cannot use the plan's CA. {why}").put(why=error.detail))
+        return None if self.facts.issuer else IssuerStop()
+
     def _authority(self, _view: StepView) -> Stop | None:
         wanted = self.plan.authority
         if self.facts.is_initialised:
-            return IssuerStop()
+            return self._take_planned_issuer()
         if not wanted.name:
             if wanted.certificate is None or not wanted.certificate.exists():
                 return self._sign_elsewhere()
@@ -637,6 +681,9 @@ class ClusterStage(RunState):
         self._require_planned_issuer()
         if self._confirms:
             remark = None if is_first else view.missing
+            if warning := self._check_common_name():
+                both = say("{told} {warning}")
+                remark = both.put(told=remark, warning=warning) if remark else warning
             issuer = facts.issuer.paper
             return InitialiseStop(facts.cluster_id, facts.signed, issuer, is_manual, remark)
         self.flow.initialise(facts.cluster_id)
@@ -653,11 +700,14 @@ class ClusterStage(RunState):
             by_hand.fetch_cluster_certificate(self._location(), cluster_id),
         )
         message = say("Initialise the cluster with this command, then import its certificate.")
+        if warning := self._check_common_name():
+            message = say("{told} {warning}").put(told=message, warning=warning)
         return ManualStop(SetupStep.INITIALISE, message, instructions)
 
     def initialise(self, typed: str) -> None:
         """Initialise the cluster permanently if ``typed`` is its ID."""
         with self._answering(InitialiseStop) as stop:
+            self._require_planned_issuer()
             if stop.is_manual:
                 self.flow.begin_by_hand(typed)
             else:
@@ -669,9 +719,9 @@ class ClusterStage(RunState):
             return self._waiting(AwsWork.INITIALISATION, facts.described)
         if host.skip:
             message = say(
-                "The plan skips this step. Install customerCA.crt on the host and"
-                " configure cloudhsm-cli yourself."
-            )
+                "The plan skips this step. Install {file} on the host, and pass its path"
+                " there to configure-cli with --hsm-ca-cert."
+            ).put(file=str(self.flow.files.issuer_place))
             return ManualStop(view.step, message)
         if not self._confirms:
             self.flow.place_at_host(host.address)

@@ -176,6 +176,8 @@ class SignElsewhereStop:
 class IssuerStop:
     """The issuing certificate of an initialised cluster is missing: ``take_issuer``."""
 
+    problem: Sentence | None = None  # why the plan's CA was not used
+
 
 @dataclass(frozen=True, slots=True)
 class InitialiseStop:
@@ -185,7 +187,7 @@ class InitialiseStop:
     signed: CertificateFile
     issuer: CertificateFile
     is_manual: bool  # True if the answer only leads to a ``ManualStop``
-    remark: Sentence | None = None  # the result of an earlier attempt
+    remark: Sentence | None = None  # an earlier attempt's result, or a doubt about the CA
 
 
 @dataclass(frozen=True, slots=True)

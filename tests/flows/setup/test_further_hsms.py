@@ -35,6 +35,19 @@ def with_configure_cli(run: Run, script: str = "true", *, has_address: bool = Tr
     return log
 
 
+def trusting(run: Run, options: str) -> str:
+    return f"{options} --hsm-ca-cert {run.layout.certificate}"
+
+
+@pytest.mark.parametrize("script", ["true", "exit 126"])
+def test_certificate_is_named_without_an_address_and_a_working_host_continues(tmp_path, script):
+    run = Run(tmp_path)
+    log = with_configure_cli(run, script)
+    run.until(stops.PasswordStop)
+    run.runner.close()
+    assert log.read_text() == f"--hsm-ca-cert {run.layout.certificate}\n"
+
+
 def test_second_hsm_waits_for_active_across_a_pause_a_restart_and_a_timeout(run):
     run.plane.is_lagging = True
     since = run.until(stops.WaitingStop, work=stops.AwsWork.ACTIVATION).stop.since
@@ -64,7 +77,7 @@ def test_host_is_configured_once_more_with_all_hsms_after_a_restart(run):
     for _ in range(2):
         run.restart()
         run.until(stops.VisitStop)
-    assert log.read_text().splitlines() == ["-a 192.0.2.11", BOTH]
+    assert log.read_text().splitlines() == [trusting(run, "-a 192.0.2.11"), trusting(run, BOTH)]
 
 
 @pytest.mark.long
@@ -73,19 +86,20 @@ def test_command_for_all_hsms_is_only_shown_if_the_plan_skips_the_host(run):
     run.until(stops.WaitingStop, work=stops.AwsWork.FURTHER_HSM)
     run.restart(host=HostConfig(skip=True))
     stop = run.until(stops.ManualStop, is_advice=True).stop
-    assert stop.instructions[0].lines[0].endswith(BOTH)
+    assert stop.instructions[0].lines[0].endswith(trusting(run, BOTH))
     assert run.runner.run().stop == stop
     run.runner.acknowledge_advice()
     run.until(stops.RegistrationStop)
     run.restart()
     assert isinstance(run.runner.run().stop, stops.VisitStop)
-    assert log.read_text().splitlines() == ["-a 192.0.2.11"]
+    assert log.read_text().splitlines() == [trusting(run, "-a 192.0.2.11")]
 
 
 def test_manual_command_for_all_hsms_runs_through_ssh():
     layout = Layout("ca.crt", ("configure-cli",), elevate=("sudo", "-n"), ssh=("ssh", "host"))
     line = layout.manual_configuration("192.0.2.11 192.0.2.12")
-    assert line == f"ssh -t host 'sudo configure-cli {BOTH}'"
+    assert line == f"ssh -t host 'sudo configure-cli {BOTH} --hsm-ca-cert ca.crt'"
+    assert "ca.crt" not in layout.manual_configuration("192.0.2.11", is_installed=False)
 
 
 @pytest.mark.long

@@ -260,6 +260,7 @@ class IssuerView(StopView[stops.IssuerStop]):
             "The cluster is already initialised. cloudhsm-cli needs the issuing certificate"
             " that was used then, usually named customerCA.crt. Its key is not needed."
         )
+        about = f"{about} {translate(stop.problem)}".strip()
         super().__init__(controller, stop, tr("Import the issuing certificate"), about)
 
     def act_words(self) -> str:
