@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.open_token import files_in_use
 from approver_gui.flows.setup.plan import (
     PlanSecrets,
     SetupPlan,
@@ -305,6 +306,8 @@ class SignerCoordinator:
         for path, digest in self._written:
             status = "Removed"
             with suppress(ApproverError):
+                if (path, digest) in files_in_use(self._signing_means.journal):
+                    continue
                 if not remove_token_file(path, digest, self._signing_means.journal):
                     status = "Not removed because the file has changed"
             shown_path = safe_text(str(path))

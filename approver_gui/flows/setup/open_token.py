@@ -13,6 +13,7 @@ from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
+from approver_gui.flows.ceremony.token_locks import TokenLock, locked_tokens
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, require_response
@@ -29,7 +30,7 @@ from approver_gui.flows.setup.registration import (
 )
 from approver_gui.flows.setup.stops import OpenToken
 from approver_gui.incoming.pem import is_key_like
-from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
+from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
 from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import comparison_digest, digests, parse, token_start
@@ -51,6 +52,7 @@ class TokenExchange:
         self._removes_replies = removes_replies
         self.pending, self._cluster, self._folder = pending, cluster, folder
         self.is_expired = False
+        self.lock = TokenLock(cluster.means.journal)
         self.reply: VerifiedReply | None = None  # only for a registration
         self._saved: HandedOutToken | None = None
         self._problem: ApproverError | None = None
@@ -110,6 +112,7 @@ class TokenExchange:
         files = {path: sha256(data).digest() for path, data in saved.beside}
         files[saved.path] = saved.file_digest
         own = b"".join((saved.digest, *saved.others))
+        self.lock.add(own)
         self._cluster.record(
             Act.SETUP_TOKEN_SAVED,
             token=own.hex(),
@@ -198,6 +201,7 @@ class TokenExchange:
         return self.is_expired
 
     def cancel(self) -> None:
+        self.lock.release()
         with suppress(ApproverError):  # the session has ended in any case
             self.pending.cancel()
 
@@ -234,16 +238,17 @@ class TokenExchange:
 
 
 def remove_stale_files(cluster: ClusterInfo, *, with_replies: bool, keep: bytes = b"") -> None:
-    """Delete the files of the set-up's tokens, except the token with the digests ``keep``.
+    """Delete the files of the set-up's tokens, except open ones and the token ``keep``.
 
     ``with_replies`` includes their signed copies, which approvers would otherwise be offered
     for review. A changed file is kept. A file on a drive that is not connected is deleted by a
     later call.
     """
     entries = [entry for entry in cluster.entries() if entry.act == Act.SETUP_TOKEN_SAVED]
-    kept = [entry for entry in entries if entry.text("token") == keep.hex()] if keep else []
+    in_use = {keep.hex(), *locked_tokens(cluster.means.journal)} - {""}
+    kept = [entry for entry in entries if entry.text("token") in in_use]
     files = set(_recorded_files(entries)) - set(_recorded_files(kept))
-    tokens = {entry.text("token") for entry in entries} - {keep.hex(), ""}
+    tokens = {entry.text("token") for entry in entries} - {*in_use, ""}
     for folder in {path.parent for path, _digest in files} if with_replies else ():
         files.update(
             (folder / name, sha256(data).digest())
@@ -254,6 +259,12 @@ def remove_stale_files(cluster: ClusterInfo, *, with_replies: bool, keep: bytes 
         # The working folder has the test file's original.
         if path.parent != cluster.folder and is_available(path.parent):
             remove_token_file(path, digest, cluster.means.journal)
+
+
+def files_in_use(journal: Journal) -> set[tuple[Path, bytes]]:
+    """Return the path and SHA-256 of each file that a running set-up has handed out."""
+    in_use = locked_tokens(journal)
+    return set(_recorded_files(it for it in journal.about() if it.text("token") in in_use))
 
 
 def _recorded_files(entries: Iterable[Entry]) -> Iterator[tuple[Path, bytes]]:

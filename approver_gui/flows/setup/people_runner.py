@@ -620,6 +620,7 @@ class PeopleRunner(SetupRunner):
             return stop
         if isinstance(pending, MfaLogin):
             self._token = None
+            token.lock.release()
             if step:
                 self._operate(step, pending)
             else:

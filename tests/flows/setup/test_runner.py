@@ -426,11 +426,12 @@ def test_approvals_can_be_exchanged_as_qr_codes(run):
 
 
 @pytest.mark.long
-def test_token_removed_by_another_runner_is_saved_again_until_that_runner_has_used_its_own(run):
+def test_token_is_kept_and_saved_again_until_another_runner_has_used_its_own(run):
     first, stop = run.runner, run.until(stops.RegistrationStop).stop
     run.runner = run.new_runner()
     other = run.until(stops.RegistrationStop).stop
-    assert not stop.token.saved.path.exists()
+    assert stop.token.saved.path.exists()
+    stop.token.saved.path.unlink()
     assert first.poll().stop.token.saved.path.exists()
     assert other.token.saved.path.exists()
     run.answer(other)

@@ -159,7 +159,7 @@ def test_key_quorum_value_is_limited_to_8(stage):
 
 def test_key_commands_require_logged_in_crypto_user(stage, hsm):
     for request in (
-        *(a_pair(), r.ListKeys(), r.DeleteKey(KEY), r.ShareKey(KEY, "user2")),
+        *(a_pair(), r.DeleteKey(KEY), r.ShareKey(KEY, "user2")),
         *(a_sign(), a_verify(b""), r.ExportPublicKey(PUBLIC)),
     ):
         assert stage.admin.refusal(request) == messages.WRONG_ROLE
@@ -167,6 +167,12 @@ def test_key_commands_require_logged_in_crypto_user(stage, hsm):
 
 
 # --- Listing keys ---
+
+
+def test_listing_keys_needs_a_login_of_either_role_but_listing_tokens_does_not(stage):
+    assert stage.admin.ask(r.ListKeys()).keys == ()
+    assert stage.session().refusal(r.ListKeys()) == messages.NOT_LOGGED_IN
+    assert stage.session().ask(r.ListTokens()) == ()
 
 
 def test_filters_match_visible_keys_by_reference_label_and_class(stage, hsm):

@@ -128,7 +128,6 @@ def test_registration_entries_contain_no_decodable_records():
         ("admin", r.SetQuorumValue(Service.KEY_USAGE, 2), messages.BAD_SERVICE),
         ("admin", r.SetQuorumValue(Service.CLUSTER, 2), messages.BAD_SERVICE),
         *(("", request, messages.NOT_LOGGED_IN) for request in (USAGE, ASK_USER, REGISTRATION)),
-        ("", r.ListTokens(), messages.NOT_LOGGED_IN),
         ("", r.DeleteTokens(TokenScope.USER), messages.NOT_LOGGED_IN),
     ],
 )

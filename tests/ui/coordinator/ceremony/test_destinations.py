@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.flows.ceremony.ceremony import SignedOut, VoidReason
 from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.hsm.requests import ListTokens, Sign
+from approver_gui.hsm.requests import ListKeys, Sign
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.request_view import CopyRequestDialog
 from tests.flows.cluster_harness import before, lost
@@ -198,7 +198,7 @@ def test_closed_session_is_noticed_while_a_token_waits(coordinator_ui):
     window.begin()
     for error in (None, lost()):
         if error:
-            coordinator_ui.backstage.troubles[ListTokens] = before(error)
+            coordinator_ui.backstage.troubles[ListKeys] = before(error)
         coordinator_ui.pass_time(5)
         window.page.tick()
         window.settle()
