@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.final_check import FinalReader, silent_words, u
 from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.joining_hsms import Describe
 from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     Files,
@@ -67,6 +68,7 @@ class ExecuteContext:
     requests: RequestStore | None = None  # by default, next to ``roster_file``
     is_executor: bool = False  # whether the session goes through an executor
     drives: Callable[[], Sequence[Path]] = media
+    describe: Describe = lambda _cluster_id: None
 
     def password(self, terminal: Terminal, arguments: Namespace) -> Secret | None:
         """Ask for the user's password. Returns None for an executor, which has its own."""
@@ -244,6 +246,7 @@ class ApprovalSession:
             for name, error in folder.watch.troubles:
                 self._remark(f"  {safe_text(name)}: {error.detail} {error.hint}")
             self._add(files)
+        joining = self._flow.hsm_obstacle(ceremonies[0].operation)
         scanned = (folder.watch for folder in self._watched.values())
         findings = self._reader.check(self._flow, ceremonies, scanned)
         obstacle: ApproverError | None = findings.obstacle(self._reason, is_unattended=True)
@@ -254,6 +257,7 @@ class ApprovalSession:
         self._report_rejections()
         if obstacle is None:  # An unread approval may end a rejection.
             self._cancel_blocked()
+            obstacle = joining
         current = [self._flow.require_login().ceremony(item.id) for item in ceremonies]
         before = self._obstacles.get(current[0].id)
         for ceremony in current:

@@ -35,6 +35,8 @@ _PARTIAL = say(
     "{done} The cluster now lists {user} as inconsistent, so the change may have missed an HSM."
     " Repeat it when all HSMs are reachable."
 )
+STILL_LISTED = say("The deletion missed an HSM, so {user} may still be able to log in.")
+_REPEAT_DELETION = say("Delete the user again when all HSMs are reachable.")
 
 
 def outcome(
@@ -83,6 +85,9 @@ def with_lost_key(
         listed = after.user(operation.username, operation.role)
         if listed and listed.coverage == INCONSISTENT:
             words = _PARTIAL.put(done=stage.receipt.words, user=operation.username)
+            if isinstance(operation, DeleteUserOperation):
+                detail = STILL_LISTED.put(user=operation.username)
+                words = say("{detail} {advice}").put(detail=detail, advice=_REPEAT_DELETION)
             stage = replace(
                 stage, receipt=replace(stage.receipt, words=words, has_warning=True)
             )

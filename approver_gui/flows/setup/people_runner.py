@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.checks import needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.operations import Operation, require_new_password
+from approver_gui.flows.ceremony.outcomes import STILL_LISTED
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.cluster.cluster_connection import (
     Connection,
@@ -30,6 +31,7 @@ from approver_gui.flows.cluster.cluster_connection import (
     to_text,
 )
 from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.cluster.joining_hsms import HsmWatch, joining_error
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import writing
@@ -50,6 +52,7 @@ from approver_gui.flows.setup.people_change import (
 )
 from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.plan import AuthorityConfig, SetupPlan
+from approver_gui.flows.setup.plan_store import describe_at_aws
 from approver_gui.flows.setup.registration import OpenCeremony, Registration
 from approver_gui.flows.setup.run_state import RunOptions
 from approver_gui.flows.setup.runner import SetupRunner
@@ -57,6 +60,7 @@ from approver_gui.flows.setup.secret_holder import Holder
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.flows.setup.stops import (
     ApprovalsStop,
+    AwsWork,
     ChangeStep,
     FailureStop,
     FinishedStop,
@@ -71,7 +75,12 @@ from approver_gui.flows.setup.stops import (
     Stop,
     VisitStop,
 )
-from approver_gui.flows.setup.target import ByHandChoice, EmbeddedChoice, SetupTarget
+from approver_gui.flows.setup.target import (
+    ByHandChoice,
+    EmbeddedChoice,
+    PlaneChoice,
+    SetupTarget,
+)
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act, Fact, TaskAct
 from approver_gui.keys.roster import RosterUser, dump
@@ -135,6 +144,7 @@ class PeopleRunner(SetupRunner):
         shown: Collection[Sentence] = (),
         *,
         cluster_id: str = "",
+        access: PlaneChoice | None = None,  # by default, that of the stored plan
     ) -> None:
         if isinstance(connection, ViaExecutor):
             raise wrong_state_error(
@@ -149,6 +159,8 @@ class PeopleRunner(SetupRunner):
         flow = _PeopleFlow(target, open_setup(target, ports).means)
         super().__init__(plan, ports, lambda _plan: None, options, flow)
         self.change, self._shown = change, set(map(str, shown))
+        self._watch = HsmWatch(lambda it: describe_at_aws(ports, it, access), ports.clock)
+        self._unchecked: list[Sentence] = []
         self._listed: dict[str, tuple[Key, ...]] = {}  # by the user who listed them
         self._step: Step | None = None  # the latest one that was begun
         self._session: CoordinateFlow | None = None
@@ -206,6 +218,9 @@ class PeopleRunner(SetupRunner):
             self._record.start(steps.shares_of_leavers, steps.other_accounts())
             self._known = None
             return None  # an earlier record of the same change no longer applies
+        is_local = step.kind in (ChangeStep.POLICY, ChangeStep.FORGET, ChangeStep.PIN)
+        if not is_local and (waiting := self._wait_for_hsm()):
+            return waiting
         self._attempts[step.ident] += 1
         if self._attempts[step.ident] > _MOST_ATTEMPTS:
             self._attempts.clear()
@@ -213,6 +228,11 @@ class PeopleRunner(SetupRunner):
             raise wrong_state_error(message.put(step=step.title), say("Try again."))
         self._step = step
         return self._take(step)
+
+    def _wait_for_hsm(self) -> Stop | None:
+        warn = self.options.announce or self._unchecked.append
+        cluster = self._watch.joining(self.flow.cluster_id, warn)
+        return self._waiting(AwsWork.FURTHER_HSM, cluster) if cluster else None
 
     def poll(self) -> Progress:
         """Also check for a roster that was changed elsewhere."""
@@ -335,7 +355,7 @@ class PeopleRunner(SetupRunner):
     def _finished(self) -> FinishedStop:
         accounts = recorded_accounts(self.flow.means.journal, self.facts.roster, is_result=True)
         warnings = account_warnings(accounts, self.facts.roster, self.facts.survey)
-        return FinishedStop((*self.steps.left_undone, *warnings))
+        return FinishedStop((*self.steps.left_undone, *warnings, *self._unchecked[:1]))
 
     def _failed(self, error: ApproverError) -> FailureStop:
         self._failure = FailureStop(SetupStep.USERS, error)
@@ -496,7 +516,12 @@ class PeopleRunner(SetupRunner):
     def _executed(self, step: Step) -> None:
         if step.kind is ChangeStep.RESET:
             self._note_done()  # the cluster does not show a reset
-        self.flow.look()
+        if self.flow.look().user(step.user) and step.kind is ChangeStep.DELETE:
+            hint = say(
+                "Continue the change when all HSMs are reachable, to repeat the deletion."
+            )
+            detail = STILL_LISTED.put(user=step.user.username)
+            raise RefusedError(say("The user is inconsistent"), detail, hint)
 
     def _register(self, user: UserConfig) -> None:
         keeper = self.flow.means.keeper
@@ -529,6 +554,8 @@ class PeopleRunner(SetupRunner):
                 say("The token was signed with the key that is being replaced."),
                 say("Create a new key, request a new token, and sign it with that key."),
             )
+        if self._wait_for_hsm():
+            raise joining_error()
         super().register_key()
 
     def _renew_policy(self, step: Step) -> None:
@@ -626,6 +653,8 @@ class PeopleRunner(SetupRunner):
             else:
                 self._list_keys(pending.user, pending)
             return None
+        if isinstance(pending, OpenCeremony) and (waiting := self._wait_for_hsm()):
+            return waiting
         try:
             if isinstance(pending, PolicyRenewal):
                 self.flow.look()  # the change is compared with the cluster's users

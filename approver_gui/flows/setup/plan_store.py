@@ -14,6 +14,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from approver_gui.cluster.port import Description
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.files import PRIVATE, locked, make_private_folder, write_atomically
 from approver_gui.flows.cluster.cluster_connection import Embedded
@@ -24,7 +25,7 @@ from approver_gui.flows.setup.flow import SetupPorts, open_setup
 from approver_gui.flows.setup.plan import MAX_BYTES, SetupPlan, parse_plan
 from approver_gui.flows.setup.plan_draft import PlanDraft, new_draft, plans_folder
 from approver_gui.flows.setup.plan_writer import write_plan
-from approver_gui.flows.setup.target import SetupTarget
+from approver_gui.flows.setup.target import AwsChoice, PlaneChoice, SetupTarget
 from approver_gui.settings import AppFolders
 
 _NAME_DIGITS = 16
@@ -72,6 +73,19 @@ class PlanStore:
                 if file:
                     write_atomically(file, data, replace=True, mode=PRIVATE)
 
+    def plane_of(self, cluster_id: str) -> PlaneChoice | None:
+        plan = self._read(self._folder / f"{cluster_id}.toml")
+        return plan.target.plane if plan else None
+
+    def remember_aws(self, plan: SetupPlan) -> None:
+        """Try to keep a plan whose region or profile is new, for later changes of users."""
+        plane, file = plan.target.plane, self._file_for(plan.target)
+        with suppress(FileAccessError, RefusedError):
+            if file and isinstance(plane, AwsChoice) and plane != self.plane_of(file.stem):
+                with self._locked():
+                    data = write_plan(plan, file, is_own=True)
+                    write_atomically(file, data, replace=True, mode=PRIVATE)
+
     def clear(self) -> None:
         """Leave no plan as the current one. The cluster's own copy is kept."""
         with self._locked():
@@ -105,6 +119,14 @@ class PlanStore:
             make_private_folder(self._folder)
             with locked(self._folder / ".lock"):
                 yield
+
+
+def describe_at_aws(
+    ports: SetupPorts, cluster_id: str, plane: PlaneChoice | None = None
+) -> Description | None:
+    """Query AWS if ``plane``, by default that of the cluster's stored plan, uses its API."""
+    plane = plane or PlanStore(ports.places).plane_of(cluster_id)
+    return ports.aws(plane).describe(cluster_id) if isinstance(plane, AwsChoice) else None
 
 
 @dataclass(frozen=True, slots=True)

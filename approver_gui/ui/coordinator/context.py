@@ -32,6 +32,7 @@ from approver_gui.ui.shell.context import WindowContext
 
 # The first page does not need these flows, so they are imported on first use.
 if TYPE_CHECKING:
+    from approver_gui.cluster.port import Description
     from approver_gui.flows.ceremony.coordinator import CoordinateFlow
     from approver_gui.flows.ceremony.review_requests import ReviewRequests
     from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
@@ -101,9 +102,13 @@ class CoordinatorContext(WindowContext):
         """The flow that runs the session. It is created in the window's thread."""
         from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 
-        flow = CoordinateFlow(
-            self._connect, self.journal, self.clock, self.keeper, self.meeting, made=self.made
-        )
+        def describe(cluster_id: str) -> "Description | None":
+            from approver_gui.flows.setup.plan_store import describe_at_aws
+
+            return describe_at_aws(self.office, cluster_id) if self.office else None
+
+        means = self._connect, self.journal, self.clock, self.keeper, self.meeting
+        flow = CoordinateFlow(*means, made=self.made, describe=describe)
         flow._excuses_sheets = True  # noqa: SLF001
         return flow
 

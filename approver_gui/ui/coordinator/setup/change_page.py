@@ -26,7 +26,7 @@ from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.controls.worker import ignore
-from approver_gui.ui.coordinator.setup.cluster_stops import ManualView
+from approver_gui.ui.coordinator.setup.cluster_stops import ManualView, WaitingView
 from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS, FailureView
 from approver_gui.ui.coordinator.setup.progress_page import PausedView, RunnerPage
 from approver_gui.ui.coordinator.setup.side_card import MARKS, HeldSecrets
@@ -236,6 +236,7 @@ class ChangeProgressPage(RunnerPage):
             type(None): _ChangePausedView,
             stops.FailureStop: _ChangeFailureView,
             stops.ReviewStop: lambda _same, stop: _ChangeReviewView(controller, stop),
+            stops.WaitingStop: WaitingView,
             stops.ManualStop: _ExecutorCommandsView,
             stops.FinishedStop: _ChangeFinishedView,
         }

@@ -100,7 +100,7 @@ class WaitingView(StopView[stops.WaitingStop]):
     needs_person, keeps_input = False, True
 
     def __init__(self, controller: SetupController, stop: stops.WaitingStop) -> None:
-        about = tr("This can take ten minutes or more. The set-up then continues by itself.")
+        about = tr("This can take ten minutes or more. The next step then starts by itself.")
         super().__init__(controller, stop, "", about)
         self.state = Label(role="muted", wrap=True)
         self.fill(progress_bar(tr("Working")), self.state)
