@@ -417,6 +417,18 @@ def test_approvers_review_a_transaction_once_and_then_confirm_its_reissued_token
     assert console.run("receipt", "verify", receipt, *options).json["verdict"] == "good"
 
 
+def test_second_run_keeps_the_live_tokens_in_the_same_folder(terminal):
+    names = []
+
+    def run_again():
+        terminal.token = terminal.token.with_name("second.json")
+        terminal.sign("--wait", 1)
+        names.extend(path.name for path in terminal.token.parent.glob("*.json"))
+
+    terminal.sign("--wait", 1, meanwhile=[run_again])
+    assert len(names) == 12
+
+
 def test_new_tokens_replace_the_void_ones_in_the_same_folder(terminal):
     terminal.sign("--wait", 1)
     terminal.token = terminal.token.with_name("second.json")

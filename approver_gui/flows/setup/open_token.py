@@ -263,8 +263,8 @@ def remove_stale_files(cluster: ClusterInfo, *, with_replies: bool, keep: bytes 
 
 def files_in_use(journal: Journal) -> set[tuple[Path, bytes]]:
     """Return the path and SHA-256 of each file that a running set-up has handed out."""
-    in_use = locked_tokens(journal)
-    return set(_recorded_files(it for it in journal.about() if it.text("token") in in_use))
+    in_use, entries = locked_tokens(journal), journal.find(Act.SETUP_TOKEN_SAVED)
+    return set(_recorded_files(it for it in entries if it.text("token") in in_use))
 
 
 def _recorded_files(entries: Iterable[Entry]) -> Iterator[tuple[Path, bytes]]:

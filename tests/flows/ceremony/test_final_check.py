@@ -308,6 +308,21 @@ def json_files(folder):
     return sorted(path.name.partition("-")[2] or path.name for path in folder.glob("*.json"))
 
 
+def test_new_token_keeps_the_files_of_another_open_session(coordinator):
+    root, first = coordinator.new_folder("usb"), coordinator.request()
+    folder = send_tokens([first], root, coordinator.journal)[0].path.parent
+    for file in approval(first, "user1"):
+        put(folder, file)
+    files, first_flow = set(folder.iterdir()), coordinator.flow
+    coordinator.flow = coordinator.new_flow()
+    coordinator.log_in()
+    send_tokens([coordinator.request()], root, coordinator.journal)
+    assert files < set(folder.iterdir())
+    first_flow.close()
+    coordinator.flow.close()
+    assert not list(coordinator.journal.path.parent.glob("tokens-*"))
+
+
 @pytest.mark.parametrize("how", ["cancelled", "crash"])
 def test_new_token_replaces_the_void_one_and_its_signed_copies(coordinator, how):
     root, first = coordinator.new_folder("usb"), coordinator.request()

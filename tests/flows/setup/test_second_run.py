@@ -2,6 +2,7 @@
 """A set-up that continues while another one is open, or after MFA was enabled."""
 
 from contextlib import closing
+from datetime import timedelta
 
 import pytest
 
@@ -32,6 +33,11 @@ def test_second_runner_and_command_keep_the_open_token_its_payload_and_its_appro
     run.until(stops.ApprovalsStop)
     run.runner.close()
     assert set(run.drive.iterdir()) == files
+
+    def pause(seconds):
+        run.skipped += timedelta(seconds=seconds)
+
+    run.site.pause = pause
     assert "Removed;" in run.site.run("--wait", 1, **PASSWORDS).err
     assert set(run.drive.iterdir()) == files
 
