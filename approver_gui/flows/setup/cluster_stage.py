@@ -41,7 +41,7 @@ from approver_gui.flows.setup.facts import (
     InitialisationAttempt,
 )
 from approver_gui.flows.setup.flow import SetupFlow
-from approver_gui.flows.setup.plan import SetupPlan
+from approver_gui.flows.setup.plan import DEFAULT_COMMON_NAME, SetupPlan
 from approver_gui.flows.setup.run_state import (
     ADMIN,
     RunOptions,
@@ -475,16 +475,14 @@ class ClusterStage(RunState):
         Raises RefusedError if this set-up created the CA and no person confirms the next step.
         """
         wanted, pem = self.plan.authority, self.flow.held.issuer
-        if pem is None or wanted.common_name == wanted.name:  # the plan only selects a CA
-            return None
-        subject = reading.read_chain(pem, wanted.name)[0].subject
-        names = [str(it.value).strip() for it in subject if it.rfc4514_attribute_name == "CN"]
-        if not names or wanted.common_name.strip() in names:
+        actual = reading.read_chain(pem, wanted.name)[0].common_name.strip() if pem else ""
+        # The window writes one of the last two if it only selects an existing CA.
+        if wanted.common_name.strip() in (actual, wanted.name, DEFAULT_COMMON_NAME):
             return None
         message = say(
             'The CA {name} has the common name "{actual}", not "{planned}" as planned.'
         )
-        message = message.put(name=wanted.name, actual=names[0], planned=wanted.common_name)
+        message = message.put(name=wanted.name, actual=actual, planned=wanted.common_name)
         if self.options.is_scripted and any(
             it.act == Act.AUTHORITY_ASKED and it.text("authority") == wanted.name
             for it in self.flow.entries()

@@ -38,6 +38,7 @@ from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConf
 from approver_gui.flows.setup.cost import GONE
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.plan import (
+    DEFAULT_COMMON_NAME,
     DEFAULT_HSMS,
     DEFAULT_REGISTRATIONS,
     DEFAULT_YEARS,
@@ -143,7 +144,7 @@ class PlanDraft:
     existing_authority: str = ""  # the name of the CA, for EXISTING
     saved_authority: str = ""  # the name in the opened plan, which uses that CA if it exists
     authority_name: str = "issuing"
-    common_name: str = "CloudHSM issuing CA"
+    common_name: str = DEFAULT_COMMON_NAME
     organisation: str = ""
     country: str = ""
     years: int = DEFAULT_YEARS
