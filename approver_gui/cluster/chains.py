@@ -189,7 +189,7 @@ def _roots(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, Sent
     for root in Root:
         if not (cert := certificates.get(root)):
             continue
-        known = {known.root for known in KNOWN_ROOTS if known.sha256 == cert.fingerprint}
+        known = {pin.root for pin in KNOWN_ROOTS if pin.key_sha256 == cert.key.fingerprint}
         if known and root not in known:
             message = say("{paper}: the file contains the other root certificate, {name}.")
             yield root, message.put(name=name_text(cert.subject))
@@ -363,7 +363,7 @@ _Link = tuple[Sentence, Certificate, Certificate]
 def chain(papers: CertificateSet, trust: TrustedRoots, root: Root) -> Iterator[Finding]:
     signed: list[_Link] = []
     if top := papers.certificates.get(root):
-        yield _root(root, top, trust)
+        yield check_root(root, top, trust)
         signed.append((NAMES[root], top, top))
     intermediates = papers.named_intermediates(root)
     lowest = (HARDWARE[root], CertificateRole.HSM)
@@ -417,18 +417,25 @@ def _unfit_intermediates(
         yield stop("C6", message, paper=name)
 
 
-def _root(root: Root, top: Certificate, trust: TrustedRoots) -> Finding:
+def check_root(root: Root, top: Certificate, trust: TrustedRoots) -> Finding:
+    """Check that a root is built in, reissued with a built-in key, or confirmed (C4, C5)."""
     name = top.common_name or name_text(top.subject)
     values: dict[str, object] = {"paper": NAMES[root], "name": name}
-    for known in KNOWN_ROOTS:
+    for known in trust.built_in:
         if known.sha256 == top.fingerprint:
             message = say("{paper} matches a built-in fingerprint ({source}).")
             return good("C4", message, source=known.source, **values)
+    pinned_keys = {known.key_sha256 for known in trust.built_in if known.root is root}
+    if top.key.fingerprint in pinned_keys and top.key.verifies(top):
+        message = say("{paper}, {name}, is a reissue of a built-in root with the same key.")
+        return good("C4", message, **values)
     named = {_plain(text) for rdn in der.name_pairs(top.subject) for key, text in rdn}
-    if named & {_plain(known_root.common_name) for known_root in KNOWN_ROOTS}:
+    if named & {_plain(known_root.common_name) for known_root in trust.built_in}:
         message = say(
-            "{paper} is a forgery: it has the name of a known root certificate, {name}, but a"
-            " different fingerprint."
+            "{paper} is forged or has been replaced: it has the name of a known root, {name},"
+            " but was not signed with that root's key. Ask AWS Support. If the root has been"
+            " replaced, install a newer version of Approver GUI. Otherwise, do not initialise"
+            " the cluster, and keep the file as evidence."
         )
         return stop("C5", message, **values)
     if trust.own.get(root) == top.fingerprint:

@@ -77,6 +77,7 @@ class NewestCrl:
     this_update: datetime
     next_update: datetime | None
     entries: int
+    der: bytes = field(default=b"", repr=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -248,7 +249,8 @@ def _read_record(folder: Path, issuer: Path) -> CaRecord:
         lost = [*lost_revocations(crls, last)]
         revoked = {entry.serial_number: entry for entry in last}
         updates = last.last_update_utc, last.next_update_utc
-        crl = NewestCrl(path, crl_number(last), *updates, len(revoked))
+        der = last.public_bytes(Encoding.DER)
+        crl = NewestCrl(path, crl_number(last), *updates, len(revoked), der)
     rows = tuple(_row(*pair, authority, revoked) for pair in certificates)
     limits = extension(authority, x509.BasicConstraints)
     subject, expiry = authority.subject.rfc4514_string(), authority.not_valid_after_utc

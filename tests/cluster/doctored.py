@@ -40,10 +40,10 @@ def made() -> dict[str, tuple[str, str, dict[str, dict[str, Any]], Verdict]]:
         "forged AWS hardware": ("C7", "AWS's hardware cert", {"aws_hardware": forged}),
         "forged hardware": ("C7", "The manufacturer's hardware cert", {theirs: forged}),
         "forged root": ("C7", "its self-signature", {"aws_root": forged}),
-        "impostor of AWS": ("C5", "AWS's root certificate is a forgery", impostor),
+        "impostor of AWS": ("C5", "AWS's root certificate is forged or has been", impostor),
         "impostor of the maker": (
             "C5",
-            "manufacturer's root certificate is a forgery",
+            "manufacturer's root certificate is forged or has been",
             other_impostor,
         ),
         "other hardware key": ("C12 C7", "different hardware keys", {theirs: other}),

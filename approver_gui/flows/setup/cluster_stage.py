@@ -401,11 +401,11 @@ class ClusterStage(RunState):
             if self.facts.papers_digest != facts.papers_digest:
                 return None
             raise unfinished_step(view)
-        trusted = {known.sha256.hex() for known in KNOWN_ROOTS}
+        trusted = {known.key_sha256 for known in KNOWN_ROOTS}
         for root, certificate in self._root_files().items() if facts.stops else ():
             digits = certificate.fingerprint.hex()
             if (
-                digits not in trusted
+                certificate.key_fingerprint not in trusted
                 and (root.value, digits) not in facts.noted.confirmed_roots
             ):
                 return UnknownRootStop(root, certificate)

@@ -13,7 +13,8 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.cluster import reading
-from approver_gui.cluster.certificates import KNOWN_ROOTS, Root
+from approver_gui.cluster.certificates import KNOWN_ROOTS, Root, TrustedRoots
+from approver_gui.cluster.chains import check_root
 from approver_gui.cluster.port import Description
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster import cluster_connection
@@ -171,7 +172,8 @@ def _root(config: TrustedRootConfig, draft: PlanDraft, now: datetime) -> _Result
 def _root_file(config: TrustedRootConfig, file: Path, now: datetime) -> _Result:
     pem = reading.clean(read_file(file, reading.MAX_FILE_BYTES), file.name)
     certificate = reading.read_certificate(pem, file.name)
-    owners = {known.root for known in KNOWN_ROOTS if known.sha256 == certificate.fingerprint}
+    owners = {pin.root for pin in KNOWN_ROOTS if pin.key_sha256 == certificate.key.fingerprint}
+    finding = check_root(config.root, certificate, TrustedRoots())
     verdict, text = Verdict.GOOD, say("{file} is a known or confirmed root certificate.")
     if certificate.issuer != certificate.subject:
         verdict, text = (
@@ -183,6 +185,8 @@ def _root_file(config: TrustedRootConfig, file: Path, now: datetime) -> _Result:
             Verdict.STOP,
             say("{file} is the other root certificate. Swap the files."),
         )
+    elif finding.check_id == "C5":
+        return Verdict.STOP, finding.words
     elif config.fingerprint not in (None, certificate.fingerprint):
         verdict, text = Verdict.STOP, say("{file} does not have the fingerprint in the plan.")
     elif certificate.ends < now:
@@ -190,7 +194,7 @@ def _root_file(config: TrustedRootConfig, file: Path, now: datetime) -> _Result:
             Verdict.DOUBT,
             say("{file} has expired. Download the current certificate."),
         )
-    elif not owners and config.fingerprint is None:
+    elif finding.verdict is not Verdict.GOOD and config.fingerprint is None:
         text = say(
             "{file} is not a known root. You will need its fingerprint from an independent"
             " source."

@@ -22,6 +22,7 @@ from approver_gui.flows.certificates.issued_certificates import (
 from approver_gui.flows.certificates.root_ca import CaFolder, IssuedRow
 from approver_gui.flows.cluster._roster_errors import MissingRosterError
 from approver_gui.flows.evidence.past_rosters import RosterHistory
+from approver_gui.flows.files import write_file
 from approver_gui.keys.roster import Roster
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview
@@ -99,7 +100,8 @@ class CertificatesPage(Page):
 
     def _build_record(self) -> None:
         self.publish = button(tr("Publish CRL..."), self._on_publish)
-        self.crl = MessagePanel("note", acts=(self.publish,))
+        self.export_crl = button(tr("Export CRL..."), lambda: self.reload(self._export_crl))
+        self.crl = MessagePanel("note", acts=(self.export_crl, self.publish))
         self._path = ElidedLabel(role="small")
         change = button(tr("Change..."), self._on_choose, role="link")
         change.setAccessibleName(tr("Change folder..."))
@@ -314,11 +316,18 @@ class CertificatesPage(Page):
     ) -> None:
         root = self.ca.root if self.ca else None
         path = ask_new_file(self, tr("Export the certificate"), stem + export_format.ending)
-        if root is None or path is None:
-            return
+        if root and path:
+            self._save(path, partial(export_certificate, details, root, export_format, path))
+
+    def _export_crl(self, ca: CaFolder) -> None:
+        """Save the newest CRL as DER, which RFC 5280 4.2.1.13 requires at its URL."""
+        if ca.crl and (path := ask_new_file(self, tr("Export the CRL as DER"), "root.crl")):
+            self._save(path, partial(write_file, path, ca.crl.der))
+
+    def _save(self, path: Path, write: Callable[[], object]) -> None:
         self._clear_news()
         self._context.worker.run(
-            partial(export_certificate, details, root, export_format, path),
+            write,
             lambda _none: self.news.show_done(tr("Saved to {path}").format(path=path)),
             self.trouble.fail,
         )
@@ -391,6 +400,7 @@ class CertificatesPage(Page):
             entries = entries.format(file=ca.crl.path.name, count=ca.crl.entries)
             text = f"{entries} {text.removesuffix('.')}."
         self.crl.tell(text, verdict.value, caption)
+        self.export_crl.setVisible(ca.crl is not None)
         lost = "\n".join(map(translate, ca.warnings))
         self.lost_revocations.tell(lost, "stop", tr("Revocations are missing"))
         if not is_due:

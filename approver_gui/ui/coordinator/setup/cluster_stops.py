@@ -8,6 +8,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
+from approver_gui.cluster.certificates import download_names
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.errors import ApproverError, WrongPassphraseError
 from approver_gui.flows.files import drive_name
@@ -201,10 +202,11 @@ class FilesView(StopView[stops.FilesStop]):
     """The missing certificate files, and the commands that fetch them without AWS access."""
 
     def __init__(self, controller: SetupController, stop: stops.FilesStop) -> None:
-        about = tr("Missing: {files}.").format(files=", ".join(stop.missing))
+        missing = download_names(stop.missing)
+        about = tr("Missing: {files}.").format(files=", ".join(missing))
         super().__init__(controller, stop, tr("Import the certificate files"), about)
         self.commands = CommandLines()
-        self.drop = _files_drop(self, stop.missing[0])
+        self.drop = _files_drop(self, missing[0])
         self.fill(self.commands, self.drop)
         self.commands.show_instruction(stop.instruction)
         if stop.instruction:

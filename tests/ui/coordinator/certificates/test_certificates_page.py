@@ -476,3 +476,24 @@ def test_names_of_one_csr_are_dropped_when_another_is_chosen(operator, tmp_path)
     operator.stage.choose(tmp_path / "b.csr")
     operator.press(dialog.file.choose)
     assert dialog.names.toPlainText() == "DNS:b.example"
+
+
+def test_newest_crl_is_exported_as_der(qtbot, tmp_path):
+    stage = CoordinatorStage(qtbot, tmp_path)
+    operator, ca = Operator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())
+    page = operator.certificates()
+    page.open_folder(ca.folder)
+    operator.settle()
+    assert page.export_crl.isHidden()
+    ca.issue("1.crl", CRL | {"first": True})
+    operator.press(page.refresh)
+    newest = ca.issue("2.crl", CRL)  # by another coordinator, after the page was read
+
+    stage.choose(ca.folder / "root.crl")
+    operator.press(page.export_crl)
+
+    assert (ca.folder / "root.crl").read_bytes() == newest.public_bytes(Encoding.DER)
+    operator.press(page.refresh)  # the copy is not a second CRL with the same number
+    assert "CRL 2 is current" in told(page.crl)
+    assert page.trouble.isHidden()
+    stage.close()

@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for finding root certificates and recognising them by their keys."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+
+from approver_gui.cluster.certificates import (
+    KNOWN_ROOTS,
+    Root,
+    TrustedRoots,
+    describe,
+    read_folder,
+)
+from approver_gui.cluster.chains import check_certificates
+from approver_gui.signing.checks import Verdict
+from tests.cluster.doctored import known
+from tests.cluster.foundry import DAY, key, lay_down, papers, trust_in
+from tests.cluster.test_chains import BUNDLE, not_good, split
+
+HSM2M_ROOT = "mrvl-rsa-LS2-AR-v1.crt"
+AWS_ROOT = BUNDLE.with_name("aws-root-g1.pem")
+AFTER_EXPIRY = datetime(2027, 5, 1, tzinfo=UTC)
+
+
+def under_aws_name(**changes):
+    """Return a cluster's certificates whose AWS root has the real name and a test key."""
+    root, hardware = known("AWS CloudHSM Root G1")
+    return papers(aws_root=root | changes, aws_hardware=hardware)
+
+
+def test_pinned_keys_are_those_of_the_real_certificates():
+    aws, cavium, reissued = KNOWN_ROOTS
+    for pin, pem in ((aws, AWS_ROOT.read_bytes()), (cavium, split().manufacturer_root)):
+        info = describe(pem)
+        assert (pin.sha256, pin.key_sha256) == (info.fingerprint, info.key_fingerprint)
+    assert reissued.key_sha256 == cavium.key_sha256
+
+
+@pytest.mark.parametrize(
+    ("subject", "signer", "stops"),
+    [
+        ("aws", "aws", ()),
+        ("aws", "stranger", ("C5", "C7")),
+        ("stranger", "stranger", ("C5", "C7")),
+    ],
+)
+def test_reissued_root_needs_the_pinned_key_and_a_valid_self_signature(subject, signer, stops):
+    expired = under_aws_name(ends=AFTER_EXPIRY - DAY)
+    info = describe(expired.aws_root)
+    pin = replace(KNOWN_ROOTS[0], sha256=info.fingerprint, key_sha256=info.key_fingerprint)
+    trust = TrustedRoots(trust_in(expired.with_root(Root.AWS, None)).own, (pin,))
+    reissued = under_aws_name(key=key(subject), signer=key(signer))
+
+    assert not_good(check_certificates(expired, trust, AFTER_EXPIRY)) == {"C8": Verdict.DOUBT}
+    findings = check_certificates(reissued, trust, AFTER_EXPIRY)
+    assert not_good(findings) == dict.fromkeys(stops, Verdict.STOP)
+
+
+@pytest.mark.parametrize("has_hsm1_root", [False, True])
+def test_hsm2m_root_is_found_among_other_roots(tmp_path, has_hsm1_root):
+    other = split().manufacturer_root if has_hsm1_root else None
+    lay_down(tmp_path, papers().with_root(Root.MANUFACTURER, other))
+    (tmp_path / HSM2M_ROOT).write_bytes(papers().manufacturer_root)
+    (tmp_path / HSM2M_ROOT.replace("rsa", "ecc")).write_bytes(papers().aws_root)
+    assert read_folder(tmp_path).manufacturer_root == papers().manufacturer_root
+
+
+@pytest.mark.parametrize("cluster", [split, papers])
+def test_hsm2m_root_does_not_displace_the_clusters_own_root(tmp_path, cluster):
+    (lay_down(tmp_path, cluster()) / HSM2M_ROOT).write_bytes(papers().aws_root)
+    assert read_folder(tmp_path).manufacturer_root == cluster().manufacturer_root

@@ -1,0 +1,45 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the root certificates in ``cluster setup``, after AWS's root has expired."""
+
+import pytest
+
+from tests.cluster.foundry import DAY, lay_down, papers, trust_in
+from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
+from tests.headless.setup_site import Site
+
+CLUSTER_ID = "cluster-abcdefghijk"
+
+
+@pytest.mark.parametrize(
+    ("certificates", "expected"),
+    [
+        (papers, "initialize-cluster"),
+        (lambda: papers(aws_root={"ends": AFTER_EXPIRY - 5 * DAY}), "expired on 2027-04-26"),
+        (under_aws_name, "is forged or has been replaced"),
+    ],
+)
+def test_setup_asks_for_the_hsm2m_root_and_judges_the_aws_root(
+    tmp_path, certificates, expected
+):
+    site, files = Site(tmp_path), certificates()
+    site.clock = lambda: AFTER_EXPIRY
+    folder = lay_down(tmp_path / "papers", files, CLUSTER_ID)
+    (folder / "liquid_security_certificate.crt").unlink()
+    roots = "".join(
+        f'[[roots]]\nroot = "{root.value}"\nfingerprint = "{digest.hex()}"\n'
+        for root, digest in trust_in(files).own.items()
+    )
+    site.write_plan(more=roots, has_roots=False)
+    site.edit_plan(
+        (
+            'plane = "embedded"\n',
+            f'plane = "by-hand"\nid = "{CLUSTER_ID}"\npapers = "papers"\n',
+        ),
+        ("embedded:bare.cluster", "local:tool=/nowhere/cloudhsm-cli"),
+    )
+    ended = site.run()
+    assert f"Missing: {HSM2M_ROOT}." in " ".join((ended.out + ended.err).split())
+
+    (folder / HSM2M_ROOT).write_bytes(files.manufacturer_root)
+    ended = site.run()
+    assert expected in " ".join((ended.out + ended.err).split())
