@@ -36,6 +36,7 @@ class SimulatedAws:
         self._roots = quick_foundry("any", clock())  # its keys are the same for every cluster
         self._zones: dict[str, str] = {}  # by HSM ID
         self._active: set[str] = set()
+        self.is_joining = False  # whether an HSM that cloudhsm-cli cannot see is being added
         self._install_tool()
         server.will(self._reply)
 
@@ -99,13 +100,15 @@ class SimulatedAws:
 
     def _cluster(self, cluster: Description) -> dict[str, object]:
         certificates = cluster.certificates if self._active else {}  # an HSM creates the CSR
+        joining = [{"HsmId": "hsm-joining", "State": "CREATE_IN_PROGRESS"}] * self.is_joining
         return {
             "ClusterId": CLUSTER,
             "State": cluster.state,
             "HsmType": "hsm2m.medium",
             "CreateTimestamp": cluster.created_at.timestamp(),
             "SubnetMapping": SUBNETS,
-            "Hsms": [self._hsm(hsm, number) for number, hsm in enumerate(cluster.hsms, 1)],
+            "Hsms": [self._hsm(hsm, number) for number, hsm in enumerate(cluster.hsms, 1)]
+            + joining,
             "Certificates": {role: pem.decode() for role, pem in certificates.items()},
         }
 

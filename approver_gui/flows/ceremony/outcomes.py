@@ -35,17 +35,26 @@ _PARTIAL = say(
     "{done} The cluster now lists {user} as inconsistent, so the change may have missed an HSM."
     " Repeat it when all HSMs are reachable."
 )
-STILL_LISTED = say("The deletion missed an HSM, so {user} may still be able to log in.")
-_REPEAT_DELETION = say("Delete the user again when all HSMs are reachable.")
+_MISSED = say(
+    "The deletion may have missed an HSM, on which {user} could still log in. When all HSMs are"
+    " reachable, delete the user again if they are listed."
+)
 
 
 def outcome(
-    operation: Operation, public_pem: bytes | None, answer: object, at: datetime
+    operation: Operation,
+    public_pem: bytes | None,
+    answer: object,
+    at: datetime,
+    *,
+    missed: bool = False,
 ) -> Executed | SignatureUnverified:
     """Return the stage that results from the cluster's response.
 
     A signature is accepted only if it verifies with the previously exported public key.
     """
+    if missed and isinstance(operation, DeleteUserOperation):
+        return Executed(Receipt(at, _MISSED.put(user=operation.username), has_warning=True))
     if not isinstance(operation, SignPayload):
         return Executed(Receipt(at, done(operation, answer)))
     payload = operation.payload
@@ -86,8 +95,7 @@ def with_lost_key(
         if listed and listed.coverage == INCONSISTENT:
             words = _PARTIAL.put(done=stage.receipt.words, user=operation.username)
             if isinstance(operation, DeleteUserOperation):
-                detail = STILL_LISTED.put(user=operation.username)
-                words = say("{detail} {advice}").put(detail=detail, advice=_REPEAT_DELETION)
+                words = _MISSED.put(user=operation.username)
             stage = replace(
                 stage, receipt=replace(stage.receipt, words=words, has_warning=True)
             )

@@ -20,18 +20,19 @@ class HsmWatch:
     def __init__(self, describe: Describe, clock: Callable[[], datetime]) -> None:
         self._describe, self._clock, self._is_joining = describe, clock, False
         self._retry_at: dict[str, datetime] = {}  # a query can take 30 s to fail
+        self.count = 0  # the HSMs that AWS listed at the last query; 0 if unknown
 
     def joining(
         self, cluster_id: str, warn: Callable[[Sentence], object]
     ) -> Description | None:
         """Return the cluster if an HSM is being added. A failed query during a wait raises."""
         was_joining, self._is_joining, now = self._is_joining, False, self._clock()
+        self.count = 0
         try:
             is_due = cluster_id and now >= self._retry_at.get(cluster_id, now)
             if is_due and (cluster := self._describe(cluster_id)):
-                self._is_joining = any(
-                    it.state == AwsClusterState.CREATING for it in cluster.hsms
-                )
+                states = [it.state for it in cluster.hsms if not it.state.startswith("DELETE")]
+                self.count, self._is_joining = len(states), AwsClusterState.CREATING in states
                 return cluster if self._is_joining else None
         except ApproverError as error:
             if was_joining:

@@ -17,12 +17,11 @@ from typing import TYPE_CHECKING
 from approver_gui.errors import ApproverError, HsmRefusedError, JournalError, RefusedError
 from approver_gui.files import make_public_folder
 from approver_gui.flows.approving.code_exchange import pack_with_payloads
-from approver_gui.flows.ceremony.ceremony import require_done
+from approver_gui.flows.ceremony.ceremony import Executed, require_done
 from approver_gui.flows.ceremony.checks import needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.flows.ceremony.operations import Operation, require_new_password
-from approver_gui.flows.ceremony.outcomes import STILL_LISTED
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.cluster.cluster_connection import (
     Connection,
@@ -160,6 +159,7 @@ class PeopleRunner(SetupRunner):
         super().__init__(plan, ports, lambda _plan: None, options, flow)
         self.change, self._shown = change, set(map(str, shown))
         self._watch = HsmWatch(lambda it: describe_at_aws(ports, it, access), ports.clock)
+        self._result: object = None  # the stage in which the latest operation ended
         self._unchecked: list[Sentence] = []
         self._listed: dict[str, tuple[Key, ...]] = {}  # by the user who listed them
         self._step: Step | None = None  # the latest one that was begun
@@ -184,7 +184,7 @@ class PeopleRunner(SetupRunner):
 
     # --- Running ---
 
-    def _advance(self) -> Stop | None:  # noqa: PLR0911 -- one for each stop
+    def _advance(self) -> Stop | None:  # noqa: PLR0911, PLR0912 -- one for each stop
         if self._token:
             return self._exchange(self._token)
         if self.facts.tool_trouble:
@@ -506,9 +506,11 @@ class PeopleRunner(SetupRunner):
             self._executed(step)
 
     def _request(self, session: CoordinateFlow, operation: Operation) -> None:
+        session.hsm_watch = self._watch
         state, reason = session.require_login(), str(self.change.title())
         if not needed(operation, state.survey, state.who):
-            self.flow.said = (require_done(session.run(operation, reason).runs[-1].stage),)
+            stage = self._result = session.run(operation, reason).runs[-1].stage
+            self.flow.said = (require_done(stage),)
             return
         ceremony = session.request(operation, reason).ceremonies[-1]
         self._hand_out(OpenCeremony(session, ceremony.id, session.journal))
@@ -516,12 +518,15 @@ class PeopleRunner(SetupRunner):
     def _executed(self, step: Step) -> None:
         if step.kind is ChangeStep.RESET:
             self._note_done()  # the cluster does not show a reset
-        if self.flow.look().user(step.user) and step.kind is ChangeStep.DELETE:
-            hint = say(
-                "Continue the change when all HSMs are reachable, to repeat the deletion."
-            )
-            detail = STILL_LISTED.put(user=step.user.username)
-            raise RefusedError(say("The user is inconsistent"), detail, hint)
+        self.flow.look()
+        stage = self._result
+        if (
+            step.kind is ChangeStep.DELETE
+            and isinstance(stage, Executed)
+            and stage.receipt.has_warning
+        ):
+            hint = say("Continue the change when all HSMs are reachable.")
+            raise RefusedError(say("Cannot confirm the deletion"), stage.receipt.words, hint)
 
     def _register(self, user: UserConfig) -> None:
         keeper = self.flow.means.keeper
@@ -662,6 +667,8 @@ class PeopleRunner(SetupRunner):
                 step = None
             else:
                 self.flow.said = (pending.finish(), *token.save_receipt())
+                if isinstance(pending, OpenCeremony) and pending.executed:
+                    self._result = pending.executed.stage
         finally:
             self.cancel_token()
         if step:

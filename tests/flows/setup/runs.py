@@ -53,6 +53,7 @@ class SlowPlane:
         self.delay = 0  # the number of queries until the last HSM is active
         self.loses_answer_of = ""
         self.is_degraded = False  # whether the last HSM is
+        self.is_joining = False  # whether AWS is adding an HSM that cloudhsm-cli cannot see
         self.is_lagging = False  # whether an activated cluster is still INITIALIZED
 
     def clusters(self) -> tuple[Description, ...]:
@@ -71,6 +72,8 @@ class SlowPlane:
             hsms[-1] = replace(hsms[-1], state="CREATE_IN_PROGRESS")
         elif self.is_degraded:
             hsms[-1] = replace(hsms[-1], state="DEGRADED")
+        if self.is_joining:
+            hsms.append(HsmOfCluster("hsm-joining", "CREATE_IN_PROGRESS", "zone-a"))
         return replace(
             described,
             cluster_id=cluster_id,

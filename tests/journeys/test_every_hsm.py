@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Changes of users while an HSM is being added or unreachable, in commands and the window."""
+
+import json
+from contextlib import closing
+from functools import partial
+
+import pytest
+
+from approver_gui.cluster.aws_answers import no_credentials
+from approver_gui.errors import RefusedError
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.plan_store import PlanStore, describe_at_aws
+from approver_gui.headless import execute_command
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.ui.coordinator.people.people_form import PeopleAction
+from tests.cluster.conftest import isolate_aws_environment
+from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
+from tests.headless.console import run_alone
+from tests.hsm.approvers import approved
+from tests.journeys.setup_driver import journey, simulated_aws
+from tests.ui.coordinator.setup.people_stage import PeopleStage
+from tests.ui.findings import rows, told
+
+__all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
+pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
+ADMINS, MISSED = ("admin", "admin2"), "may have missed an HSM"
+
+
+def disconnect(file, count):
+    with Cluster.open(file) as cluster:
+        cluster.set_fault(Fault(FaultKind.HSM_MISSING, count))
+
+
+def exists(file, name="user3"):
+    with Cluster.open(file) as cluster:
+        return any(it.username == name for it in cluster.status().accounts)
+
+
+def at_aws(folder, admins=()):
+    run = Run(folder, admins, at_aws=True)
+    run.restart(rehearse=False)
+    run.until(stops.FinishedStop)
+    PlanStore(run.site.places).remember_aws(run.plan)
+    return run
+
+
+def delete(run, pause=None):
+    ports, connection = run.site.context().ports, run.plan.target.connection
+    meeting = ClusterRecognition(ports.places, ports.clock)
+    meeting.approach(connection)
+    context = execute_command.ExecuteContext(
+        *(partial(ports.open_hsm, connection), meeting.journal, ports.clock),
+        *(ports.places.roster_file, pause),
+        meeting=meeting,
+        describe=partial(describe_at_aws, ports),
+    )
+    return run_alone(
+        partial(execute_command.run, office=context),
+        *("execute", "--connect", "local:", "--as", "admin", "--role", "admin"),
+        *(
+            "--delete-user",
+            "user3",
+            "--out-token",
+            run.backups / "t.json",
+            "--watch",
+            run.drive,
+        ),
+        typed=lambda _prompt: "password of admin",
+    )
+
+
+def test_execute_keeps_its_approvals_until_the_new_hsm_is_active(tmp_path):
+    run = at_aws(tmp_path, ADMINS)
+    run.plane.is_joining = True
+    with pytest.raises(RefusedError, match="would miss this change"):
+        delete(run)
+    run.plane.is_joining, joining = False, [False, True, True, True]
+
+    def pause(_seconds):
+        assert exists(run.site.state)
+        if not run.plane.is_joining:
+            reply = approved((run.backups / "t.json").read_bytes(), *ADMINS, role="admin")
+            (run.drive / "reply.json").write_bytes(reply)
+        run.plane.is_joining = joining.pop()
+
+    ended = delete(run, pause)
+    assert "AWS is adding an HSM" in ended.err
+    assert ("Completed" in ended.out, joining, exists(run.site.state)) == (True, [], False)
+
+
+@pytest.mark.parametrize("has_credentials", [True, False])
+def test_execute_reports_a_deletion_that_missed_an_hsm(tmp_path, has_credentials):
+    def refuse(_choice):
+        raise no_credentials("NoCredentialsError")
+
+    run = at_aws(tmp_path)
+    if not has_credentials:
+        run.site.aws = refuse
+    disconnect(run.site.state, 1)
+    ended = delete(run)
+    assert (MISSED in ended.out, "Completed" in ended.out) == (True, False)
+    assert ("Cannot check whether AWS" in ended.err) != has_credentials
+
+
+def test_plan_waits_for_a_new_hsm_and_repeats_a_missed_deletion(tmp_path):
+    run = at_aws(tmp_path, ADMINS)
+    site, seen, waits = run.site, set(), []
+    site.edit_plan((SUBNETS, f'id = "{CLUSTER}"\n'), ("rehearse = true", 'leaving = ["user3"]'))
+    site.edit_plan(('[[users]]\nname = "user3"\nrole = "crypto-user"\n', ""), (', "user3"', ""))
+
+    def pause(_seconds):
+        """Start adding an HSM while each token is approved, and lose one before the deletion."""
+        waits.append(run.plane.is_joining)
+        assert len(waits) < 60
+        run.plane.is_joining &= waits[-4:] != [True] * 4
+        for file in set(site.registrations.rglob("*.json")) - seen:
+            if b"approval_data" in (token := file.read_bytes()):
+                is_admin = json.loads(token)["service"] == "user"
+                names, role = (
+                    (ADMINS, "admin") if is_admin else (("user1", "user2"), "crypto-user")
+                )
+                reply = file.with_name(f"reply{len(seen)}.json")
+                reply.write_bytes(approved(token, *names, role=role))
+                seen.update((file, reply))
+                run.plane.is_joining = True
+                disconnect(site.state, missing if is_admin else 0)
+
+    site.pauses, missing = pause, 1
+    passwords = {name: f"password of {name}" for name in site.everybody}
+    ended = site.run(**passwords)
+    assert "Waiting: further HSM" in ended.err, ended.err
+    assert MISSED in ended.err, ended.err
+    disconnect(site.state, missing := 0)
+    assert (site.run(**passwords).code, exists(site.state)) == (0, False)
+
+
+def test_people_tab_waits_for_a_new_hsm(journey, simulated_aws):
+    journey.open()
+    journey.plan_new_aws_cluster(simulated_aws)
+    journey.plan()
+    journey.start()
+    journey.finish()
+    user, file = journey.user, simulated_aws.state_file
+    user.choose_from_menu("People")
+    page = journey.coordinator.window.controller.people
+    page.table.selectRow([row[1] for row in rows(page.rows)].index("robin"))
+    simulated_aws.is_joining = True
+    user.click("Remove person")
+    user.click("Start")
+    journey.run_until("AWS is adding an HSM")
+    journey.coordinator.window.grab().save("/tmp/hsms1.png")
+    assert exists(file, "robin")
+    simulated_aws.is_joining = False
+    user.wait(lambda: "AWS is adding" not in user.text, "the end of the wait")
+
+
+def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path):
+    with closing(PeopleStage(qtbot, tmp_path)) as stage:
+        stage.open_people()
+        stage.confirm(stage.people_form(PeopleAction.REMOVE, "user3"))
+        while not (
+            isinstance(stage.stop, stops.PasswordStop) and stage.stop.user.username == "admin"
+        ):
+            stage.answer_stop()
+        disconnect(file := tmp_path / "the.cluster", 1)
+        stage.answer_stop()
+        assert MISSED in told(stage.page)
+        stage.page.grab().save("/tmp/hsms2.png")
+        disconnect(file, 0)
+        stage.press()
+        while not isinstance(stage.stop, stops.FinishedStop):
+            stage.answer_stop()
+        assert not exists(file)
