@@ -37,7 +37,7 @@ def test_second_runner_and_command_keep_the_open_token_its_payload_and_its_appro
     def pause(seconds):
         run.skipped += timedelta(seconds=seconds)
 
-    run.site.pause = pause
+    run.site.pauses = pause
     assert "Removed;" in run.site.run("--wait", 1, **PASSWORDS).err
     assert set(run.drive.iterdir()) == files
 

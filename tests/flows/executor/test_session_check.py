@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The coordinator's check of a session that runs through an executor."""
+
+import shlex
+import sys
+from contextlib import closing
+
+import pytest
+
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.hsm.executor_protocol import read_request
+from approver_gui.hsm.executor_session import ExecutorSession
+from approver_gui.hsm.types import Role
+from approver_gui.journal import Journal
+from approver_gui.keys.roster import Roster
+from tests.flows.cluster_harness import MemoryKeeper
+from tests.flows.executor.harness import COORDINATOR, now
+
+pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
+
+
+def test_check_session_asks_for_one_key(make_executor, tmp_path):
+    program = (sys.executable, "-m", "approver_gui", "--home", str(make_executor().home))
+    serve = shlex.join((*program, "executor", "serve", "--coordinator", COORDINATOR))
+    sent, journal = tmp_path / "sent", Journal(tmp_path / "journal.jsonl", now)
+    command = ("sh", "-c", f'tee "$0" | {serve}', str(sent))
+    flow = CoordinateFlow(
+        lambda: ExecutorSession(command), journal, now, MemoryKeeper(Roster())
+    )
+    with closing(flow):
+        flow.open_session()
+        keys = flow.log_in("", Role.CRYPTO_USER, None).survey.keys
+        flow.check_session()
+    request = read_request(sent.read_bytes().splitlines(keepends=True)[-1])
+    assert (request.ask, request.key) == ("keys", keys[0].reference)
