@@ -41,7 +41,7 @@ def exists(file, name="user3"):
 
 def at_aws(folder, admins=()):
     run = Run(folder, admins, at_aws=True)
-    run.restart(rehearse=False)
+    run.restart(rehearse=not admins)
     run.until(stops.FinishedStop)
     PlanStore(run.site.places).remember_aws(run.plan)
     return run
@@ -112,7 +112,7 @@ def test_plan_waits_for_a_new_hsm_and_repeats_a_missed_deletion(tmp_path):
     site.edit_plan(('[[users]]\nname = "user3"\nrole = "crypto-user"\n', ""), (', "user3"', ""))
 
     def pause(_seconds):
-        """Start adding an HSM while each token is approved, and lose one before the deletion."""
+        """Add an HSM while each token is approved, and lose one before the deletion."""
         waits.append(run.plane.is_joining)
         assert len(waits) < 60
         run.plane.is_joining &= waits[-4:] != [True] * 4

@@ -667,8 +667,8 @@ class PeopleRunner(SetupRunner):
                 step = None
             else:
                 self.flow.said = (pending.finish(), *token.save_receipt())
-                if isinstance(pending, OpenCeremony) and pending.executed:
-                    self._result = pending.executed.stage
+                executed = pending.executed if isinstance(pending, OpenCeremony) else None
+                self._result = executed and executed.stage
         finally:
             self.cancel_token()
         if step:
