@@ -401,14 +401,14 @@ def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
     stage.press()
     view = stage.view
     assert f"cloudhsm-{CLUSTER}-sg" in told(view)
-    assert view.commands.lines[-2].endswith("192.0.2.1")
+    assert "192.0.2.1 --hsm-ca-cert " in view.commands.lines[-2]
     click(stage, "Show the commands for sudo")
     view.manual.copy.click()
     assert QApplication.clipboard().text().startswith("sudo install ")
     view.address.setText("192.0.2.77")
     assert not can_continue(stage)
     stage.settle()
-    assert view.commands.lines[-1].endswith("192.0.2.77")
+    assert "192.0.2.77 --hsm-ca-cert " in view.commands.lines[-1]
     stage.press("Run these commands")
     assert any(entry.text("address") == "192.0.2.77" for entry in stage.backstage.entries())
     assert stage.stop.use is stops.PasswordUse.ACTIVATION
@@ -472,7 +472,7 @@ def test_issuing_certificate_of_an_initialised_cluster_is_imported(stage):
     stage.backstage.initialised()
     issuer = stage.backstage.refreshed_flow().files.issuer_place
     copy = issuer.rename(stage.stick / "issuer.pem")
-    stage.resume()
+    stage.resume(authority=AuthorityConfig("absent", "Absent"))
     stage.choose(copy)
     stage.press("Import certificate...")
     assert stage.facts.is_ours
