@@ -9,12 +9,15 @@ import pytest
 
 from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.operations import DeleteUserOperation
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.plan_store import PlanStore, describe_at_aws
 from approver_gui.headless import execute_command
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.hsm.types import Role
+from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from tests.cluster.conftest import isolate_aws_environment
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
@@ -114,17 +117,18 @@ def test_plan_waits_for_a_new_hsm_and_repeats_a_missed_deletion(tmp_path):
     def pause(_seconds):
         """Add an HSM while each token is approved, and lose one before the deletion."""
         waits.append(run.plane.is_joining)
-        assert len(waits) < 60
+        if len(waits) > 60:
+            raise no_credentials("a test that waits too long")
         run.plane.is_joining &= waits[-4:] != [True] * 4
-        for file in set(site.registrations.rglob("*.json")) - seen:
-            if b"approval_data" in (token := file.read_bytes()):
+        for file in list(site.registrations.rglob("*.json")):
+            if b"approval_data" in (token := file.read_bytes()) and token not in seen:
                 is_admin = json.loads(token)["service"] == "user"
                 names, role = (
                     (ADMINS, "admin") if is_admin else (("user1", "user2"), "crypto-user")
                 )
                 reply = file.with_name(f"reply{len(seen)}.json")
                 reply.write_bytes(approved(token, *names, role=role))
-                seen.update((file, reply))
+                seen.update((token, reply.read_bytes()))
                 run.plane.is_joining = True
                 disconnect(site.state, missing if is_admin else 0)
 
@@ -148,11 +152,22 @@ def test_people_tab_waits_for_a_new_hsm(journey, simulated_aws):
     page = journey.coordinator.window.controller.people
     page.table.selectRow([row[1] for row in rows(page.rows)].index("robin"))
     simulated_aws.is_joining = True
-    user.click("Remove person")
+    user.click("Replace person")
+    user.type("Newcomer's HSM user name", "dana")
     user.click("Start")
-    journey.run_until("AWS is adding an HSM")
-    journey.coordinator.window.grab().save("/tmp/hsms1.png")
-    assert exists(file, "robin")
+    journey.run_until("AWS is adding an HSM|Read the warnings")
+    if "Read the warnings" in user.text:
+        user.click("Continue anyway")
+    user.read("AWS is adding an HSM")
+    assert not exists(file, "dana")
+    flow = journey.coordinator.context.flow  # runs the window's single operations
+    user.click("Pause")
+    user.read("The change is paused")
+    flow.log_in("admin", Role.ADMIN, Secret(journey.password("admin")))
+    with pytest.raises(RefusedError, match="would miss this change"):
+        flow.run(DeleteUserOperation("robin", Role.CRYPTO_USER))
+    user.click("Continue the change")
+    user.read("AWS is adding an HSM")
     simulated_aws.is_joining = False
     user.wait(lambda: "AWS is adding" not in user.text, "the end of the wait")
 
@@ -168,7 +183,6 @@ def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path):
         disconnect(file := tmp_path / "the.cluster", 1)
         stage.answer_stop()
         assert MISSED in told(stage.page)
-        stage.page.grab().save("/tmp/hsms2.png")
         disconnect(file, 0)
         stage.press()
         while not isinstance(stage.stop, stops.FinishedStop):

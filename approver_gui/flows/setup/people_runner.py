@@ -525,6 +525,7 @@ class PeopleRunner(SetupRunner):
             and isinstance(stage, Executed)
             and stage.receipt.has_warning
         ):
+            self.flow.said = self.flow.said[1:]  # the error repeats the first message
             hint = say("Continue the change when all HSMs are reachable.")
             raise RefusedError(say("Cannot confirm the deletion"), stage.receipt.words, hint)
 
