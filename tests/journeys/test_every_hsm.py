@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Changes of users while an HSM is being added or unreachable, in commands and the window."""
 
-import json
 from contextlib import closing
 from functools import partial
 
@@ -117,12 +116,11 @@ def test_plan_waits_for_a_new_hsm_and_repeats_a_missed_deletion(tmp_path):
     def pause(_seconds):
         """Add an HSM while each token is approved, and lose one before the deletion."""
         waits.append(run.plane.is_joining)
-        if len(waits) > 60:
-            raise no_credentials("a test that waits too long")
+        assert len(waits) < 60
         run.plane.is_joining &= waits[-4:] != [True] * 4
         for file in list(site.registrations.rglob("*.json")):
             if b"approval_data" in (token := file.read_bytes()) and token not in seen:
-                is_admin = json.loads(token)["service"] == "user"
+                is_admin = file.name.startswith("user-")
                 names, role = (
                     (ADMINS, "admin") if is_admin else (("user1", "user2"), "crypto-user")
                 )
