@@ -49,6 +49,7 @@ from approver_gui.tokens.findings import VERDICT_WORDS
 if TYPE_CHECKING:
     from approver_gui.tokens.rejection import RejectionFile
 
+_AWS_LOOK_S = 10.0  # while each round queries AWS
 LOOK_S = 1.5
 """Seconds between folder scans. Should be at least 1; see ``watched_folder``."""
 
@@ -110,6 +111,7 @@ class ApprovalSession:
         )
         # why an approved ceremony has not been executed, by ceremony ID
         self._obstacles: dict[str, ApproverError] = {}
+        self._look_s = LOOK_S
         # absent from older callers
         self._reason = objections.acknowledge(
             (), getattr(arguments, "override_reason", "")
@@ -229,7 +231,7 @@ class ApprovalSession:
                 while remaining := waiting():  # A transaction's tokens all end together.
                     self._flow.forget(remaining[0].id)
             elif waiting():
-                self._context.pause(LOOK_S)
+                self._context.pause(self._look_s)
         self._report_unrelated_files()
 
     def _cleared(self, ceremonies: Sequence[Ceremony]) -> Sequence[Ceremony]:
@@ -247,6 +249,7 @@ class ApprovalSession:
                 self._remark(f"  {safe_text(name)}: {error.detail} {error.hint}")
             self._add(files)
         joining = self._flow.hsm_obstacle(ceremonies[0].operation)
+        self._look_s = _AWS_LOOK_S if joining else LOOK_S
         scanned = (folder.watch for folder in self._watched.values())
         findings = self._reader.check(self._flow, ceremonies, scanned)
         obstacle: ApproverError | None = findings.obstacle(self._reason, is_unattended=True)

@@ -42,3 +42,19 @@ def test_changed_common_name_warns_a_person_and_stops_the_command(tmp_path):
     run.site.edit_plan(("Rehearsal issuing CA", "New"), (SUBNETS, f'id = "{CLUSTER}"\n'))
     assert "Correct authority.common_name" in run.site.run().err
     assert "initialisation_begun" not in run.site.acts()
+
+
+def test_command_names_the_issuing_certificate_to_configure_cli(tmp_path):
+    run = Run(tmp_path, at_aws=True)
+    run.until(stops.HostStop)
+    run.runner.close()
+    for name in ("bin", "etc"):
+        (tmp_path / name).mkdir()
+    for name in ("cloudhsm-cli", "configure-cli"):
+        (program := tmp_path / "bin" / name).write_text('#!/bin/sh\necho "$*" > "$0.log"\n')
+        program.chmod(0o755)
+    run.site.edit_plan((SUBNETS, f'id = "{CLUSTER}"\n'), ("/nowhere", str(program.parent)))
+    run.site.edit_plan(("[authority]", "[host]\nprefix = []\n[authority]"))
+    run.site.run()
+    arguments = program.with_suffix(".log").read_text()
+    assert f"--hsm-ca-cert {tmp_path}/etc/customerCA.crt" in arguments

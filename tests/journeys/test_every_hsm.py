@@ -2,6 +2,7 @@
 """Changes of users while an HSM is being added or unreachable, in commands and the window."""
 
 from contextlib import closing
+from datetime import timedelta
 from functools import partial
 
 import pytest
@@ -16,6 +17,7 @@ from approver_gui.headless import execute_command
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import Role
+from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from tests.cluster.conftest import isolate_aws_environment
@@ -50,6 +52,10 @@ def at_aws(folder, admins=()):
 
 
 def delete(run, pause=None):
+    return execute(run, "--delete-user", "user3", pause=pause)
+
+
+def execute(run, *operation, pause=None):
     ports, connection = run.site.context().ports, run.plan.target.connection
     meeting = ClusterRecognition(ports.places, ports.clock)
     meeting.approach(connection)
@@ -63,8 +69,7 @@ def delete(run, pause=None):
         partial(execute_command.run, office=context),
         *("execute", "--connect", "local:", "--as", "admin", "--role", "admin"),
         *(
-            "--delete-user",
-            "user3",
+            *operation,
             "--out-token",
             run.backups / "t.json",
             "--watch",
@@ -81,8 +86,9 @@ def test_execute_keeps_its_approvals_until_the_new_hsm_is_active(tmp_path):
         delete(run)
     run.plane.is_joining, joining = False, [False, True, True, True]
 
-    def pause(_seconds):
+    def pause(seconds):
         assert exists(run.site.state)
+        assert seconds >= 10 or joining[1:]  # By the last round, each one queries AWS.
         if not run.plane.is_joining:
             reply = approved((run.backups / "t.json").read_bytes(), *ADMINS, role="admin")
             (run.drive / "reply.json").write_bytes(reply)
@@ -139,6 +145,44 @@ def test_plan_waits_for_a_new_hsm_and_repeats_a_missed_deletion(tmp_path):
     assert (site.run(**passwords).code, exists(site.state)) == (0, False)
 
 
+def test_plan_only_warns_if_a_third_hsm_may_have_been_deleted_on_purpose(tmp_path):
+    run = Run(tmp_path)
+    run.restart(hsms=3)
+    run.until(stops.FinishedStop)
+    site = run.site
+    site.edit_plan(("rehearse = true", 'leaving = ["user3"]'), (', "user3"', ""))
+    site.edit_plan(('[[users]]\nname = "user3"\nrole = "crypto-user"\n', ""))
+
+    def pause(seconds):
+        run.skipped += timedelta(seconds=30 * seconds)
+        for file in list(site.registrations.rglob("*.json")):
+            if file.stem != "reply" and b"approval_data" in (token := file.read_bytes()):
+                file.with_stem("reply").write_bytes(approved(token, "user1", "user2"))
+
+    site.pauses = pause
+    passwords = {name: f"password of {name}" for name in ("admin", *site.everybody)}
+    disconnect(site.state, 1)
+    ended = site.run(**passwords)
+    assert (ended.code, MISSED in ended.err) == (0, True), ended.out + ended.err
+    disconnect(site.state, 0)  # It was only unreachable.
+    ended = site.run(**passwords)
+    assert (ended.code, exists(site.state)) == (0, False), ended.out + ended.err
+
+
+def test_plan_names_the_command_that_repairs_a_partly_created_user(tmp_path):
+    run = Run(tmp_path)
+    stop = run.until(stops.VisitStop).stop
+    disconnect(run.site.state, 1)
+    run.answer(stop)
+    run.runner.close()
+    disconnect(run.site.state, 0)
+    passwords = {name: f"password of {name}" for name in ("admin", *run.site.everybody)}
+    ended = run.site.run("--wait", 0, **passwords)
+    assert "execute --create-user" in ended.err
+    assert execute(run, "--create-user", stop.user.username).code == 0
+    assert "inconsistent" not in run.site.run("--wait", 0, **passwords).out
+
+
 def test_people_tab_waits_for_a_new_hsm(journey, simulated_aws):
     journey.open()
     journey.plan_new_aws_cluster(simulated_aws)
@@ -186,3 +230,14 @@ def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path):
         while not isinstance(stage.stop, stops.FinishedStop):
             stage.answer_stop()
         assert not exists(file)
+
+
+def test_people_tab_only_warns_if_the_cluster_had_a_third_hsm(qtbot, tmp_path):
+    with closing(PeopleStage(qtbot, tmp_path)) as stage:
+        stage.open_people()
+        stage.context.journal.record(Act.SESSION_OPENED, hsms=3)
+        stage.confirm(stage.people_form(PeopleAction.REMOVE, "user3"))
+        while not isinstance(stage.stop, stops.FinishedStop | stops.FailureStop):
+            stage.answer_stop()
+        assert isinstance(stage.stop, stops.FinishedStop)
+        assert MISSED in told(stage.view)

@@ -160,7 +160,7 @@ class PeopleRunner(SetupRunner):
         self.change, self._shown = change, set(map(str, shown))
         self._watch = HsmWatch(lambda it: describe_at_aws(ports, it, access), ports.clock)
         self._result: object = None  # the stage in which the latest operation ended
-        self._unchecked: list[Sentence] = []
+        self._doubts: list[Sentence] = []
         self._listed: dict[str, tuple[Key, ...]] = {}  # by the user who listed them
         self._step: Step | None = None  # the latest one that was begun
         self._session: CoordinateFlow | None = None
@@ -230,7 +230,7 @@ class PeopleRunner(SetupRunner):
         return self._take(step)
 
     def _wait_for_hsm(self) -> Stop | None:
-        warn = self.options.announce or self._unchecked.append
+        warn = self.options.announce or self._doubts.append
         cluster = self._watch.joining(self.flow.cluster_id, warn)
         return self._waiting(AwsWork.FURTHER_HSM, cluster) if cluster else None
 
@@ -355,7 +355,7 @@ class PeopleRunner(SetupRunner):
     def _finished(self) -> FinishedStop:
         accounts = recorded_accounts(self.flow.means.journal, self.facts.roster, is_result=True)
         warnings = account_warnings(accounts, self.facts.roster, self.facts.survey)
-        return FinishedStop((*self.steps.left_undone, *warnings, *self._unchecked[:1]))
+        return FinishedStop((*self.steps.left_undone, *warnings, *dict.fromkeys(self._doubts)))
 
     def _failed(self, error: ApproverError) -> FailureStop:
         self._failure = FailureStop(SetupStep.USERS, error)
@@ -525,7 +525,12 @@ class PeopleRunner(SetupRunner):
             and isinstance(stage, Executed)
             and stage.receipt.has_warning
         ):
-            self.flow.said = self.flow.said[1:]  # the error repeats the first message
+            self.flow.said = self.flow.said[1:]  # the first message is repeated below
+            survey = self.facts.survey
+            is_sound = survey and survey.hsms[1:] and all(u.is_consistent for u in survey.users)
+            if is_sound and not self._watch.count:  # A spare HSM may have been deleted.
+                (self.options.announce or self._doubts.append)(stage.receipt.words)
+                return
             hint = say("Continue the change when all HSMs are reachable.")
             raise RefusedError(say("Cannot confirm the deletion"), stage.receipt.words, hint)
 

@@ -21,8 +21,9 @@ from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
-from tests.flows.cluster_harness import after
+from tests.flows.cluster_harness import after, word
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
+from tests.flows.setup.test_people_logins import enable_mfa
 from tests.hsm.approvers import approved, key_of
 from tests.journeys.test_accessibility import unheard
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
@@ -322,3 +323,28 @@ def test_enter_does_not_confirm_permanent_values(approving):
         view.heading.setFocus()
         QTest.keyClick(view.heading, Qt.Key.Key_Return)
         assert not controller.is_working
+
+
+@pytest.mark.long
+def test_second_window_keeps_the_open_token_and_its_approval(approving, qtbot):
+    approving.approve("user2")
+    files = set(approving.stick.rglob("*"))
+    second = SetupStage(qtbot, approving.folder)
+    second.clock.now = approving.clock.now
+    second.resume()
+    second.enter_password()
+    during = set(approving.stick.rglob("*"))
+    second.close()
+    assert files < during
+    assert files <= set(approving.stick.rglob("*"))
+
+
+def test_user_with_mfa_is_advised_to_remove_it(stage):
+    stage.backstage.with_key()
+    session = stage.backstage.flow().at_tool.ceremonies()
+    session.open_session()
+    session.log_in("user1", Role.CRYPTO_USER, word("user1"))
+    enable_mfa(session, "user1")
+    stage.resume()
+    stage.enter_password()
+    assert "Remove the user's MFA" in told(stage.page)
