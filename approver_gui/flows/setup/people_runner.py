@@ -161,6 +161,7 @@ class PeopleRunner(SetupRunner):
         self._watch = HsmWatch(lambda it: describe_at_aws(ports, it, access), ports.clock)
         self._result: object = None  # the stage in which the latest operation ended
         self._doubts: list[Sentence] = []
+        self._missed: dict[Sentence, int] = {}  # the HSMs that each doubtful deletion reached
         self._listed: dict[str, tuple[Key, ...]] = {}  # by the user who listed them
         self._step: Step | None = None  # the latest one that was begun
         self._session: CoordinateFlow | None = None
@@ -355,6 +356,8 @@ class PeopleRunner(SetupRunner):
     def _finished(self) -> FinishedStop:
         accounts = recorded_accounts(self.flow.means.journal, self.facts.roster, is_result=True)
         warnings = account_warnings(accounts, self.facts.roster, self.facts.survey)
+        hsms = len(self.facts.survey.hsms) if self.facts.survey else 0
+        warnings += tuple(words for words, count in self._missed.items() if hsms <= count)
         return FinishedStop((*self.steps.left_undone, *warnings, *dict.fromkeys(self._doubts)))
 
     def _failed(self, error: ApproverError) -> FailureStop:
@@ -531,6 +534,7 @@ class PeopleRunner(SetupRunner):
             if is_sound and not self._watch.count:  # A spare HSM may have been deleted.
                 (self.options.announce or self._doubts.append)(stage.receipt.words)
                 return
+            self._missed[stage.receipt.words] = len(survey.hsms) if survey else 0
             hint = say("Continue the change when all HSMs are reachable.")
             raise RefusedError(say("Cannot confirm the deletion"), stage.receipt.words, hint)
 
