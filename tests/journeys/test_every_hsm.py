@@ -214,7 +214,8 @@ def test_people_tab_waits_for_a_new_hsm(journey, simulated_aws):
     user.wait(lambda: "AWS is adding" not in user.text, "the end of the wait")
 
 
-def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path):
+@pytest.mark.parametrize("still_missing", [0, 1])
+def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path, still_missing):
     with closing(PeopleStage(qtbot, tmp_path)) as stage:
         stage.open_people()
         stage.confirm(stage.people_form(PeopleAction.REMOVE, "user3"))
@@ -225,11 +226,13 @@ def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path):
         disconnect(file := tmp_path / "the.cluster", 1)
         stage.answer_stop()
         assert MISSED in told(stage.page)
-        disconnect(file, 0)
+        disconnect(file, still_missing)
         stage.press()
         while not isinstance(stage.stop, stops.FinishedStop):
             stage.answer_stop()
-        assert not exists(file)
+        assert (MISSED in told(stage.view)) == bool(still_missing)
+        disconnect(file, 0)
+        assert exists(file) == bool(still_missing)
 
 
 def test_people_tab_only_warns_if_the_cluster_had_a_third_hsm(qtbot, tmp_path):
