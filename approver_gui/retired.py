@@ -18,7 +18,7 @@ from typing import Annotated, Any, NoReturn, ParamSpec, TypeVar, cast
 
 from cryptography import x509
 
-from approver_gui.cluster.certificates import ClusterCertificates, _field
+from approver_gui.cluster.certificates import ClusterCertificates, field_name
 from approver_gui.cluster.port import CertificateRole, NewCluster
 from approver_gui.codes.pictures import ImageScanner
 from approver_gui.coins.typed_data import TypedData, hash_typed_data, parse_document
@@ -65,16 +65,16 @@ from approver_gui.flows.evidence.history import (
 from approver_gui.flows.setup.by_hand import (
     AwsLocation,
     Instruction,
-    _change,
-    _describe,
-    _id,
-    _line,
-    _query_args,
-    _refused,
+    aws_line,
+    cannot_build,
+    change_line,
+    checked_id,
+    describe_line,
+    query_args,
 )
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.registration import OpenCeremony
-from approver_gui.flows.setup.steps import _STEPS, SetupStep, views
+from approver_gui.flows.setup.steps import STEP_TABLE, SetupStep, views
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Key, Timeouts
 from approver_gui.hsm.audit_log import AuditEvent, LogSummary, LogWatch
@@ -97,7 +97,7 @@ from approver_gui.incoming.json_text import strict_json
 from approver_gui.journal import Entry, Journal
 from approver_gui.journal.acts import Act
 from approver_gui.journal.verifier import FullJournalCheck, copy, examine
-from approver_gui.keys.certifying import NOT_UNDERSTOOD, _chain, _is_issued_by
+from approver_gui.keys.certifying import NOT_UNDERSTOOD, parse_chain, was_issued_by
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.store import KeyInfo
 from approver_gui.payloads.certificates.x509 import certificate
@@ -121,7 +121,7 @@ from approver_gui.payloads.preview import (
     Value,
 )
 from approver_gui.payloads.tree import FieldRecord
-from approver_gui.pki.ca_folder import _certificates, _purposes, find_root
+from approver_gui.pki.ca_folder import certificates_in, find_root, purpose_names
 from approver_gui.pki.record import is_from
 from approver_gui.settings import Settings
 from approver_gui.signing import checks, token_file
@@ -507,7 +507,7 @@ def certificates_of(
     manufacturer_root: bytes | None,
 ) -> ClusterCertificates:
     """Combine the certificates from a control plane with the two root certificates."""
-    named: dict[str, Any] = {_field(part): pem for part, pem in parts.items()}
+    named: dict[str, Any] = {field_name(part): pem for part, pem in parts.items()}
     return ClusterCertificates(aws_root=aws_root, manufacturer_root=manufacturer_root, **named)
 
 
@@ -677,13 +677,13 @@ def create_cluster(where: AwsLocation, wish: NewCluster) -> Instruction:
     Raises RefusedError if a value cannot be used in a command line.
     """
     if not wish.subnets:
-        raise _refused(say("A cluster needs one subnet in each of its zones."))
+        raise cannot_build(say("A cluster needs one subnet in each of its zones."))
     if why := wish.problem_at_aws():
-        raise _refused(why)
+        raise cannot_build(why)
     args = ("--hsm-type", wish.hsm_type, "--mode", wish.mode, "--subnet-ids", *wish.subnets)
     return Instruction(
         say("Create a cluster"),
-        (_change(where, "create-cluster", *args, *_query_args("Cluster.ClusterId")),),
+        (change_line(where, "create-cluster", *args, *query_args("Cluster.ClusterId")),),
         say(
             "The command prints the cluster ID. A cluster without HSMs costs nothing. If the"
             " command fails with a network error, check the list of clusters before you run it"
@@ -693,10 +693,10 @@ def create_cluster(where: AwsLocation, wish: NewCluster) -> Instruction:
 
 
 def list_clusters(where: AwsLocation) -> Instruction:
-    query = _query_args("Clusters[].[ClusterId,State,CreateTimestamp]")
+    query = query_args("Clusters[].[ClusterId,State,CreateTimestamp]")
     return Instruction(
         say("List the clusters"),
-        (_line(where, "describe-clusters", *query),),
+        (aws_line(where, "describe-clusters", *query),),
         say(
             "The command prints the ID, state and creation time of each cluster, one per line."
         ),
@@ -704,10 +704,10 @@ def list_clusters(where: AwsLocation) -> Instruction:
 
 
 def delete_hsm(where: AwsLocation, cluster_id: str, hsm_id: str) -> Instruction:
-    args = ("--cluster-id", _id(cluster_id), "--hsm-id", _id(hsm_id))
+    args = ("--cluster-id", checked_id(cluster_id), "--hsm-id", checked_id(hsm_id))
     return Instruction(
         say("Delete an HSM"),
-        (_change(where, "delete-hsm", *args),),
+        (change_line(where, "delete-hsm", *args),),
         say(
             "Check the cluster's state until the HSM has been deleted. You are charged for it"
             " until then."
@@ -720,8 +720,8 @@ def delete_cluster(where: AwsLocation, cluster_id: str) -> Instruction:
     return Instruction(
         say("Delete the cluster"),
         (
-            _change(where, "delete-cluster", "--cluster-id", _id(cluster_id)),
-            _describe(where, cluster_id, backups, "describe-backups"),
+            change_line(where, "delete-cluster", "--cluster-id", checked_id(cluster_id)),
+            describe_line(where, cluster_id, backups, "describe-backups"),
         ),
         say(
             "This cannot be undone. Delete all HSMs first. The second command lists the"
@@ -766,7 +766,7 @@ def next_step(facts: Facts) -> SetupStep | None:
     return next((step_view.step for step_view in views(facts) if not step_view.is_behind), None)
 
 
-TITLES = {step: title for step, (title, _judge) in _STEPS.items()}
+TITLES = {step: title for step, (title, _judge) in STEP_TABLE.items()}
 
 
 # From hsm.audit_log
@@ -831,19 +831,19 @@ def export_journal(path: Path, out: Path) -> FullJournalCheck:
 
 def is_certificate(pem: bytes) -> bool:
     """Return whether an untrusted PEM file contains a certificate or a chain."""
-    return bool(_chain(pem, len(pem)))
+    return bool(parse_chain(pem, len(pem)))
 
 
 def is_issued_by(pem: bytes, ca_pem: bytes) -> bool:
     """Return whether an untrusted PEM chain leads up to the first certificate of ``ca_pem``."""
-    chain, ca_chain = _chain(pem, len(pem)), _chain(ca_pem, len(ca_pem))
+    chain, ca_chain = parse_chain(pem, len(pem)), parse_chain(ca_pem, len(ca_pem))
     if not chain or not ca_chain:
         return False
     with suppress(ValueError, *NOT_UNDERSTOOD):  # ValueError: the issuer's name differs
         for certificate, issuer in pairwise((*chain, ca_chain[0])):
             if certificate.issuer == ca_chain[0].subject:
-                return _is_issued_by(certificate, ca_chain[0])
-            if not _is_issued_by(certificate, issuer):
+                return was_issued_by(certificate, ca_chain[0])
+            if not was_issued_by(certificate, issuer):
                 break
     return False
 
@@ -901,8 +901,8 @@ def purposes_by_serial(folder: Path) -> dict[int, tuple[str, ...]]:
     """
     root = find_root(folder)
     return {
-        certificate.serial_number: _purposes(certificate)
-        for _path, certificate in _certificates(folder)
+        certificate.serial_number: purpose_names(certificate)
+        for _path, certificate in certificates_in(folder)
         if root and is_from(certificate, root.certificate)
     }
 

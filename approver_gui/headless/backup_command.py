@@ -11,7 +11,7 @@ from approver_gui.errors import FileAccessError, UsageError
 from approver_gui.flows.backup import _with_keys, archive
 from approver_gui.flows.backup.creating import create_backup, is_on_home_drive
 from approver_gui.flows.backup.key_coverage import KeyCoverage, KeyGap
-from approver_gui.flows.backup.restoring import _NewerRecordsError, restore_backup
+from approver_gui.flows.backup.restoring import NewerRecordsError, restore_backup
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.headless import passphrases
 from approver_gui.headless._unread_output import is_unread
@@ -206,9 +206,9 @@ def _restore(
     try:
         set_aside = getattr(arguments, "set_aside", False)
         result = restore_backup(places, now, opened, set_aside=set_aside)
-    except _NewerRecordsError as error:
+    except NewerRecordsError as error:
         hint = say("{advice} To set the records aside, add --set-aside.").put(advice=error.hint)
-        raise _NewerRecordsError(error.title, error.detail, hint) from error
+        raise NewerRecordsError(error.title, error.detail, hint) from error
     if arguments.json:
         policies = [{"cluster": name, "number": number} for name, number in result.policies]
         fields = {"note": " ".join(map(str, result.notes)), "policies": policies}

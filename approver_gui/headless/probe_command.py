@@ -20,7 +20,7 @@ from approver_gui.flows.cluster.cluster_connection import (
 from approver_gui.flows.files import require_writable, write_private_file
 from approver_gui.flows.probe.report import result_file
 from approver_gui.flows.probe.steps import Probe, require_two_hsms, require_unused
-from approver_gui.flows.probe.users import ProbeUsers, _SingleAttemptSession, unfinished_probes
+from approver_gui.flows.probe.users import ProbeUsers, SingleAttemptSession, unfinished_probes
 from approver_gui.flows.rehearsal.rehearsal_cluster import ADMIN, Connect
 from approver_gui.flows.setup.cost import price_of
 from approver_gui.flows.setup.login import Login, Sessions
@@ -186,9 +186,9 @@ class ProbeCommand:
 
     def _open(self) -> HsmSession:
         if self.connect:
-            return _SingleAttemptSession(self.connect(), self._refusals)
+            return SingleAttemptSession(self.connect(), self._refusals)
         self._transcripts.append(Transcript())
-        return _SingleAttemptSession(self._driver(self._transcripts[-1]), self._refusals)
+        return SingleAttemptSession(self._driver(self._transcripts[-1]), self._refusals)
 
     def _driver(self, transcript: Transcript | None = None) -> CloudhsmCli:
         remark = lambda message: self.terminal.remark(str(message))  # noqa: E731

@@ -7,7 +7,7 @@ from dataclasses import replace
 from approver_gui.keys.roster import RosterUser
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.operation_file import read_envelope
-from approver_gui.tokens.rejection import _SIGNER_HINT, RejectionFile, dump, parse_rejection
+from approver_gui.tokens.rejection import SIGNER_HINT, RejectionFile, dump, parse_rejection
 
 
 def attributed(file: RejectionFile, users: Iterable[RosterUser]) -> RejectionFile | None:
@@ -22,7 +22,7 @@ def attributed(file: RejectionFile, users: Iterable[RosterUser]) -> RejectionFil
     typed = as_typed(file)
     if typed.rejection.username.lower() in map(str.lower, names):
         return typed
-    return _with_hint(typed, _SIGNER_HINT + names[0])
+    return _with_hint(typed, SIGNER_HINT + names[0])
 
 
 def as_typed(file: RejectionFile) -> RejectionFile:

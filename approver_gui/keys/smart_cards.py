@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Annotated
 
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from approver_gui.errors import BadSignatureError, KeyStoreError, _file_advice
+from approver_gui.errors import BadSignatureError, KeyStoreError, file_advice
 from approver_gui.files import locked, make_private_folder, read_limited, write_atomically
 from approver_gui.incoming.file_types import is_hidden
 from approver_gui.incoming.records import Form, Named, Omitted, Text, dump, load
@@ -280,7 +280,7 @@ class SmartCardKeys:
             raise KeyStoreError(
                 say("Cannot add the smart card key"),
                 say("{path}: {reason}.").put(path=str(path), reason=error.strerror or "taken"),
-                _file_advice(error),
+                file_advice(error),
             ) from error
 
     def take_out(self, name: str) -> None:

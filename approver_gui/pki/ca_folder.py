@@ -57,7 +57,7 @@ class RootFile:
         return draft.kind if draft and issuer == self.certificate.subject else None
 
 
-def _certificates(folder: Path) -> Iterator[tuple[Path, x509.Certificate]]:
+def certificates_in(folder: Path) -> Iterator[tuple[Path, x509.Certificate]]:
     return ((p, c) for p, c in signed_files(folder) if isinstance(c, x509.Certificate))
 
 
@@ -68,7 +68,7 @@ def find_root(folder: Path) -> RootFile | None:
     is ambiguous or a file is damaged.
     """
     roots = [
-        RootFile(p, c) for p, c in _certificates(folder) if is_from(c, c) and is_authority(c)
+        RootFile(p, c) for p, c in certificates_in(folder) if is_from(c, c) and is_authority(c)
     ]
     roots = [root for root in roots if root.path.name == ROOT_FILE] or roots
     if len({root.certificate for root in roots}) > 1:
@@ -82,7 +82,7 @@ def find_root(folder: Path) -> RootFile | None:
     return min(roots, key=lambda root: root.path.stat().st_size, default=None)
 
 
-def _purposes(certificate: x509.Certificate) -> tuple[str, ...]:
+def purpose_names(certificate: x509.Certificate) -> tuple[str, ...]:
     names = {oid: name for name, oid in PURPOSES.items()}
     usages = extension(certificate, x509.ExtendedKeyUsage) or ()
     return tuple(names.get(oid, oid.dotted_string) for oid in usages)
@@ -109,7 +109,7 @@ def details_of(certificate: x509.Certificate) -> CertificateDetails:
     return CertificateDetails(
         _common_name(certificate.subject),
         tuple(labelled_names(certificate)),
-        _purposes(certificate),
+        purpose_names(certificate),
         key,
         certificate.not_valid_before_utc,
         certificate.public_bytes(Encoding.DER),

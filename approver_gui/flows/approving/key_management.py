@@ -102,7 +102,7 @@ def inspect_backup(path: Path, purpose: KeyPurpose = APPROVER) -> GivenBackup:
     return GivenBackup(path, header.name, fingerprint, header.made_at, backup_digest(untrusted))
 
 
-def _inspect_own_key(path: Path) -> GivenKey | GivenBackup | None:
+def inspect_key_or_backup(path: Path) -> GivenKey | GivenBackup | None:
     """Inspect a PEM private key or a key backup. Returns None for a backup of records."""
     if next(files.read_in_pieces(path, len(MAGIC)), b"") == MAGIC:
         return None

@@ -50,11 +50,11 @@ from approver_gui.tokens.content import content_facts, json_digest
 from approver_gui.tokens.findings import featured
 from approver_gui.tokens.policy import (
     PolicyChange,
-    _joined_digest,
-    _same_number,
     change_of,
     is_same_cluster,
+    joined_digest,
     outdated,
+    same_number_finding,
     terms_fields,
 )
 from approver_gui.tokens.policy_token import PolicyToken
@@ -237,12 +237,12 @@ def check_policy_is_current(journal: Journal, token: Token) -> Iterator[Finding]
         # A computer that is behind must be able to join the latest policy.
         is_join = any(
             entry.amount("rules_number") == number
-            and _joined_digest(change) in entry.texts("digests")
+            and joined_digest(change) in entry.texts("digests")
             and entry.text("proposal_sha256") in ("", facts["proposal_sha256"])
             for entry in approvals
         )
         if is_join:
-            yield _same_number(change, at, is_adopted=False)
+            yield same_number_finding(change, at, is_adopted=False)
         else:
             yield outdated(change, number, at)
         return
@@ -253,14 +253,14 @@ def check_policy_is_current(journal: Journal, token: Token) -> Iterator[Finding]
         adopted[entry.amount("rules_number")] = entry
     if seen := adopted.get(change.number):
         if seen.text("rules_sha256") != digest:
-            yield _same_number(change, seen.at, is_adopted=True)
+            yield same_number_finding(change, seen.at, is_adopted=True)
         return
     # An expired change may have been applied in time, so only the same terms are harmless.
     for entry in approvals:
         is_same = entry.text("proposal_sha256") == facts["proposal_sha256"]
         is_same = is_same or digest in entry.texts("digests")
         if entry.amount("rules_number") == change.number and not is_same:
-            yield _same_number(change, entry.at, is_adopted=False)
+            yield same_number_finding(change, entry.at, is_adopted=False)
             return
 
 

@@ -38,7 +38,7 @@ from approver_gui.flows.backup.archive import (
     open_backup,
 )
 from approver_gui.flows.backup.creating import create_backup, require_backup_folder
-from approver_gui.flows.backup.restoring import RestoredRecords, _seals, restore_backup
+from approver_gui.flows.backup.restoring import RestoredRecords, journal_seals, restore_backup
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.journal import Act, Journal, JournalCheck, Task
 from approver_gui.keys import records_cipher, sealed
@@ -305,7 +305,11 @@ def _open_latest(folder: Path, code: Secret) -> tuple[OpenedBackup, list[Sentenc
 
 def _short_seals(opened: OpenedBackup) -> set[str]:
     """Return the seals of a backup's current and archived journals, as in a backup's name."""
-    return {it[:_SEAL_DIGITS].decode() for name in opened.names for it in _seals(opened, name)}
+    return {
+        it[:_SEAL_DIGITS].decode()
+        for name in opened.names
+        for it in journal_seals(opened, name)
+    }
 
 
 def _backup_that_opens(key: KeyToRestore, code: Secret) -> GivenBackup:

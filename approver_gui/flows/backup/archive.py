@@ -93,7 +93,7 @@ def packed(
                 for chunk in chunks:
                     file.write(chunk)
                     yield from pipe.take(CHUNK_BYTES)
-        omissions = {"not_included": listed} if (listed := _listed(_left_out)) else {}
+        omissions = {"not_included": listed} if (listed := storable_paths(_left_out)) else {}
         archive.writestr(_MANIFEST, json.dumps(manifest | omissions))
     if fault := _fault(archive, pipe.size):
         hint = say("Move files that are not records out of the data and state folders.")
@@ -101,7 +101,7 @@ def packed(
     yield from pipe.take(1)
 
 
-def _listed(paths: Iterable[Path]) -> tuple[str, ...]:
+def storable_paths(paths: Iterable[Path]) -> tuple[str, ...]:
     """Return paths for storing. If there are too many, their folders are listed instead."""
     names = tuple(dict.fromkeys(map(str, paths)))
     while len(json.dumps(names)) > _MAX_LIST_BYTES:

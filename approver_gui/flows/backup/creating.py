@@ -22,10 +22,10 @@ from approver_gui.flows.backup._rotation import superseded
 from approver_gui.flows.backup.archive import (
     CHUNK_BYTES,
     RecordsBackup,
-    _listed,
     decrypted,
     header_of,
     packed,
+    storable_paths,
 )
 from approver_gui.flows.backup.contents import JOURNAL, local_files
 from approver_gui.flows.backup.status import BackupConfig
@@ -114,7 +114,7 @@ def create_backup(
         if backup.holds:
             facts = {"file": str(backup.file), "last_seal": backup.last_seal}
             if backup.not_included:
-                facts["not_included"] = "; ".join(_listed(backup.not_included))
+                facts["not_included"] = "; ".join(storable_paths(backup.not_included))
             journal.record(Act.RECORDS_BACKED_UP, **facts, fingerprint=code_id(key))
             if _is_automatic:
                 with suppress(OSError, ApproverError):  # The next backup tries again.
@@ -156,8 +156,10 @@ def _noting(
     """Add a backup's name and omissions. A root CA folder is no news after a manual backup."""
     if not is_automatic:
         cas = map(Path, load(places.settings_file).settings.ca_folders)
-        return replace(config, _left_out=(), _known_cas=_listed(cas))
-    left_out = _listed(it for it in backup.not_included if str(it) not in config._known_cas)
+        return replace(config, _left_out=(), _known_cas=storable_paths(cas))
+    left_out = storable_paths(
+        it for it in backup.not_included if str(it) not in config._known_cas
+    )
     names = (*config._automatic, backup.file.name) if backup.holds else config._automatic
     return replace(config, _left_out=left_out, _automatic=names)
 

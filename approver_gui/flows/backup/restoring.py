@@ -20,7 +20,7 @@ from pathlib import Path
 
 from approver_gui import files
 from approver_gui._home_lock import only_user_of_home
-from approver_gui.errors import ApproverError, FileAccessError, RefusedError, _file_advice
+from approver_gui.errors import ApproverError, FileAccessError, RefusedError, file_advice
 from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup._notes import backup_notes
 from approver_gui.flows.backup.archive import (
@@ -65,7 +65,7 @@ class RestoredRecords:
     notes: tuple[Sentence, ...]  # what the user must know or do now
 
 
-class _NewerRecordsError(RefusedError):
+class NewerRecordsError(RefusedError):
     """The backup lacks decisions, which the user may choose to set aside."""
 
 
@@ -78,7 +78,7 @@ def restore_backup(
     current or archived journal has a decision that is not in the backup.
     """
     journal = Journal(places.journal_file, lambda: now)
-    seals = {seal for name in opened.names for seal in _seals(opened, name)}
+    seals = {seal for name in opened.names for seal in journal_seals(opened, name)}
     _newer_decisions(places, opened, seals, set_aside)  # before even a lock file is created
     stages = [folder / _STAGE for folder in (places.config, places.data, places.state)]
     with ExitStack() as locks:
@@ -103,7 +103,7 @@ def restore_backup(
             restore.commit()
         except OSError as error:
             why = say("{path}: {reason}. {advice}").put(
-                path=str(error.filename), reason=error.strerror, advice=_file_advice(error)
+                path=str(error.filename), reason=error.strerror, advice=file_advice(error)
             )
             raise unfinished_restore(why) from error
         finally:
@@ -144,7 +144,7 @@ def _count_lost_requests(places: AppFolders, now: datetime) -> int:
     return count
 
 
-def _seals(opened: OpenedBackup, name: str) -> Iterator[bytes]:
+def journal_seals(opened: OpenedBackup, name: str) -> Iterator[bytes]:
     """Yield the seals in a file of the backup, if it is a current or archived journal."""
     rest = b""
     for chunk in opened.chunks(name) if _JOURNALS.fullmatch(name) else ():
@@ -183,7 +183,7 @@ def _newer_decisions(
             "This computer has decisions that are not in the backup ({count} in all, the first"
             " on {time}). Nothing was changed."
         )
-        raise _NewerRecordsError(
+        raise NewerRecordsError(
             say("Restoring would undo decisions"),
             message.put(count=len(times), time=min(times.values())),
             say(

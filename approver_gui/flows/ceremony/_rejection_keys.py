@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.record import RecordedRejection
-from approver_gui.flows.ceremony.rejection_store import RejectionStore, _RebuiltRejection
+from approver_gui.flows.ceremony.rejection_store import RebuiltRejection, RejectionStore
 from approver_gui.journal import Fact
 from approver_gui.keys._rejection_signers import attributed
 from approver_gui.keys.roster import Roster, RosterUser
@@ -17,7 +17,7 @@ def is_made_by(file: RejectionFile, users: Iterable[RosterUser]) -> bool:
 
     If the signed file is lost, only the user name can be compared.
     """
-    if isinstance(file, _RebuiltRejection):
+    if isinstance(file, RebuiltRejection):
         return any(user.username == file.rejection.username.lower() for user in users)
     return attributed(file, users) is not None
 

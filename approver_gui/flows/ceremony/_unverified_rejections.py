@@ -22,8 +22,10 @@ from approver_gui.keys.roster import Roster
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import MAX_FILE_BYTES, RejectionFile, parse_rejection
 
-_ENDING = ".unverified.json"
-_MAX_STORED = 200  # Anyone can write such files. Further ones are reported from their folder.
+UNVERIFIED_ENDING = ".unverified.json"
+MAX_UNVERIFIED = (
+    200  # Anyone can write such files. Further ones are reported from their folder.
+)
 
 
 class _Store(Protocol):
@@ -46,13 +48,16 @@ def unverified_id(file: RejectionFile) -> str:
     return hashlib.sha256(file.encoding + file.signature).hexdigest()
 
 
-def _path(store: _Store, file: RejectionFile) -> Path:
-    return store.folder / f"{unverified_id(file)}{_ENDING}"
+def unverified_path(store: _Store, file: RejectionFile) -> Path:
+    return store.folder / f"{unverified_id(file)}{UNVERIFIED_ENDING}"
 
 
 def keep_unverified(store: _Store, file: RejectionFile, rejected: RejectedFile) -> None:
-    path = _path(store, file)
-    if not path.exists() and len([*store.folder.glob(f"*{_ENDING}")]) < _MAX_STORED:
+    path = unverified_path(store, file)
+    if (
+        not path.exists()
+        and len([*store.folder.glob(f"*{UNVERIFIED_ENDING}")]) < MAX_UNVERIFIED
+    ):
         store.keep(rejected)
         with writing(path):
             make_private_folder(store.folder)
@@ -77,12 +82,12 @@ def is_journalled(store: _Store, file: RejectionFile) -> bool:
 
 def discard_unverified(store: _Store, file: RejectionFile) -> None:
     with suppress(OSError):
-        _path(store, file).unlink()
+        unverified_path(store, file).unlink()
 
 
 def stored_unverified(store: _Store) -> Iterator[tuple[RejectionFile, RejectedFile]]:
     """Yield each stored rejection with the request or token that it refers to."""
-    for path in sorted(store.folder.glob(f"*{_ENDING}")):
+    for path in sorted(store.folder.glob(f"*{UNVERIFIED_ENDING}")):
         with suppress(FileAccessError, TokenFileError):
             file = parse_rejection(read_file(path, MAX_FILE_BYTES))
             if rejected := store.rejected_file(file.rejection.token.hex()):

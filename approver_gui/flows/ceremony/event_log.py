@@ -9,7 +9,7 @@ from typing import Self
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Stage, status_of
 from approver_gui.flows.ceremony.request_replies import ReplyState
-from approver_gui.flows.ceremony.returned_files import _UNKNOWN_KEY, AddedReply
+from approver_gui.flows.ceremony.returned_files import KEY_NOT_IN_ROSTER, AddedReply
 from approver_gui.flows.ceremony.review_requests import unsigned_file
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, grouped_hex, say
@@ -99,7 +99,7 @@ def _after_recount(
 ) -> CeremonyEvent:
     """Return an event, without its verdict if it warned of a key that is no longer missing."""
     values = dict(event.words.values)
-    if event.check_id not in ("M8", "M9") and values.get("words") != _UNKNOWN_KEY:
+    if event.check_id not in ("M8", "M9") and values.get("words") != KEY_NOT_IN_ROSTER:
         return event
     old, new = (
         {finding.check_id for finding in tally.findings if finding.file == values.get("file")}

@@ -55,7 +55,7 @@ class RejectionOutcome(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class _RebuiltRejection(RejectionFile):
+class RebuiltRejection(RejectionFile):
     """A rejection whose file is missing or damaged. Its signature does not verify."""
 
     id: str = ""
@@ -66,7 +66,7 @@ def rejection_id(file: RejectionFile) -> str:
 
     If another user signed it than the one named in it, the hash includes that user's name.
     """
-    if isinstance(file, _RebuiltRejection):
+    if isinstance(file, RebuiltRejection):
         return file.id
     return hashlib.sha256(file.encoding + file._signer.encode()).hexdigest()  # noqa: SLF001
 
@@ -153,7 +153,7 @@ class RejectionStore:
         )
 
     def _keep_signed(self, file: RejectionFile) -> None:
-        if not isinstance(file, _RebuiltRejection):
+        if not isinstance(file, RebuiltRejection):
             self._write(f"{rejection_id(file)}.rejected.json", file.data)
 
     def record_for(self, sheet: OperationRequest) -> CoordinatorRecord:
@@ -212,7 +212,7 @@ class RejectionStore:
         body = rejection.body_of(facts)
         data = rejection.dump(body, _NO_SIGNATURE)
         signed = rejection.signed_bytes(body), _NO_SIGNATURE.signature
-        return _RebuiltRejection(facts, *signed, data, recorded.id)
+        return RebuiltRejection(facts, *signed, data, recorded.id)
 
     def rejected_file(self, digest: str) -> RejectedFile | None:
         """Return the stored request or token that has a digest, given in hex."""

@@ -204,7 +204,7 @@ class _FileRouter:
         if target and not file.is_found and (is_known or is_named):
             self.signed[target.id].append(file)  # The count explains the problem.
         elif live and not is_known and (is_named or self._is_meant(file)):
-            self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, _UNKNOWN_KEY))
+            self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, KEY_NOT_IN_ROSTER))
         elif is_known or not file.is_found or is_token_like(file.name, file.data):
             # Any other file may be a signature that the cluster made, or random data.
             self.delivery.unrelated.append(file)
@@ -289,7 +289,7 @@ def _rejection_notice(
 
 
 DAMAGED_REPLY = say("The reply is damaged and was ignored. It may be a rejection.")
-_UNKNOWN_KEY = say(
+KEY_NOT_IN_ROSTER = say(
     "This signature does not count, because no key in the roster made it. Add the signer's"
     " public key, or ask them to sign again with their registered key."
 )

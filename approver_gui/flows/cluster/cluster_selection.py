@@ -211,7 +211,7 @@ class ClusterRecognition:
                 settled = self._settle(marks, keys)
             is_blind = not known_cluster.keys and known_cluster.hsms.isdisjoint(marks.hsms)
             if settled.ident == known_cluster.ident and (settled.unproven_hsms or is_blind):
-                notices.append(_ONLY_USERS)
+                notices.append(ONLY_USERS_COMPARED)
         elif (
             known_cluster
             and (self._is_replaced or not known_cluster.keys)
@@ -539,7 +539,7 @@ def _keys_of(cluster: KnownCluster) -> dict[str, str]:
     return {key.reference: key.sha256 for key in cluster.keys}
 
 
-_ONLY_USERS = say(
+ONLY_USERS_COMPARED = say(
     "The cluster has new HSMs, and no key could be compared. It was accepted because it has the"
     " remembered users. If another cluster has the same users, check the configuration of"
     " cloudhsm-cli before you change anything."

@@ -69,8 +69,8 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens.policy import (
     LEAST_TO_CHANGE,
     QuorumPolicy,
-    _joined_digest,
     is_same_cluster,
+    joined_digest,
     named,
     terms_fields,
 )
@@ -214,7 +214,7 @@ def policy_facts(step: PolicyStep) -> dict[str, Fact]:
 
 def _seen_facts(step: PolicyStep) -> dict[str, Fact]:
     facts = {**policy_facts(step), "terms_sha256": _terms_digest(step.change.after)}
-    return {**facts, "joins": joined} if (joined := _joined_digest(step.change)) else facts
+    return {**facts, "joins": joined} if (joined := joined_digest(step.change)) else facts
 
 
 def _terms_digest(terms: QuorumPolicy) -> str:
@@ -245,7 +245,7 @@ def _is_joined(roster: Roster, known: SeenPolicy) -> bool:
             continue
         # Anyone can write a history, so the known approvers must have signed the join.
         if step.digest.hex() == known._joins or (  # noqa: SLF001
-            _joined_digest(step.change) == known.digest
+            joined_digest(step.change) == known.digest
             and len(votes(step.token, step.keys, terms).approvers) >= LEAST_TO_CHANGE
         ):
             return True
@@ -323,7 +323,7 @@ def _derives_from(old: Roster, new: Roster) -> bool:
     terms = present_terms(old)
     if old.steps:
         step = old.steps[-1]
-        digests = _terms_digest(terms), _joined_digest(step.change)
+        digests = _terms_digest(terms), joined_digest(step.change)
         change, digest = step.change, step.digest.hex()
         known = SeenPolicy(change.cluster, change.number, digest, change.made_at, *digests)
         return _continues_from(new, known)

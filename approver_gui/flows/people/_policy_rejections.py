@@ -15,11 +15,11 @@ from typing import ClassVar
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
 from approver_gui.flows.ceremony._rejection_keys import answered_facts
 from approver_gui.flows.ceremony._unverified_rejections import (
-    _ENDING,
-    _MAX_STORED,
-    _path,
+    MAX_UNVERIFIED,
+    UNVERIFIED_ENDING,
     discard_unverified,
     unverified_id,
+    unverified_path,
 )
 from approver_gui.flows.ceremony.final_check import (
     FinalFindings,
@@ -144,12 +144,12 @@ class PolicyRejections:
             if not self._index.has_rejection(scope, rejection_id(verified)):
                 self._store.record(verified, scope)
             discard_unverified(self._store, file)
-        elif len(self._stored_paths()) < _MAX_STORED:
-            self._store._write(_path(self._store, file).name, as_typed(file).data)  # noqa: SLF001
+        elif len(self._stored_paths()) < MAX_UNVERIFIED:
+            self._store._write(unverified_path(self._store, file).name, as_typed(file).data)  # noqa: SLF001
         return verified is not None
 
     def _stored_paths(self) -> list[Path]:
-        return sorted(self._store.folder.glob(f"*{_ENDING}"))
+        return sorted(self._store.folder.glob(f"*{UNVERIFIED_ENDING}"))
 
     def _stored(self) -> Iterator[RejectionFile]:
         """Yield the rejections that could not be verified earlier."""

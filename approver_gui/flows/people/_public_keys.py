@@ -10,7 +10,7 @@ from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError
 from approver_gui.flows.ceremony.ceremony import CoordinateState
 from approver_gui.flows.files import read_file
 from approver_gui.flows.people._held_keys import held_key_error
-from approver_gui.flows.people.roster import RosterReview, _reviewed, shown
+from approver_gui.flows.people.roster import RosterReview, compare_rosters, shown
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.journal import Journal
 from approver_gui.keys._loose_files import name_in
@@ -119,7 +119,7 @@ def review_keys(
             if user.ident not in members:
                 new = replace(new, members=(*new.members, RosterUser(user.username, user.role)))
             new = new.with_key(user.ident, file.key)
-    review = _reviewed(old, new, state)
+    review = compare_rosters(old, new, state)
     held = []
     for ident in sorted(review.proposed.to_be_named):
         if error := held_key_error(old, new, ident, journal):

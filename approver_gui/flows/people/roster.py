@@ -119,7 +119,7 @@ class RosterChanges:
             )
         new = base.with_key(member.ident, key)
         require_new_keys(old, new, {member.ident}, self._keeper._journal)  # noqa: SLF001
-        return _reviewed(old, new, state)
+        return compare_rosters(old, new, state)
 
     def review_file(self, state: CoordinateState, path: Path) -> RosterReview:
         """Return the changes that importing a roster file would cause."""
@@ -127,7 +127,7 @@ class RosterChanges:
         new = self._keeper.review(path).new
         if isinstance(state, LoggedIn):
             new = _with_cluster_roles(new, state.roster)
-        review, journal = _reviewed(old, new, state, path), self._keeper._journal  # noqa: SLF001
+        review, journal = compare_rosters(old, new, state, path), self._keeper._journal  # noqa: SLF001
         if not isinstance(parse(read_file(path, MAX_FILE_BYTES)), Roster):  # keys added by hand
             require_new_keys(old, new, review.proposed.to_be_named, journal)
         held = held_key_warnings(old, new, journal)
@@ -207,7 +207,7 @@ class RosterChanges:
         return self._keeper.load()
 
 
-def _reviewed(
+def compare_rosters(
     old: Roster, new: Roster, state: CoordinateState | None, source: Path | None = None
 ) -> RosterReview:
     cluster_state, known_keys = NO_CLUSTER_STATE, KnownKeys()

@@ -145,7 +145,7 @@ class ProbeUsers:
             remaining[:] = [name for name in self.names if name in listed]
 
 
-class _SingleAttemptSession:
+class SingleAttemptSession:
     """A session that never sends a refused password again, because five lock an account.
 
     It raises the first refusal instead. All sessions of a run share ``refusals``.

@@ -10,7 +10,7 @@ from dataclasses import replace
 from approver_gui.flows.ceremony.operations import NewKeyConfig
 from approver_gui.flows.cluster.cluster_state import number_in
 from approver_gui.flows.cluster.known_keys import KnownKeys
-from approver_gui.flows.setup.facts import _KEY_ACTS, KnownKey, known_key
+from approver_gui.flows.setup.facts import KEY_ACTS, KnownKey, known_key
 from approver_gui.journal import Entry, Task, TaskOutcome, act_of
 
 
@@ -20,7 +20,7 @@ def checked_key(entries: Iterable[Entry], config: NewKeyConfig | None) -> KnownK
     for entry in entries:
         if entry.act == act_of(Task.KEY_MAKING, TaskOutcome.BEGUN):
             requested = entry.text("label")
-        if entry.act not in _KEY_ACTS:
+        if entry.act not in KEY_ACTS:
             continue
         is_generated = entry.act == act_of(Task.KEY_MAKING, TaskOutcome.DONE)
         labels = entry.text("label"), requested if is_generated else ""

@@ -50,7 +50,7 @@ def describe_cluster(where: AwsLocation, cluster_id: str) -> Instruction:
     hsms = "Clusters[].Hsms[].[HsmId,State,AvailabilityZone,EniIp]"
     return Instruction(
         say("Check the cluster's state"),
-        tuple(_describe(where, cluster_id, query) for query in (cluster, hsms)),
+        tuple(describe_line(where, cluster_id, query) for query in (cluster, hsms)),
         say(
             "The first command prints the cluster's state. The second prints one line per HSM:"
             " ID, state, zone and IP address. configure-cli needs the IP address."
@@ -61,7 +61,7 @@ def describe_cluster(where: AwsLocation, cluster_id: str) -> Instruction:
 def zones(where: AwsLocation, cluster_id: str) -> Instruction:
     return Instruction(
         say("Find the cluster's zones"),
-        (_describe(where, cluster_id, "Clusters[].keys(SubnetMapping)"),),
+        (describe_line(where, cluster_id, "Clusters[].keys(SubnetMapping)"),),
         say(
             "The command prints the zones in which the cluster has a subnet. Each HSM is"
             " created in one of them."
@@ -70,10 +70,10 @@ def zones(where: AwsLocation, cluster_id: str) -> Instruction:
 
 
 def create_hsm(where: AwsLocation, cluster_id: str, zone: str) -> Instruction:
-    args = ("--cluster-id", _id(cluster_id), "--availability-zone", zone)
+    args = ("--cluster-id", checked_id(cluster_id), "--availability-zone", zone)
     return Instruction(
         say("Add an HSM"),
-        (_change(where, "create-hsm", *args),),
+        (change_line(where, "create-hsm", *args),),
         say(
             "Charges start now. Check the cluster's state until the HSM is ACTIVE (about ten"
             " minutes), and always check it before you run the command again. You can add a"
@@ -119,13 +119,13 @@ def fetch_cluster_certificate(where: AwsLocation, cluster_id: str) -> Instructio
 
 def initialise(where: AwsLocation, cluster_id: str) -> Instruction:
     args = (
-        *("--cluster-id", _id(cluster_id)),
+        *("--cluster-id", checked_id(cluster_id)),
         *("--signed-cert", f"file://{cluster_id}_{SIGNED}"),
         *("--trust-anchor", f"file://{ISSUER}"),
     )
     return Instruction(
         say("Initialise the cluster"),
-        (_in_folder(where, _change(where, "initialize-cluster", *args)),),
+        (_in_folder(where, change_line(where, "initialize-cluster", *args)),),
         say(
             "This cannot be undone. The command prints INITIALIZE_IN_PROGRESS. Check the"
             " cluster's state until it is INITIALIZED, and always check it before you run the"
@@ -136,8 +136,8 @@ def initialise(where: AwsLocation, cluster_id: str) -> Instruction:
 
 def fetch_logs(where: AwsLocation, cluster_id: str) -> Instruction:
     # get-log-events would only return the latest 10,000 events or 1 MB, for a single HSM.
-    args = ("--log-group-name", f"/aws/cloudhsm/{_id(cluster_id)}", "--output", "json")
-    line = _line(where, "filter-log-events", *args, service="logs")
+    args = ("--log-group-name", f"/aws/cloudhsm/{checked_id(cluster_id)}", "--output", "json")
+    line = aws_line(where, "filter-log-events", *args, service="logs")
     return Instruction(
         say("Download the audit logs"),
         (_in_folder(where, f"{line} > {cluster_id}_log.json"),),
@@ -150,26 +150,26 @@ def fetch_logs(where: AwsLocation, cluster_id: str) -> Instruction:
 
 def _fetch(where: AwsLocation, cluster_id: str, part: CertificateRole) -> str:
     name = f"{cluster_id}_{FILE_NAMES[part]}"
-    described = _describe(where, cluster_id, f"Clusters[].Certificates.{part.value}")
+    described = describe_line(where, cluster_id, f"Clusters[].Certificates.{part.value}")
     return _in_folder(where, f"{described} > {name} && echo >> {name}")
 
 
-def _describe(
+def describe_line(
     where: AwsLocation, cluster_id: str, query: str, command: str = "describe-clusters"
 ) -> str:
-    filters = ("--filters", f"clusterIds={_id(cluster_id)}")
-    return _line(where, command, *filters, *_query_args(query))
+    filters = ("--filters", f"clusterIds={checked_id(cluster_id)}")
+    return aws_line(where, command, *filters, *query_args(query))
 
 
-def _query_args(query: str) -> tuple[str, ...]:
+def query_args(query: str) -> tuple[str, ...]:
     return ("--query", query, "--output", "text")
 
 
-def _change(where: AwsLocation, *args: str) -> str:
-    return f"AWS_MAX_ATTEMPTS=1 {_line(where, *args)}"
+def change_line(where: AwsLocation, *args: str) -> str:
+    return f"AWS_MAX_ATTEMPTS=1 {aws_line(where, *args)}"
 
 
-def _line(where: AwsLocation, *args: str, service: str = "cloudhsmv2") -> str:
+def aws_line(where: AwsLocation, *args: str, service: str = "cloudhsmv2") -> str:
     region = ("--region", where.region) if where.region else ()
     profile = ("--profile", where.profile) if where.profile else ()
     return " ".join(map(_quoted, ("aws", service, *args, *region, *profile)))
@@ -185,17 +185,17 @@ def _in_folder(where: AwsLocation, line: str) -> str:
 def _quoted(value: str) -> str:
     if not value.isprintable():
         message = say("{value} contains a non-printable character.")
-        raise _refused(message.put(value=value))
+        raise cannot_build(message.put(value=value))
     return shlex.quote(value)
 
 
-def _id(value: str) -> str:
+def checked_id(value: str) -> str:
     if not AWS_ID.fullmatch(value):
-        raise _refused(say("{value} is not a valid AWS ID.").put(value=value))
+        raise cannot_build(say("{value} is not a valid AWS ID.").put(value=value))
     return value
 
 
-def _refused(detail: Sentence) -> RefusedError:
+def cannot_build(detail: Sentence) -> RefusedError:
     return RefusedError(
         say("Cannot build the command"), detail, say("Correct the value and try again.")
     )

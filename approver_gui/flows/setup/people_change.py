@@ -162,17 +162,17 @@ def _change_in(entry: Entry) -> PeopleChange | None:
 
 # --- Its record ---
 
-_SKIPPED = "incomplete"  # the outcome if a step was impossible
+INCOMPLETE = "incomplete"  # the outcome if a step was impossible
 _ACTS = (Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_NOTED, Act.PEOPLE_CHANGE_ENDED)
 
 
-def _entries(journal: ClusterJournal, *acts: Act) -> tuple[Entry, ...]:
+def cluster_entries(journal: ClusterJournal, *acts: Act) -> tuple[Entry, ...]:
     return journal.find(*acts, cluster=journal.cluster_id) if journal.cluster_id else ()
 
 
 def _latest(journal: ClusterJournal) -> tuple[Entry, ...]:
     """Return the entries of the cluster's latest change, beginning with its start."""
-    entries = _entries(journal, *_ACTS)
+    entries = cluster_entries(journal, *_ACTS)
     starts = [at for at, entry in enumerate(entries) if entry.act == Act.PEOPLE_CHANGE_STARTED]
     return entries[starts[-1] :] if starts else ()
 
@@ -184,14 +184,14 @@ def pending_change(journal: ClusterJournal) -> PeopleChange | None:
     return _change_in(entries[0]) if is_open else None
 
 
-def _incomplete_change(journal: ClusterJournal) -> PeopleChange | None:
+def incomplete_change(journal: ClusterJournal) -> PeopleChange | None:
     """Return the latest change if it skipped a step or kept a leaver's account, else None."""
     entries = _latest(journal)
     if not entries or (change := _change_in(entries[0])) is None:
         return None
     outcome = entries[-1].text("outcome")
     is_kept = any(it.user in change.leaving for it in change.lost)
-    return change if outcome == _SKIPPED or (is_kept and outcome == "finished") else None
+    return change if outcome == INCOMPLETE or (is_kept and outcome == "finished") else None
 
 
 def _confirmed_shares(journal: ClusterJournal) -> set[str]:
@@ -200,7 +200,7 @@ def _confirmed_shares(journal: ClusterJournal) -> set[str]:
     A confirmation counts only until the key is listed again, which changes these IDs.
     """
     confirmed, shown = set[str](), set[str]()
-    for entry in _entries(journal, *_ACTS):
+    for entry in cluster_entries(journal, *_ACTS):
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
             users, shown = {*entry.texts("joining"), *entry.texts("leaving")}, set()
             confirmed = {it for it in confirmed if users.isdisjoint(it.split())}
@@ -214,7 +214,7 @@ def _listing(step: "Step", key: KeyRecord) -> str:
     return f"{step.ident} {key.listed_at.isoformat()}"
 
 
-def _is_shared(
+def is_key_shared(
     journal: ClusterJournal, known: KnownKeys, user: UserConfig, reference: str
 ) -> bool:
     """Return whether a share was seen, or was confirmed after the key's last listing."""
@@ -226,7 +226,7 @@ def _is_shared(
     )
 
 
-def _failed_change(
+def failed_change(
     journal: ClusterJournal, known: KnownKeys, users: Collection[str]
 ) -> PeopleChange | None:
     """Return the latest change if a listing contradicts a share that was only confirmed."""
@@ -235,7 +235,9 @@ def _failed_change(
     if not (change and change.has_executor) or entries[-1].text("outcome") == "abandoned":
         return None
     joined = [it for it in change.joining if it.user.username in users]
-    is_done = all(_is_shared(journal, known, it.user, key) for it in joined for key in it.keys)
+    is_done = all(
+        is_key_shared(journal, known, it.user, key) for it in joined for key in it.keys
+    )
     return None if is_done else change
 
 
@@ -251,7 +253,7 @@ class ChangeRecord:
 
     @property
     def has_ended(self) -> bool:
-        return any(entry.text("outcome") in ("finished", _SKIPPED) for entry in self._own())
+        return any(entry.text("outcome") in ("finished", INCOMPLETE) for entry in self._own())
 
     def start(self, shares: tuple[str, ...], accounts: Iterable[OtherAccount] = ()) -> None:
         """Record the start. ``shares`` identifies the steps that end a leaver's shares."""
@@ -284,7 +286,7 @@ class ChangeRecord:
     def rejections(self) -> tuple[tuple[str, str], ...]:
         """Return each rejection that version 0.4.0 noted since the policy last changed."""
         found: list[tuple[str, str]] = []
-        for entry in _entries(self._journal, Act.PEOPLE_CHANGE_NOTED, Act.RULES_CHANGED):
+        for entry in cluster_entries(self._journal, Act.PEOPLE_CHANGE_NOTED, Act.RULES_CHANGED):
             if entry.act == Act.RULES_CHANGED:
                 found.clear()
             elif entry.text("rejected_by") and entry.text("change") == str(

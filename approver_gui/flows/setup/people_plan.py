@@ -23,9 +23,9 @@ from approver_gui.flows.setup.people_change import (
     LostKey,
     Newcomer,
     PeopleChange,
-    _entries,
-    _incomplete_change,
-    _is_shared,
+    cluster_entries,
+    incomplete_change,
+    is_key_shared,
     pending_change,
 )
 from approver_gui.flows.setup.plan import SetupPlan, fault
@@ -46,13 +46,13 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
     if not (facts.is_activated and (has_keys or known_key(flow.entries()))):
         return None
     journal = flow.means.journal
-    pending = pending_change(journal) or _incomplete_change(journal) or PeopleChange()
+    pending = pending_change(journal) or incomplete_change(journal) or PeopleChange()
     joining = tuple(_joining(plan, flow, facts, key, pending))
     leaving = tuple(_leaving(plan, facts, pending))
     lost = tuple(_lost(plan, flow, facts, pending))
     if not (joining or leaving or lost):
         return None
-    has_executor = _knows_executor(flow) if plan.has_executor is None else plan.has_executor
+    has_executor = knows_executor(flow) if plan.has_executor is None else plan.has_executor
     return PeopleChange(joining, leaving, lost, plan.acting_admin, (), has_executor)
 
 
@@ -93,7 +93,7 @@ def _joining(
             and is_approver
             and name not in key.share_with
             and not (was_planned and user.ident in noted.left)
-            and not (facts.user(user) and _is_shared(journal, known, user, key.reference))
+            and not (facts.user(user) and is_key_shared(journal, known, user, key.reference))
         )
         # Otherwise, the set-up's own step creates the user.
         is_new = (
@@ -149,7 +149,7 @@ def _lost(
 def _is_edited_by_hand(user: UserConfig, flow: SetupFlow, facts: Facts) -> bool:
     """Return whether a user's key was removed or changed only in the roster."""
     own = next((it for it in facts.roster.members if it.ident == user.ident and it.key), None)
-    saves = _entries(flow.means.journal, Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
+    saves = cluster_entries(flow.means.journal, Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
     acts = [it.act for it in saves if user.ident in it.texts("named")]
     return own is None or (not own.proven_at and acts[-1:] == [Act.ROSTER_CHANGED])
 
@@ -160,7 +160,7 @@ def _is_named(fingerprint: str, stated: str) -> bool:
     return "".join(stated.lower().split()) in {"".join(it.lower().split()) for it in names}
 
 
-def _knows_executor(flow: SetupFlow) -> bool:
+def knows_executor(flow: SetupFlow) -> bool:
     """Return whether this computer has reached the cluster through an executor."""
     cluster = flow.means.meeting.face if flow.means.meeting else None
     for way in cluster.ways if cluster else ():

@@ -10,7 +10,7 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_connection import Connection, ViaExecutor, parse
 from approver_gui.flows.cluster.cluster_identity import KnownCluster
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.flows.setup.people_change import PeopleChange, _failed_change, pending_change
+from approver_gui.flows.setup.people_change import PeopleChange, failed_change, pending_change
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
 
@@ -69,5 +69,5 @@ def unfinished_change(
     change = pending_change(recognition.journal) if cluster else None
     if cluster and not change:
         known = recognition.known_keys.load()
-        change = _failed_change(recognition.journal, known, cluster.users or ())
+        change = failed_change(recognition.journal, known, cluster.users or ())
     return UnfinishedChange(change, direct_connection(last, cluster)) if change else None

@@ -43,7 +43,7 @@ from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
 from approver_gui.flows.setup.open_token import TokenExchange, remove_stale_files
 from approver_gui.flows.setup.people_change import (
-    _SKIPPED,
+    INCOMPLETE,
     ChangeRecord,
     PeopleChange,
     PeopleSteps,
@@ -211,7 +211,7 @@ class PeopleRunner(SetupRunner):
             why = say("{what}").put(what=review.stops)
             raise RefusedError(say("Cannot make this change"), why, hint)
         if (step := steps.next) is None:
-            self._record.end(_SKIPPED if steps.left_undone else "finished")
+            self._record.end(INCOMPLETE if steps.left_undone else "finished")
             return self._finished()
         if not is_started:
             if not all(map(self._was_shown, review.warnings)):

@@ -28,7 +28,7 @@ from approver_gui.flows.setup.cost import Price
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.plan import DEFAULT_HSMS, MOST_HSMS, MOST_SUBNETS, SUBNET_ID
 from approver_gui.flows.setup.plan_draft import AuthoritySource, PlanDraft, Where
-from approver_gui.flows.setup.steps import _differences
+from approver_gui.flows.setup.steps import key_differences
 from approver_gui.flows.setup.target import aws, cluster_id_of
 from approver_gui.flows.setup.tool_setup import require_same
 from approver_gui.hsm.types import KeyClass, Role, Service
@@ -379,7 +379,7 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
     known = facts.key
     if known is None or facts.needs_new_key:
         return
-    if _differences(known, config, facts) or (known.destroyable and not config.destroyable):
+    if key_differences(known, config, facts) or (known.destroyable and not config.destroyable):
         text = say(
             "The set-up has already recorded {label}, owned by {owner}, with other settings."
             " Keep its settings here. Use the Requests tab to change it or to add keys."

@@ -17,7 +17,7 @@ from functools import partial
 from pathlib import Path
 from typing import Self
 
-from approver_gui.errors import FileAccessError, RefusedError, _file_advice
+from approver_gui.errors import FileAccessError, RefusedError, file_advice
 from approver_gui.files import locked, make_private_folder
 from approver_gui.hsm.embedded import ownership, rules
 from approver_gui.hsm.embedded.access import about_account, about_user, place
@@ -415,7 +415,7 @@ class Cluster:
                 say("Cannot use {path}: {reason}.").put(
                     path=str(error.filename), reason=str(error.strerror)
                 ),
-                _file_advice(error),
+                file_advice(error),
             ) from error
 
     def _end_dead_sessions(self, turn: Transaction) -> None:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from approver_gui.payloads.history.comparing import StringMap, salted_hash
 from approver_gui.payloads.payments._bank_columns import CASED_ADDRESS
-from approver_gui.payloads.payments.account_checks import _LENGTHS, has_check_digits
+from approver_gui.payloads.payments.account_checks import IBAN_LENGTHS, has_check_digits
 from approver_gui.payloads.preview import Payee, cut
 from approver_gui.text import Sentence, same_name, say
 
@@ -82,7 +82,7 @@ def former_text(payee: Payee) -> str:
 
 
 def _is_iban(number: str) -> bool:
-    return _LENGTHS.get(number[:2]) == len(number)
+    return IBAN_LENGTHS.get(number[:2]) == len(number)
 
 
 def missing_bank_warning(payees: Iterable[Payee]) -> Iterator[Sentence]:
@@ -117,7 +117,7 @@ class _National(NamedTuple):
         bank, number = self.bank, self.number.lstrip("0")
         for width in range(len(number), _LONGEST):
             yield from (f"{number.zfill(width)} {bank}", bank + number.zfill(width))
-        for country, length in _LENGTHS.items():
+        for country, length in IBAN_LENGTHS.items():
             if _BANK_SPANS.get(country, _USUAL_SPAN) == (0, len(bank)):
                 domestic = bank + number.zfill(length - 4 - len(bank))
                 digits = "".join(str(int(it, 36)) for it in f"{domestic}{country}00")

@@ -329,7 +329,7 @@ def _invoice_hashes(salt: bytes, account: str, payment: Payment) -> list[tuple[s
 # --- Comparing ---
 
 
-def _in_notations_of(
+def in_notations_of(
     payments: Sequence[Payment], histories: Sequence[Salted]
 ) -> tuple[list[Salted], Mapping[str, set[str]]]:
     """Return the histories with their accounts in the notations of these payments.

@@ -44,7 +44,7 @@ from approver_gui.payloads.history.payment_history import (
     LastAmounts,
     OlderPayments,
     Salted,
-    _in_notations_of,
+    in_notations_of,
     standing_runs,
 )
 from approver_gui.payloads.history.payment_runs import (
@@ -148,7 +148,7 @@ def compare_payments(
         details = RunDetails(due_day(payments) or today.toordinal())
         return PaymentFindings(notes=tuple(notes), details=details)
     payees = by_payee(payments)
-    histories, spellings = _in_notations_of(payments, histories)
+    histories, spellings = in_notations_of(payments, histories)
     accounts = AccountChecks(traits.kind, histories, today, has_profile=options.has_profile)
     accounts.spellings = spellings
     accounts.run(payments, payees, is_repeat=is_repeat, is_first=options.is_first)

@@ -12,7 +12,7 @@ from string import ascii_uppercase
 from approver_gui.payloads.preview import CheckOutcome, PayloadCheck, Value, about_rows
 from approver_gui.text import Sentence, say
 
-_LENGTHS = {
+IBAN_LENGTHS = {
     country: int(length)
     for country, length in re.findall(
         r"([A-Z]+)([0-9]+)",
@@ -62,7 +62,7 @@ def is_routing_number(text: str) -> bool:
 def iban_element_fault(account: str) -> Sentence | None:
     """Like ``account_fault``, for an XML element that may contain nothing but an IBAN."""
     fault = account_fault(account, is_labelled_iban=True)
-    if fault or (_LENGTHS.get(account[:2]) == len(account) and _IBAN.fullmatch(account)):
+    if fault or (IBAN_LENGTHS.get(account[:2]) == len(account) and _IBAN.fullmatch(account)):
         return fault
     if has_check_digits(_SEPARATORS.sub("", account[:_LONGEST_WITH_WORDS].upper())):
         return None
@@ -79,7 +79,7 @@ def account_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
         account: The account as the file states it.
         is_labelled_iban: Whether its element, key or column heading calls it an IBAN.
     """
-    if _LENGTHS.get(account[:2]) == len(account) and has_check_digits(account):
+    if IBAN_LENGTHS.get(account[:2]) == len(account) and has_check_digits(account):
         return None
     if is_rounded(account):
         message = say(
@@ -92,7 +92,7 @@ def account_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
 
 def _iban_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
     iban = _SEPARATORS.sub("", account.upper())
-    length = _LENGTHS.get(iban[:2])
+    length = IBAN_LENGTHS.get(iban[:2])
     if length is None:
         return None
     for word in _FOLLOWING_WORD.finditer(account[:_LONGEST_WITH_WORDS]):

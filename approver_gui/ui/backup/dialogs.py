@@ -30,7 +30,7 @@ from approver_gui.flows.backup.creating import (
     write_with_timeout,
 )
 from approver_gui.flows.backup.key_coverage import KeyCoverage, KeyGap
-from approver_gui.flows.backup.restoring import RestoredRecords, _NewerRecordsError
+from approver_gui.flows.backup.restoring import NewerRecordsError, RestoredRecords
 from approver_gui.flows.backup.status import BackupStatus
 from approver_gui.flows.files import is_live
 from approver_gui.flows.folder_timeout import in_folder, require_response
@@ -519,7 +519,7 @@ class RestoreRecordsDialog(TaskDialog):
 
     def fail(self, error: ApproverError) -> None:
         super().fail(error)
-        self.set_aside.setVisible(isinstance(error, _NewerRecordsError))
+        self.set_aside.setVisible(isinstance(error, NewerRecordsError))
         _ask_again(error, [key for key, _backups in self._keys], self.code)
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.ceremony._unverified_rejections import _MAX_STORED, unverified_id
+from approver_gui.flows.ceremony._unverified_rejections import MAX_UNVERIFIED, unverified_id
 from approver_gui.flows.ceremony.final_check import FinalFindings
 from approver_gui.flows.ceremony.objections import Acknowledgement
 from approver_gui.flows.ceremony.rejection_store import RejectionStore, rejection_id
@@ -145,11 +145,11 @@ def test_unverified_rejection_is_stored_until_a_roster_verifies_it(env):
 
 def test_number_of_stored_unverified_rejections_is_limited(env):
     (folder := RejectionStore(env.journal).folder).mkdir(exist_ok=True)
-    for number in range(_MAX_STORED - 1):
+    for number in range(MAX_UNVERIFIED - 1):
         (folder / f"{number}.unverified.json").touch()
     for token in (env.token, a_policy_token()):
         env.rejections.add(rejected(token, "new"), env.roster)
-        assert len([*folder.iterdir()]) == _MAX_STORED
+        assert len([*folder.iterdir()]) == MAX_UNVERIFIED
 
 
 def test_damaged_file_is_an_objection_only_if_it_is_named_like_a_rejection(env):

@@ -17,7 +17,7 @@ from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog, _needs_roster
+from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog, needs_roster
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
 
 INDENT = 26  # the width of a radio button's indicator, in pixels
@@ -86,7 +86,7 @@ class FirstLogin(QObject):
             self._context.do(is_open_question, self._open, failed)
 
     def _open(self, is_open_question: bool) -> None:
-        is_needed = _needs_roster(self._context.state) and self._window.isVisible()
+        is_needed = needs_roster(self._context.state) and self._window.isVisible()
         self._is_asking = is_needed and is_open_question
         if self._is_asking:
             dialog = FirstLoginDialog(self._window)

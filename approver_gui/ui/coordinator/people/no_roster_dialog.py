@@ -26,7 +26,7 @@ class NoRosterDialog(TaskDialog):
             question, tr("Continue without policy and rejections"), parent, role="stop"
         )
         self._context, self._page = context, page
-        self.is_asking = _needs_roster(context.state)
+        self.is_asking = needs_roster(context.state)
         self.note(
             tr(
                 "The cluster has registered approvers, but their keys, the approval policy and"
@@ -69,10 +69,10 @@ class NoRosterDialog(TaskDialog):
             self._context.do(lambda flow: review(flow.state, path), show, self.fail)
 
     def _on_state(self, state: CoordinateState) -> None:
-        if self.is_asking and not _needs_roster(state):
+        if self.is_asking and not needs_roster(state):
             self.is_asking = False
             self.succeed()
 
 
-def _needs_roster(state: CoordinateState) -> bool:
+def needs_roster(state: CoordinateState) -> bool:
     return isinstance(state, LoggedIn) and state.needs_roster
